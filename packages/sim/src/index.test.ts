@@ -1,4 +1,5 @@
 import { execFileSync, execSync, spawn, spawnSync } from "node:child_process";
+import cluster from "node:cluster";
 import { pbkdf2, randomBytes, randomUUID } from "node:crypto";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
@@ -261,6 +262,7 @@ describe("no verdict", () => {
     ["child process", () => spawnSync("true")],
     ["child process", () => execSync("true")],
     ["child process", () => execFileSync("true")],
+    ["cluster mode", () => cluster.fork()],
     ["worker thread", () => new Worker("", { eval: true })],
     ["TLS handshake", (sim) => sim.host("mail", () => {}).then(() => new TLSSocket(net.connect(25, "mail")))],
     ["TLS handshake", () => new TLSSocket(new PassThrough(), { isServer: true })],

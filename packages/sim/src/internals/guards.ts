@@ -1,12 +1,17 @@
 // Stops everything that would leave the simulation, before it has any effect.
 import childProcess from "node:child_process";
+import type { ChildProcess } from "node:child_process";
+import cluster from "node:cluster";
 import dgram from "node:dgram";
 import { readFileSync } from "node:fs";
 import net from "node:net";
+import { PassThrough } from "node:stream";
 import tls from "node:tls";
 import threads from "node:worker_threads";
 import { active, currentProcess, storage, unsupported } from "../context.ts";
+import type { SimProcess } from "../model.ts";
 import { patch } from "./patch.ts";
+import { errnos, systemError } from "./socket-handle.ts";
 
 const requestFields = [
   ["cares_wrap", "GetAddrInfoReqWrap", "hostname"],
@@ -65,8 +70,8 @@ function forbid(target: object, keys: readonly string[], describe: (first: unkno
   }
 }
 
-const describeSpawn = (command: unknown): string =>
-  `started a child process (${String(command)}), which can't be simulated. ` +
+const describeSpawn = (command: string): string =>
+  `started a child process (${command}), which can't be simulated. ` +
   "Disable that feature, or start the child's entry file with sim.host().";
 
 /** A `TLSSocket` that never starts a handshake is harmless. http2-wrapper, which got uses, creates one on import. */
@@ -82,13 +87,43 @@ function guardHandshakes(): void {
   });
 }
 
+function guardChildProcesses(): void {
+  /** Returns the error for a command that may be treated as missing. */
+  const fail = ({ world }: SimProcess, words: readonly unknown[], isFork = false): Error => {
+    const command = words.join(" ").replace(/^\/bin\/sh -c /, "");
+    if (isFork || !world.isAbsent?.(command)) throw unsupported(describeSpawn(command));
+    return systemError("spawn", "ENOENT", ` ${command}`);
+  };
+  for (const key of ["spawnSync", "execSync", "execFileSync"]) {
+    patch(childProcess, key, (proc, [file, args]) => {
+      const error = fail(proc, [file, ...(Array.isArray(args) ? (args as unknown[]) : [])]);
+      if (key === "spawnSync") return { error, status: null, signal: null, stdout: null, stderr: null };
+      throw error;
+    });
+  }
+  type Options = { readonly args: readonly string[]; readonly stdio?: unknown };
+  patch(
+    childProcess.ChildProcess.prototype,
+    "spawn",
+    (proc, [{ args, stdio }]: [Options], _spawn, child: ChildProcess) => {
+      const error = fail(proc, args, Array.isArray(stdio) && stdio.includes("ipc"));
+      const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough().end(), new PassThrough().end()];
+      // Without a handle, kill() does nothing.
+      Object.assign(child, { _handle: null, stdin, stdout, stderr });
+      process.nextTick(() => {
+        child.emit("error", error);
+        child.emit("close", errnos.get("ENOENT"), null);
+      });
+    },
+  );
+  const advice = "Disable it, or use an entry file that starts the server without forking.";
+  if (cluster.isPrimary) forbid(cluster, ["fork"], () => `uses cluster mode, which can't be simulated. ${advice}`);
+}
+
 export function installGuards(): void {
   guardRequests();
   guardHandshakes();
-  forbid(childProcess, ["spawnSync", "execSync", "execFileSync"], describeSpawn);
-  forbid(childProcess.ChildProcess.prototype, ["spawn"], (options) =>
-    describeSpawn((options as { args: string[] }).args.join(" ")),
-  );
+  guardChildProcesses();
   const udp = "used a UDP socket, which can't be simulated. Disable its user, which is often a StatsD client.";
   forbid(dgram.Socket.prototype, ["bind", "connect", "send"], () => udp);
   patch(process, "dlopen", (_proc, args: [object, string], original) => {

@@ -55,6 +55,15 @@ function virtualize(key: string, read: (proc: SimProcess) => unknown): void {
 
 export function installProcess(): void {
   wrap(process, "emit", routeUncaught);
+  // A host can't replace it, because it's shared. source-map-support's version exits before an error reaches its host.
+  let emit: unknown = Reflect.get(process, "emit");
+  Object.defineProperty(process, "emit", {
+    configurable: true,
+    get: () => emit,
+    set(value: unknown) {
+      if (currentProcess() === undefined) emit = value;
+    },
+  });
   const adders = ["on", "once", "addListener", "prependListener", "prependOnceListener"] as const;
   for (const key of [...adders, "off", "removeListener", "removeAllListeners", "listeners", "listenerCount"] as const) {
     patch(process, key, ({ events }, args) => {

@@ -28,7 +28,12 @@ function readConnectArgs(args: unknown[]): ConnectArgs {
 
 function connect(proc: SimProcess, args: unknown[], _original: Callable, socket: NodeSocket): NodeSocket {
   const [options, callback] = readConnectArgs(args);
-  if (options.path) throw unsupported(`connected to the Unix socket ${options.path}. Use a host name and port.`);
+  if (options.path) {
+    if (!proc.world.isAbsent?.(options.path))
+      throw unsupported(`connected to the Unix socket ${options.path}. Use a host name and port.`);
+    process.nextTick(() => socket.destroy(systemError("connect", "ENOENT", ` ${options.path}`)));
+    return Object.assign(socket, { connecting: true });
+  }
   const port = Number(options.port);
   if (!Number.isInteger(port) || port < 0 || port > 65_535) {
     const message = `Port should be >= 0 and < 65536. Received ${options.port}.`;

@@ -62,11 +62,15 @@ export function describeRejection({ route }: Step, { status, body }: Response, l
       ? "Add a sign-in request before it, and use its token or cookie."
       : Number(status) < 500
         ? "Fix the request, or add the ones it depends on."
-        : `${hint} Set missing variables with --env FILE.`;
+        : `${hint} Set missing variables with --env FILE, and replace a stub with --fake.`;
   const output =
     log.trim() === "" || Number(status) < 500 ? "" : `\nThe service's output ends with:\n${tailLog(log, 12)}`;
   return `${route} got "${status}" with no faults: ${JSON.stringify(body ?? "").slice(0, 300)}${output}\n${advice}`;
 }
+
+/** Whether a later setup request uses this one's response. A sign-in flow may return its next step in a 4xx. */
+const isContinued = ({ role, name = "" }: Step, steps: readonly Step[]): boolean =>
+  role === "setup" && listReferences(steps.filter((step) => step.role === "setup")).includes(name);
 
 function findCrash({ outcome, trace }: RunResult): string | undefined {
   if (outcome.kind === "no-verdict") return undefined;
@@ -125,23 +129,25 @@ export class Bench {
   }
 
   async #start(sim: Sim): Promise<() => Promise<void>> {
-    const { entry, args, env, cwd, workers, schemaHint } = this.#plan;
+    const { entry, args, env, cwd, workers, steps, schemaHint } = this.#plan;
     const { postgres, redis, outside } = this.#dependencies;
     const world = active.world as SimWorld;
     if (postgres) await sim.attach("db", postgres);
     if (redis) await sim.attach("redis", redis);
     await outside.start(sim, world);
     const listPorts = (): number[] => [...world.hosts.get("app")!.listeners.keys()];
+    outside.absences.isStarting = true;
     await sim.host("app", entry, { args, env, cwd, ready: () => listPorts().length > 0 || outside.missing.size > 0 });
     // Some services listen before they finish starting.
     await sim.setup(() => sim.sleep(5000));
     for (const [index, file] of workers.entries()) await sim.host(`worker${index + 1}`, file, { env, cwd });
+    outside.absences.isStarting = false;
     const client = new Client(listPorts().find((port) => port === Number(env["PORT"])) ?? listPorts()[0] ?? 0);
     const cookieSetters: Step[] = [];
     await sim.setup(async () => {
       for (const step of this.#earlier) {
         const response = await client.send(step);
-        if (!isSuccess(response))
+        if (!isSuccess(response) && !(Number(response.status) < 500 && isContinued(step, steps)))
           throw abandon(new NoVerdictError(describeRejection(step, response, sim.logs("app"), schemaHint)));
         client.remember(step, response);
         if (response.headers?.["set-cookie"]) cookieSetters.push(step);

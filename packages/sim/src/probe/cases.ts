@@ -6,7 +6,8 @@ import { judgeFault, judgeRace } from "./checks.ts";
 import type { Alarm, FaultRun, Race, RaceRun } from "./checks.ts";
 import { isAcknowledged, isSuccess } from "./client.ts";
 import { shorten } from "./describe-changes.ts";
-import { differ, listTables } from "./effects.ts";
+import { differ, listTables, subtract } from "./effects.ts";
+import type { Effect } from "./effects.ts";
 import type { Reference, References } from "./references.ts";
 import { listReferences } from "./requests-file.ts";
 import type { Response, Step } from "./types.ts";
@@ -24,6 +25,8 @@ export interface Case {
 const drainCount = 12;
 /** Longer than a typical rate limit's window, or an open circuit breaker. */
 const recoveryMs = 65_000;
+/** BullMQ takes up to 90 s to redeliver a stalled job. */
+const redeliveryMs = 120_000;
 const lose: FaultEffect = { kind: "reset", deliveredPercent: 0, closeWith: "fin" };
 const reset: FaultEffect = { kind: "reset", deliveredPercent: 100, closeWith: "rst" };
 const delay = (durationMs: number): FaultEffect => ({ kind: "delay", deliveredPercent: 0, durationMs });
@@ -61,15 +64,27 @@ async function runFault(
 ): Promise<FaultRun> {
   const { normalizer } = references;
   const isOk = (response: Response): boolean => isAcknowledged(response, good.responses[0]!);
+  const isLost = (response: Response, effect: Effect): boolean =>
+    isOk(response) && subtract(normalizer.apply(good.effect), normalizer.apply(effect)).length > 0;
   const calls = tools.watch(injection);
+  const call = "call" in injection ? injection.call : undefined;
+  const count = (list: readonly Call[]): number => list.filter(({ label }) => label === call?.label).length;
+  const wasResent = (): boolean => count(calls) > count(good.calls);
   const pending = tools.send(step);
   if ("downHost" in injection) await tools.sleep(5000).then(() => tools.watch());
-  const [response, effect] = [await pending, await tools.settle()];
+  const response = await pending;
+  let effect = await tools.settle();
+  const held = await tools.countHeld();
+  // A late retry can finish the work, or do it again.
+  if (isLost(response, effect)) effect = await tools.settle(redeliveryMs);
+  else if (isOk(response) && call?.isWrite && !wasResent()) {
+    const later = await tools.settle(redeliveryMs);
+    // Otherwise, only the passing time has changed the data.
+    if (wasResent()) effect = later;
+  }
   tools.watch();
   tools.endDiagram();
-  const count = (list: readonly Call[]): number =>
-    list.filter(({ label }) => "call" in injection && label === injection.call.label).length;
-  const run = { response, effect, held: await tools.countHeld(), wasResent: count(calls) > count(good.calls) };
+  const run = { response, effect, held, wasResent: wasResent() };
   const changes = normalizer.apply(effect);
   const isDone = changes.length > 0 && differ(changes, normalizer.apply(good.effect)).length === 0;
   if (isOk(response) || isDone || response.status === "hung") return run;
@@ -82,7 +97,9 @@ async function runFault(
   }
   tools.watch();
   const retried = await retryAsClient(tools, step, isOk, changes.length === 0);
-  return { ...run, retry: { response: retried, effect: await tools.settle() } };
+  const repaired = await tools.settle();
+  const last = isLost(retried, repaired) ? await tools.settle(redeliveryMs) : repaired;
+  return { ...run, retry: { response: retried, effect: last } };
 }
 
 export function listFaultCases(subject: Subject): Case[] {

@@ -1,7 +1,7 @@
 // The built-in checks. Each compares a run with fault-free runs.
 import { NoVerdictError } from "../errors.ts";
 import { hangMs, isAcknowledged } from "./client.ts";
-import { describeChanges } from "./describe-changes.ts";
+import { describeRuns } from "./describe-changes.ts";
 import { differ, listTables, subtract } from "./effects.ts";
 import type { Change, Effect, Normalizer } from "./effects.ts";
 import type { Reference } from "./references.ts";
@@ -34,7 +34,6 @@ export interface Race {
   readonly orders: readonly RaceRun[];
 }
 
-const toState = (label: string, changes: readonly Change[]): State => ({ label, changes: describeChanges(changes) });
 const nameTables = (changes: readonly Change[]): string => `(${listTables(changes).join(", ")})`;
 const hang: Alarm = { check: "hang", summary: `gets no response within ${hangMs / 1000} s`, detail: "", states: [] };
 
@@ -44,8 +43,11 @@ export function judgeFault(normalizer: Normalizer, good: Reference, run: FaultRu
   const isOk = (given: Response): boolean => isAcknowledged(given, good.responses[0]!);
   const [expected, actual] = [normalizer.apply(good.effect), normalizer.apply(run.effect)];
   const retried = retry && normalizer.apply(retry.effect);
-  const states = [toState("Without the fault", expected), toState(`With the fault (${response.status})`, actual)];
-  if (retry) states.push(toState(`After the client retries (${retry.response.status})`, retried!));
+  const states = describeRuns([
+    ["Without the fault", expected],
+    [`With the fault (${response.status})`, actual],
+    ...(retry ? [[`After the client retries (${retry.response.status})`, retried!] as const] : []),
+  ]);
   const alarms: Alarm[] = [];
   const add = (check: Check, summary: string, detail: string): void =>
     void alarms.push({ check, summary, detail, states });
@@ -94,12 +96,12 @@ export function judgeRace(
     .map((changes) => differ(changes, normalize(run.effect)))
     .sort((a, b) => a.length - b.length);
   if (closest!.length === 0) return [];
-  const describe = (label: string, { responses, effect }: RaceRun): State =>
-    toState(`${label} (${responses.map(({ status }) => status).join(", ")})`, normalizer.apply(effect));
-  const states = [
+  const describe = (label: string, { responses, effect }: RaceRun) =>
+    [`${label} (${responses.map(({ status }) => status).join(", ")})`, normalizer.apply(effect)] as const;
+  const states = describeRuns([
     ...orders.map((order, index) => describe(index === 0 ? "One after the other" : "In the other order", order)),
     describe("Overlapping", run),
-  ];
+  ]);
   const rival = pair[0].route === pair[1].route ? "itself" : pair[1].route;
   return [{ check: "race", summary: `races with ${rival}`, detail: `with ${rival} ${nameTables(closest!)}`, states }];
 }

@@ -56,8 +56,11 @@ function listLeaves({ added }: Effect): string[] {
 export class Normalizer {
   readonly ignoredTables: Set<string>;
   readonly #maskedPaths = new Set<string>();
+  readonly #issuedIds: ReadonlySet<string>;
 
-  constructor(ignoredTables: readonly string[]) {
+  /** @param issuedIds Values to mask in any field. The set may still grow. */
+  constructor(ignoredTables: readonly string[], issuedIds: ReadonlySet<string>) {
+    this.#issuedIds = issuedIds;
     this.ignoredTables = new Set(ignoredTables);
   }
 
@@ -69,7 +72,8 @@ export class Normalizer {
   apply({ added, removed }: Effect): Change[] {
     const mask = (path: string, leaf: unknown): unknown => {
       if (leaf !== null && this.#maskedPaths.has(path)) return "*";
-      return typeof leaf === "string" ? leaf.replaceAll(generated, "*") : leaf;
+      if (typeof leaf !== "string") return leaf;
+      return leaf.replaceAll(generated, "*").replaceAll(/[\w-]+/g, (word) => (this.#issuedIds.has(word) ? "*" : word));
     };
     // A row that already existed keeps its ID, so that updates to different rows don't look alike.
     const identify = ([table, { id }]: Row): string => JSON.stringify([table, id]);

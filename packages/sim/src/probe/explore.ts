@@ -21,7 +21,7 @@ export function readReason(error: unknown, { schemaHint }: Plan): string {
   return error.message
     .replace(/^No verdict: /, "")
     .replace('Check its "env", "args", and "cwd", and start its dependencies first.', () => advice)
-    .replace("start the child's entry file with sim.host()", "pass the child's entry file instead")
+    .replace(", or start the child's entry file with sim.host()", ". If the child is the server, pass its entry file")
     .replace('the "schema" option', "--schema")
     .replace('the "migrate" option', "--migrate");
 }
@@ -74,6 +74,7 @@ export class Explorer {
     const unknown = [...outside.unsupported].map(
       (name) => `the service uses ${name}, which can't be simulated. Disable it with --env.`,
     );
+    unknown.push(...outside.absences.listUnknown(this.#plan.ignore));
     if (coverage.every((counts) => counts.tried === 0 && counts.unknown.length === 0))
       unknown.push(
         only === undefined
@@ -82,8 +83,12 @@ export class Explorer {
       );
     const list = (label: string, names: Iterable<string>): string[] =>
       [...names].length > 0 ? [`${label}: ${[...names].join(", ")}`] : [];
+    const mayLackWorker =
+      this.#plan.workers.length === 0 && coverage.some(({ tables }) => tables.join() === "redis:bull");
     const notes = [
+      ...(mayLackWorker ? ["A request only queued a job. If another process runs it, add --worker FILE."] : []),
       ...list("Stubbed with 200 {}", outside.stubbed),
+      ...list("Not available at startup", outside.absences.names),
       ...list("Not compared", [...this.#plan.ignore, ...(postgres && redis ? ["Redis keys that expire"] : [])]),
       ...list("Not compared, because they change with no request", this.#backgroundTables),
     ];
@@ -95,7 +100,7 @@ export class Explorer {
     const { steps, only, budgetMs } = this.#plan;
     const [step, deadlineMs] = [steps[index]!, readCpuMs() + budgetMs];
     const bench = new Bench(this.#plan, this.#dependencies, steps.slice(0, index));
-    const references = new References(bench, this.#plan);
+    const references = new References(bench, this.#plan, this.#dependencies.outside.issuedIds);
     const record = (prefix: string) => (error: unknown) =>
       void counts.unknown.push(prefix + readReason(error, this.#plan));
     try {

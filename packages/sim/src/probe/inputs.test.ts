@@ -57,6 +57,30 @@ it("infers the entry file and settings, and takes no value from .env", () => {
   });
 });
 
+it.each([
+  ["nodemon", "app.js"],
+  ["nodemon --watch other -e js,json", "app.js"],
+  ["nodemon --exec babel-node other.js", "other.js"],
+  ["tsx watch other.js", "other.js"],
+  ["node --watch -r ./app.js other.js", "other.js"],
+  ["nodemon unbuilt.js", undefined],
+  ["nodemon --exec 'node other.js'", undefined],
+  ["node unbuilt.js other.js", undefined],
+  ["cd server && node app.js", undefined],
+])("follows the start script %j, or rejects it", (start, entry) => {
+  const cwd = mkdtempSync(join(tmpdir(), "fieldbook-probe-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const files = {
+    "package.json": JSON.stringify({ main: "app.js", scripts: { start } }),
+    "app.js": "",
+    "other.js": "",
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  const infer = () => inferProject({ cwd, args: [] }).project;
+  if (entry === undefined) expect(infer).toThrow("name the entry file");
+  else expect(infer()).toMatchObject({ entry, args: [] });
+});
+
 it("fails only on new findings, and never passes with a case left out", () => {
   const causes = [{ case: "1.1", when: "<x>" }];
   const finding = {

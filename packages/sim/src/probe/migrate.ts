@@ -1,9 +1,18 @@
 // The migration command is the only user code that runs on the real network, so it never sees a real address.
-import { readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  copyFileSync,
+  mkdirSync,
+  readdirSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { Supervisor } from "@fieldbook/harness";
 import { blockAddresses, isEnvFile, redirectDatabases } from "./environment.ts";
-import type { Plan } from "./types.ts";
+import type { Plan, Variables } from "./types.ts";
 
 /** Loaded into every Node process of the command. It allows one destination, and swaps any `.env` file for ours. */
 const createGuard = (port: string, envFile: string): string => `
@@ -17,7 +26,9 @@ net.Socket.prototype.connect = function (...args) {
     return connect.call(this, { host: "127.0.0.1", port: ${port} }, callback ?? (() => {}));
   const target = options.path ?? (options.host ?? "localhost") + ":" + options.port;
   this.connecting = true;
-  process.nextTick(() => this.destroy(new Error("fieldbook probe blocked a connection to " + target)));
+  // With this code, a client that only checks whether a server is there carries on without it.
+  const error = Object.assign(new Error("fieldbook probe blocked a connection to " + target), { code: "ECONNREFUSED" });
+  process.nextTick(() => this.destroy(error));
   return this;
 };
 for (const [owner, key] of [[fs, "readFileSync"], [fs, "readFile"], [fs.promises, "readFile"]]) {
@@ -33,13 +44,43 @@ const commonNames = [
   ..."DB_HOST DB_PORT DB_USER DB_USERNAME DB_PASSWORD DB_NAME DB_DATABASE".split(" "),
 ];
 
+const maxDepth = 4;
+/** Leaves out database dumps. */
+const canCopy = (path: string): boolean => isReadable(path) && statSync(path).size < 10_000_000;
+
+/** A Docker volume in the project often belongs to another user. */
+function isReadable(path: string): boolean {
+  try {
+    accessSync(path, constants.R_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Recreates directories and copies shell scripts, so that a path such as `scripts/../.env` stays inside.
+ * SQL files are copied too, because `find -type f` and some migration tools skip links.
+ */
+function linkProject(from: string, to: string, envFile: string, depth = 0): void {
+  for (const entry of readdirSync(from, { withFileTypes: true })) {
+    const [source, target] = [join(from, entry.name), join(to, entry.name)];
+    if (entry.isDirectory() && depth < maxDepth && !/^(node_modules|\.git)$/.test(entry.name) && isReadable(source)) {
+      mkdirSync(target);
+      linkProject(source, target, envFile, depth + 1);
+    } else if (entry.isFile() && /\.(sh|sql)$/.test(entry.name) && canCopy(source)) copyFileSync(source, target);
+    else symlinkSync(isEnvFile(entry.name) && !/\.[cm]?[jt]s$/.test(entry.name) ? envFile : source, target);
+  }
+}
+
 /** Runs the command in a directory of links to the project's files, in which each `.env` file is replaced. */
 export async function runMigration(
   command: string,
   url: string,
   plan: Pick<Plan, "cwd" | "env" | "localEnv">,
 ): Promise<void> {
-  const given = { ...plan.localEnv, ...plan.env };
+  // psql would take the address from the service file that PGSERVICE selects.
+  const { PGSERVICE: _service, ...given }: Variables = { ...plan.localEnv, ...plan.env };
   const common = redirectDatabases(Object.fromEntries(commonNames.map((name) => [name, ""])), url);
   const redirected = Object.entries(redirectDatabases(given, url)).map(([name, value]): [string, string] => [
     name,
@@ -57,8 +98,7 @@ export async function runMigration(
     const lines = Object.entries(env).filter(([name, value]) => /^\w+$/.test(name) && !/['\n]/.test(value));
     writeFileSync(envFile, lines.map(([name, value]) => `${name}='${value}'\n`).join(""));
     writeFileSync(guard, createGuard(new URL(url).port, envFile));
-    for (const name of readdirSync(plan.cwd))
-      symlinkSync(isEnvFile(name) ? envFile : join(plan.cwd, name), join(cwd, name));
+    linkProject(plan.cwd, cwd, envFile);
     const PATH = [join(plan.cwd, "node_modules", ".bin"), dirname(process.execPath), process.env["PATH"]].join(
       delimiter,
     );

@@ -3,6 +3,7 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Sim } from "../api.ts";
 import type { Host } from "../model.ts";
 import type { SimWorld } from "../world/sim-world.ts";
+import { Absences } from "./absences.ts";
 import { parseBody } from "./client.ts";
 import type { Row } from "./effects.ts";
 
@@ -24,11 +25,15 @@ export class OutsideServices {
   /** Databases that the service tried to reach, but that aren't running. */
   readonly missing = new Set<string>();
   readonly stubbed = new Set<string>();
+  readonly absences = new Absences();
+  /** The IDs that fakes gave to new objects, such as `pi_1`. Those from earlier requests are ordinary data. */
+  readonly issuedIds = new Set<string>();
   /** Protocols that have no stand-in. Their connections are refused. */
   readonly unsupported = new Set<string>();
   readonly #fakes: Fakes;
   readonly #running = new Map<string, Server>();
   #writes = new Map<string | number, Row>();
+  #isSetUp = false;
 
   constructor(fakes: Fakes) {
     this.#fakes = fakes;
@@ -41,6 +46,7 @@ export class OutsideServices {
   /** Returns a function that restores the current state, or `undefined` if a fake may hold some of it. */
   save(): (() => void) | undefined {
     const saved = [...this.#writes];
+    this.#isSetUp = true;
     if (this.#running.size > 0) return undefined;
     return () => {
       this.#running.clear();
@@ -51,9 +57,11 @@ export class OutsideServices {
   async start(sim: Sim, world: SimWorld): Promise<void> {
     this.#running.clear();
     this.#writes.clear();
+    this.#isSetUp = false;
     await sim.host("stubs", () => createServer((...call) => this.#handle(...call)).listen(80), { stable: true });
     const listener = world.hosts.get("stubs")!.listeners.get(80)!;
     const databases = new Set(world.hosts.keys());
+    world.isAbsent = (name) => this.absences.allow(name);
     world.route = (from, to, port): Host => {
       if (from.name === "test" || to.usedPorts.has(port)) return to;
       const database = databaseHosts[port];
@@ -93,7 +101,19 @@ export class OutsideServices {
       request.on("end", () => response.setHeader("content-type", "application/json").end("{}"));
       return;
     }
+    if (method === "POST") this.#recordId(response, () => url + Buffer.concat(chunks).toString());
     if (!this.#running.has(host)) this.#running.set(host, create());
     this.#running.get(host)!.emit("request", request, response);
+  }
+
+  /** A fake counts the same way in every run, so comparing fault-free runs doesn't reveal its IDs. */
+  #recordId(response: ServerResponse, readRequest: () => string): void {
+    const end = response.end.bind(response) as (...args: unknown[]) => ServerResponse;
+    response.end = (...args: unknown[]) => {
+      const { id } = Object(parseBody(String(args[0]))) as { id?: unknown };
+      const isIssued = typeof id === "string" && /\d/.test(id) && /[a-z]/i.test(id) && !readRequest().includes(id);
+      if (isIssued) this.issuedIds[this.#isSetUp ? "add" : "delete"](id);
+      return end(...args);
+    };
   }
 }

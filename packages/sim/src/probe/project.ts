@@ -9,6 +9,7 @@ import type { Plan, Variables } from "./types.ts";
 
 interface Manifest {
   readonly main?: string;
+  readonly nodemonConfig?: unknown;
   readonly scripts?: Variables;
   readonly dependencies?: Variables;
 }
@@ -43,11 +44,23 @@ function readManifest(cwd: string): Manifest {
 const findEntry = (cwd: string, path: string): string | undefined =>
   ["", ".js", ".ts", "/index.js", "/index.ts"].map((end) => path + end).find((file) => isFile(resolve(cwd, file)));
 
+const runners = /^(node|nodemon|tsx|ts-node(-dev)?|babel-node|npm|yarn|pnpm)$/;
+const takesValue =
+  /^(-[rwiexdPC]|--(require|import|(experimental-)?loader|env-file(-if-exists)?|conditions|max[-_]old[-_]space[-_]size|title|ignore|ext|exec|delay|config|signal|project|tsconfig|presets|extensions))$/;
+
+function hasNodemonCommand(cwd: string, { nodemonConfig }: Manifest, args: readonly string[]): boolean {
+  const file = join(cwd, "nodemon.json");
+  const config = isFile(file) ? readFileSync(file, "utf8") : JSON.stringify(nodemonConfig ?? {});
+  return /"(exec|script)"/.test(config) || args.some((word) => /^(-x$|--exec|--config)/.test(word));
+}
+
 /** Follows a script to the file that its last command runs. */
 function readScript(cwd: string, manifest: Manifest, name: string, depth = 0): Start | undefined {
-  const words = splitCommands(manifest.scripts?.[name] ?? "")?.at(-1) ?? [];
-  const runner = words.findIndex((word) => /^(node|nodemon|tsx|ts-node(-dev)?|babel-node|npm|yarn|pnpm)$/.test(word));
-  if (runner < 0 || depth > 5) return undefined;
+  const commands = splitCommands(manifest.scripts?.[name] ?? "") ?? [];
+  const words = commands.at(-1) ?? [];
+  const runner = words.findIndex((word) => runners.test(word));
+  // After a cd, the same path could name another file.
+  if (runner < 0 || depth > 5 || commands.some(([first]) => first === "cd")) return undefined;
   const env = parseEnv(
     words
       .slice(0, runner)
@@ -59,12 +72,15 @@ function readScript(cwd: string, manifest: Manifest, name: string, depth = 0): S
     const inner = readScript(cwd, manifest, rest.find((word) => word !== "run") ?? "", depth + 1);
     return inner && { ...inner, env: { ...env, ...inner.env } };
   }
-  for (const [index, word] of rest.entries()) {
-    if (word.startsWith("-") || /^(-r|--(require|import|loader|watch|env-file))$/.test(rest[index - 1] ?? "")) continue;
-    const entry = findEntry(cwd, word === "." ? (manifest.main ?? "index") : word);
-    if (entry !== undefined) return { entry, env, args: rest.slice(index + 1) };
-  }
-  return undefined;
+  // Node's --watch is a flag, but nodemon's takes a directory.
+  const isValue = (option = ""): boolean =>
+    takesValue.test(option) || (option === "--watch" && words[runner] === "nodemon");
+  const index = rest.findIndex((word, at) => !word.startsWith("-") && word !== "watch" && !isValue(rest[at - 1]));
+  // Without a file, nodemon runs the package's main file, unless its config names a command.
+  const isBare = index < 0 && words[runner] === "nodemon" && !hasNodemonCommand(cwd, manifest, rest);
+  const path = isBare ? "." : rest[index];
+  const entry = path && findEntry(cwd, path === "." ? (manifest.main ?? "index") : path);
+  return entry ? { entry, env, args: isBare ? [] : rest.slice(index + 1) } : undefined;
 }
 
 function findStart({ cwd, entry, args }: ProjectFlags, manifest: Manifest): Start {
@@ -75,7 +91,7 @@ function findStart({ cwd, entry, args }: ProjectFlags, manifest: Manifest): Star
   const start = readScript(cwd, manifest, "start");
   if (start !== undefined) return { ...start, args: [...start.args, ...args] };
   const script = manifest.scripts?.["start"];
-  const problem = script === undefined ? "There's no start script here" : `"${script}" doesn't run a file that exists`;
+  const problem = script === undefined ? "There's no start script here" : `Can't find the file that "${script}" runs`;
   throw new UserError(`${problem}. Build the project, or name the entry file: fieldbook probe server.js requests.http`);
 }
 

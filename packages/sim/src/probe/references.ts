@@ -44,10 +44,10 @@ export class References {
   /** The request whose credentials expire, and so are renewed before each script. */
   #expiring: Step | undefined;
 
-  constructor(bench: Bench, plan: Plan) {
+  constructor(bench: Bench, plan: Plan, issuedIds: ReadonlySet<string>) {
     this.#bench = bench;
     this.#plan = plan;
-    this.normalizer = new Normalizer(plan.ignore);
+    this.normalizer = new Normalizer(plan.ignore, issuedIds);
   }
 
   attempt<Value>(script: Script<Value>, isFresh = false): Promise<Attempt<Value>> {

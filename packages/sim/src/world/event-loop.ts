@@ -23,7 +23,8 @@ export interface LoopOptions {
 const { setImmediate, setTimeout, clearTimeout } = globalThis;
 const maxRealMs = 120_000;
 const maxTurnsWithoutProgress = 200_000;
-const maxClockReads = 2_000_000;
+/** jsdom 19 calibrates its clock with 4 million reads, unless the time changes. */
+const maxClockReads = 8_000_000;
 /** A chain of immediates lets one virtual millisecond pass this often, so that it can't starve timers. */
 const immediatesPerMs = 100;
 

@@ -11,6 +11,7 @@ import { useTempDir } from "../../fieldbook.fixture.ts";
 
 const { dir, writeTempFile } = useTempDir();
 const service = join(import.meta.dirname, "testdata/service.mjs");
+const quirky = join(import.meta.dirname, "testdata/quirky.mjs");
 const shop = join(import.meta.dirname, "../../../../../docs/examples/sim");
 const schema = `create table notes (id serial, text text, at timestamptz default now()); create table ticks (id serial);
   create table stock (count int); insert into stock values (0)`;
@@ -46,6 +47,44 @@ describe("without a database", { timeout: 290_000 }, () => {
     const { exitCode, stdout } = await probe("fixed", files, join(shop, "fixed.mjs"));
     expect(stdout).toMatch(/Tried 8 of 8 cases.*isn't proof/s);
     expect(exitCode).toBe(0);
+  });
+
+  it("gets through a quirky startup and sign-in, and waits for late work", async () => {
+    const signIn = `# @setup\n# @name login\n${post("login")}# @setup\n${post("{{login.response.body.$.next}}")}`;
+    const given = { "requests.http": signIn + post("late"), ".env.example": "CALIBRATE=1" };
+    const { exitCode, stdout } = await probe("quirky", given, quirky);
+    expect(stdout).toContain("Not available at startup: git rev-parse HEAD, git describe, .pm2/interactor.sock");
+    expect(exitCode, stdout).toBe(0);
+  });
+
+  it.each([
+    ["command", { ".env.example": "COMMAND=ffmpeg -version" }, "add --ignore ffmpeg"],
+    ["rejected", { "requests.http": `# @setup\n${post("login", "late")}` }, 'POST /login got "403"'],
+  ])("has no verdict if the setup is incomplete: %s", async (name, given, reason) => {
+    const { exitCode, stdout } = await probe(name, { "requests.http": post("late"), ...given }, quirky);
+    expect(stdout).toContain(reason);
+    expect(exitCode).toBe(2);
+  });
+
+  const fake = `import { createServer } from "node:http";
+    export const createFake = (count = 0) =>
+      createServer((request, response) => request.on("end", () => response.end(\`{"id":"pi_\${++count}"}\`)));`;
+  const customers = ["a", "b"].map((name) => `# @setup\n# @name ${name}\n${post("customer")}`).join("");
+
+  it.each([
+    ["a crash despite source-map-support", post("crash"), "crash POST /crash"],
+    ["a double charge without a false loss", post("pay"), "duplicate POST /pay (pay.example)"],
+    ["a duplicate after a long backoff", post("again"), "duplicate POST /again (sms.example)"],
+    [
+      "a mix-up of a fake's earlier IDs",
+      `${customers}POST /bill?{{a.response.body.id}}&{{b.response.body.id}}`,
+      "lost POST /bill (ledger.example)",
+    ],
+  ])("reports %s", async (name, requests, key) => {
+    const given = { "requests.http": requests, "fake.mjs": fake };
+    const { keys, stdout } = await probe(name, given, "--fake", "pay.example=fake.mjs", quirky);
+    const failed = keys.filter((found) => found.startsWith("failed"));
+    expect(failed, stdout).toEqual([`failed ${key}`]);
   });
 
   it("shows the error of a service that can't start", async () => {
@@ -101,15 +140,20 @@ describe.skipIf(spawnSync("postgres", ["--version"]).status !== 0)(
       const { port } = listener.address() as AddressInfo;
       const files = {
         "requests.http": post("noop"),
-        ".env": `DATABASE_URL=postgres://me@127.0.0.1:${port}/real\nHOOK_URL=http://127.0.0.1:${port}/\n`,
+        ".env": `DATABASE_URL=postgres://me@127.0.0.1:${port}/real\nHOOK_URL=http://127.0.0.1:${port}/\nPGSERVICE=undefined-service\n`,
+        "db/.env": `HOOK_URL=http://127.0.0.1:${port}/\n`,
+        "db/check.sh": `for file in "$(dirname "$(readlink -f "$0")")/../.env" db/.env; do
+          . "$file" && test "$HOOK_URL" = http://blocked.invalid/ || exit 1; done
+          test -n "$(find schema.sql -type f)"`,
         "migrate.cjs": `const { parseEnv } = require("node:util");
         const env = parseEnv(require("node:fs").readFileSync(__dirname + "/.env", "utf8"));
         require("node:assert").equal(env.DATABASE_URL, process.env.DATABASE_URL);
-        require("node:net").connect(${port}, "127.0.0.1").on("connect", () => process.exit(1)).on("error", () => {});`,
+        require("node:net").connect(${port}, "127.0.0.1").on("connect", () => process.exit(1))
+          .on("error", ({ code }) => require("node:assert").equal(code, "ECONNREFUSED"));`,
       };
       try {
         const migrate =
-          'node migrate.cjs && . ./.env && psql "$DATABASE_URL" -f schema.sql && test "$HOOK_URL" = http://blocked.invalid/';
+          'node migrate.cjs && sh db/check.sh && . ./.env && psql "$DATABASE_URL" -f schema.sql && test "$HOOK_URL" = http://blocked.invalid/';
         const { exitCode, stdout } = await probe("env", files, "--migrate", migrate, service);
         expect(stdout).toContain("No verdict for POST /noop: it changed nothing");
         expect([exitCode, connections]).toEqual([2, 0]);

@@ -1,0 +1,50 @@
+// Does what real services and their dependencies do at startup, and has no database.
+import { exec, execSync } from "node:child_process";
+import { createServer } from "node:http";
+import { connect } from "node:net";
+import { promisify } from "node:util";
+
+const expectMissing = (error) => {
+  if (error.code !== "ENOENT") throw error;
+};
+await (async () => execSync("git rev-parse HEAD"))().catch(expectMissing);
+await promisify(exec)(process.env.COMMAND ?? "git describe").catch(expectMissing);
+await new Promise((_resolve, reject) => connect(".pm2/interactor.sock").on("error", reject)).catch(expectMissing);
+// Like jsdom 19.
+for (let left = process.env.CALIBRATE ? 4_100_000 : 0; left > 0; left--) Date.now();
+// Like source-map-support.
+const { emit } = process;
+process.emit = (...args) => (args[0] === "uncaughtException" ? process.exit(1) : emit.apply(process, args));
+
+const post = (url, body) => fetch(url, { method: "POST", body, headers: { "idempotency-key": "1" } });
+const routes = {
+  "/login": (response) => response.writeHead(403).write('{"next":"terms"}'),
+  "/terms": () => {},
+  "/crash": () => void post("http://mail.example/").catch((error) => process.nextTick(() => { throw error; })),
+  // Like a queue that redelivers a stalled job.
+  "/late": () => void post("http://mail.example/").catch(() => setTimeout(routes["/late"], 90_000)),
+  // Like a job with a long backoff.
+  "/again": () => void fetch("http://sms.example/", { method: "POST" }).catch(() => setTimeout(routes["/again"], 90_000)),
+  async "/customer"(response) {
+    response.write(await (await fetch("http://pay.example/", { method: "POST" })).text());
+  },
+  // If the lookup fails, it bills the wrong customer.
+  async "/bill"(_response, [wrong, right]) {
+    await post("http://ledger.example/", await fetch("http://crm.example/").then(() => right, () => wrong));
+  },
+  async "/pay"() {
+    const charge = () => fetch("http://pay.example/", { method: "POST" }).then((response) => response.json());
+    const { id } = await charge().catch(charge);
+    await post("http://ledger.example/", id);
+  },
+};
+
+createServer(async (request, response) => {
+  try {
+    const [path, ...ids] = request.url.split(/[?&]/);
+    await routes[path](response, ids);
+  } catch {
+    response.statusCode = 500;
+  }
+  response.end();
+}).listen(Number(process.env.PORT), "127.0.0.1");

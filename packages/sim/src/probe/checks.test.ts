@@ -1,0 +1,54 @@
+import { expect, it } from "vitest";
+import { Absences } from "./absences.ts";
+import { judgeFault } from "./checks.ts";
+import { Normalizer } from "./effects.ts";
+import type { Row } from "./effects.ts";
+
+/** Judges an acknowledged request that added `actual` instead of `expected`. */
+function judge(expected: Row[], actual: Row[]) {
+  const response = { status: 200 };
+  const good = {
+    responses: [response],
+    effect: { added: expected, removed: [] },
+    calls: [],
+    foregroundCalls: 0,
+    held: 0,
+  };
+  const run = { response, effect: { added: actual, removed: [] }, held: 0, wasResent: false };
+  return judgeFault(new Normalizer([], new Set(["pi_1", "pi_2"])), good, run);
+}
+
+it.each([
+  ["paid", ["duplicate (pay)"]],
+  ["failed", ["duplicate (pay)", "lost (orders)"]],
+])("masks a fake's IDs, but not the rest of the row: %s", (status, keys) => {
+  const charge: Row = ["pay", { call: "POST /charges" }];
+  const alarms = judge(
+    [charge, ["orders", { intent: "pi_1", status: "paid" }]],
+    [charge, charge, ["orders", { intent: "pi_2", status }]],
+  );
+  expect(alarms.map(({ check, detail }) => `${check} ${detail}`)).toEqual(keys);
+});
+
+it("shows a difference among many rows, in a null field, or at the end of a long value", () => {
+  const same = Array.from({ length: 300 }, (_item, id): Row => ["tags", { id }]);
+  const job = (processed: unknown, end: string): Row => ["jobs", { about: "x", processed, text: "a".repeat(99) + end }];
+  const [alarm] = judge([...same, job("2033-05-18T03:33:20Z", "1")], [...same, job(null, "2")]);
+  const rest = "(and the changes that every run makes)";
+  expect(alarm!.states.map(({ changes }) => changes)).toEqual([
+    [`+ jobs processed="*" text=...${"a".repeat(20)}1" about="x"`, rest],
+    [`+ jobs processed=null text=...${"a".repeat(20)}2" about="x"`, rest],
+  ]);
+});
+
+it("has no verdict for a missing command or socket, unless it's harmless or ignored", () => {
+  const absences = Object.assign(new Absences(), { isStarting: true });
+  const names = ["git rev-parse HEAD", "/app/.pm2/rpc.sock", "ffmpeg -version", "/app/redis.sock", "git log && make"];
+  for (const name of names) absences.allow(name);
+  absences.isStarting = false;
+  expect([absences.allow("git rev-parse HEAD"), absences.allow("sendmail")]).toEqual([true, false]);
+  expect(absences.listUnknown(["ffmpeg"]).map((reason) => /--ignore (\S+)/.exec(reason)![1])).toEqual([
+    "redis.sock",
+    "git",
+  ]);
+});
