@@ -7,6 +7,7 @@ import { postgres, redis, simulate } from "../index.ts";
 import type { DatabaseMode, PostgresDatabase, SimTest } from "../index.ts";
 import { hasProgram } from "../programs.fixture.ts";
 import { buildFrame } from "./postgres-wire.ts";
+import { encode } from "./redis-wire.ts";
 
 /** Passes only if identical runs match byte for byte. */
 async function check(test: SimTest): Promise<void> {
@@ -202,3 +203,16 @@ it.skipIf(!hasProgram("redis-server")).each(modes)(
     expect(summary).toMatchObject({ warnings: [], warmRuns: 2, databaseMode: mode });
   },
 );
+
+it.skipIf(!hasProgram("redis-server"))("gives no verdict on keyspace notifications (needs redis-server)", async () => {
+  const cache = await redis();
+  onTestFinished(() => cache.stop());
+  for (const pattern of ["__keyevent@0__:expired", "__key*__:*"]) {
+    const run = check(async (sim) => {
+      await sim.attach("cache", cache);
+      net.connect(6379, "cache").write(encode(["PSUBSCRIBE", pattern]));
+      await sim.sleep(1000);
+    });
+    await expect(run).rejects.toThrow("keyspace notifications");
+  }
+});
