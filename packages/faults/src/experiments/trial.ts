@@ -106,6 +106,26 @@ export function blockCalls(
   return requireFault(trial, action, linger, getHangWait(trial.config));
 }
 
+/**
+ * Unfreezes the dependency and waits until two requests in a row reach it. Every round then starts with a warm
+ * connection, so the same position means the same write.
+ */
+export async function restore({ instance, link, sample, config }: Trial): Promise<void> {
+  link.release?.();
+  const end = performance.now() + 2 * config.wait;
+  for (let streak = 0; streak < 2 && instance.exit === undefined;) {
+    if (performance.now() > end) {
+      const summary = "Calls didn't resume after the first fault, so the rest weren't tested.";
+      throw new Inconclusive(summary, "If a circuit breaker stays open longer, raise --wait.");
+    }
+    const firstCall = link.calls.length;
+    const { ok } = await instance.client.send(sample, config.wait);
+    if (!ok) await instance.client.logIn(config.wait);
+    await sleep(100);
+    streak = ok && link.calls.length > firstCall ? streak + 1 : 0;
+  }
+}
+
 /** Explains a failed control: the same load without the fault. */
 export function explainControlFailure(load: string, requests: readonly RequestRecord[], trial: Trial): Inconclusive {
   const failed = requests.filter(({ ok }) => !ok);

@@ -1,5 +1,4 @@
 /** The timeout experiment for TCP, where the first write is often a handshake or a pool's ping, not the query. */
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Verdict } from "../finding.ts";
 import type { Exchange } from "../records.ts";
 import type { Conditions } from "../verdicts/conditions.ts";
@@ -7,29 +6,9 @@ import { createCrashVerdict } from "../verdicts/conditions.ts";
 import { checkHang, combineWrites, isFastSuccess } from "../verdicts/timeouts.ts";
 import { observeHang } from "./calls.ts";
 import type { Trial } from "./trial.ts";
-import { blockCalls, Inconclusive } from "./trial.ts";
+import { blockCalls, Inconclusive, restore } from "./trial.ts";
 
 const maxWrites = 50;
-
-/**
- * Unfreezes the dependency and waits until two requests in a row reach it. Every round then starts with a warm
- * connection, so the same position means the same write.
- */
-async function restore({ instance, link, sample, config }: Trial): Promise<void> {
-  link.release?.();
-  const end = performance.now() + 2 * config.wait;
-  for (let streak = 0; streak < 2 && instance.exit === undefined;) {
-    if (performance.now() > end) {
-      const summary = "Calls didn't resume after a hung write, so later writes weren't tested.";
-      throw new Inconclusive(summary, "If a circuit breaker stays open longer, raise --wait.");
-    }
-    const firstCall = link.calls.length;
-    const { ok } = await instance.client.send(sample, config.wait);
-    if (!ok) await instance.client.logIn(config.wait);
-    await sleep(100);
-    streak = ok && link.calls.length > firstCall ? streak + 1 : 0;
-  }
-}
 
 /** Freezes the dependency after `passed` writes. Returns undefined if the request ends before another write. */
 async function observeLaterHang(trial: Trial, passed: number): Promise<Exchange | undefined> {

@@ -1,4 +1,5 @@
 import type { TcpSocket } from "@fieldbook/harness";
+import { relative } from "node:path";
 import { describe, expect, it } from "vitest";
 import { resolveConfig } from "../config/resolve.ts";
 import { hashIdempotencyKey, formatCallName } from "./describe-call.ts";
@@ -7,6 +8,7 @@ import { assertNoOutsideConnection, findListener, warnIfExposed } from "./guards
 import { findLauncher, planLaunch } from "./launch.ts";
 import type { Session } from "./session.ts";
 import { buildRequest, emptySession, updateSession } from "./session.ts";
+import { createTrust } from "./trust.ts";
 
 describe("the socket guards", () => {
   const socket = (state: TcpSocket["state"], local: string, port: number, remote: string): TcpSocket => ({
@@ -114,4 +116,17 @@ dependencies: { DB_URL: "redis://localhost/1" }`;
   expect([args[1], env["LISTEN"]]).toEqual(["exec env -u PORT npm start", "127.0.0.1:80"]);
   expect(files).toEqual({ "a.conf": "redis://127.0.0.1:81/1 81 $host $PORTS /dir" });
   expect(findLauncher(config)).toBe("npm");
+});
+
+it("gives PHP's curl the CA in an .ini file, and keeps PHP's own .ini directory", () => {
+  const text = "start: php\nrequests: GET /\ndependencies: { API_URL: { tls: true } }";
+  const config = resolveConfig({ path: "faults.yaml", text }, {});
+  const { env } = planLaunch(config, { port: 80, dir: "/dir", linkPorts: [81] });
+  const { files } = createTrust(config);
+  const [defaultDir, addedDir] = env["PHP_INI_SCAN_DIR"]!.split(":");
+  expect([defaultDir, files[relative("/dir", `${addedDir!}/ca.ini`)]]).toEqual([
+    "",
+    'curl.cainfo="${SSL_CERT_FILE}"\n',
+  ]);
+  expect(files[relative("/dir", env["SSL_CERT_FILE"]!)]).toContain("BEGIN CERTIFICATE");
 });

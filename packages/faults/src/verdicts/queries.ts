@@ -8,6 +8,8 @@ import { createCrashVerdict, createInconclusiveVerdict, discardIfStalled } from 
 
 /** The delay per round trip, as a fraction of the deadline. Three round trips fit, and four clearly don't. */
 export const delayShare = 0.3;
+/** The sum of a request's shorter delays, as a fraction of the deadline. */
+export const totalDelayShare = 1.3;
 
 export interface SlowQueryObservation {
   readonly request: RequestRecord;
@@ -36,9 +38,9 @@ export function checkSlowQueries(
   }
   if (typeof request.outcome !== "number")
     return [{ check, result: "unknown", summary, hint: "Check the service's log.", facts }];
-  if (request.ok) return [{ check, result: "noted", summary: `${summary} It didn't have to give up.`, facts }];
+  if (request.ok) return [{ check, result: "noted", summary: `${summary} That's still in time.`, facts }];
   // A stall can trip a timeout on one query that the delay alone wouldn't.
-  return [discardIfStalled({ check, result: "passed", summary, facts }, conditions, delay / 10)];
+  return [discardIfStalled({ check, result: "passed", summary, facts }, conditions, (delayShare * deadline) / 10)];
 }
 
 export interface LostCommitObservation {

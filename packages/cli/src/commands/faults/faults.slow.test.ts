@@ -170,6 +170,17 @@ it("slows a database down, and loses its reply to COMMIT", async () => {
   expect(findings[1]!.summary).toContain("commits 1 more transaction: 200");
 });
 
+it.each([
+  ["queryTimeouts", /^failed: When each round trip takes 260 ms longer/],
+  ["preforkQueries", /^failed: .*worker process/],
+  ["requestTimeout", /^(passed|unknown: This machine stalled)/],
+])("only passes slow-query for a limit on the whole request: %s", async (mode, expected) => {
+  const port = await listen(createServer((socket) => void socket.on("error", () => socket.destroy()).pipe(socket)));
+  const config = writeConfig(mode, `requests: GET /\ndependencies: { API_URL: ${port} }\ndeadline: 2 s`);
+  const [finding] = await runForFindings(config, "--only", "slow-query");
+  expect(`${finding!.result}: ${finding!.summary}`).toMatch(expected);
+});
+
 it("fails a client that keeps using a silent HTTP/2 connection", async () => {
   const config = writeConfig("http2", "requests: GET /\ndependencies: { API_URL: { tls: true } }\nwait: 1 s");
   expectResults(await runForFindings(config, "--only", "half-open"), { "api half-open": "failed" });

@@ -14,6 +14,21 @@ const callApi = async (path = "/items", options = {}) => {
   await response.text();
   if (!response.ok) throw new Error(`The API returned ${response.status}`);
 };
+const runQueries = async (getSignal) => {
+  const connection = connect(Number(API_URL), "127.0.0.1").on("error", console.error);
+  try {
+    for (let sent = 0; sent < 10; sent += 1) {
+      connection.write("query");
+      await once(connection, "data", { signal: getSignal() });
+    }
+  } finally {
+    connection.destroy();
+  }
+};
+const killIfStuck = (response, work) => {
+  const timer = setTimeout(() => response.writeHead(500).end(() => process.exit(1)), 1500);
+  return work.finally(() => clearTimeout(timer));
+};
 const sessions = new Set();
 let isUplinkDown = false;
 let socket;
@@ -62,10 +77,7 @@ const modes = {
     await text(session.request({}, { signal: AbortSignal.timeout(500) }));
   },
   // Has no timeout. Like Gunicorn's, a worker that's stuck sends a 500 as it dies.
-  async prefork(_request, response) {
-    const timer = setTimeout(() => response.writeHead(500).end(() => process.exit(1)), 1500);
-    await callApi().finally(() => clearTimeout(timer));
-  },
+  prefork: (_request, response) => killIfStuck(response, callApi()),
   // Has the same workers, and a real timeout.
   preforkWithTimeout: () => callApi("/items", { signal: AbortSignal.timeout(1000) }),
   // Runs a five-statement transaction with no overall deadline, and runs it again after any error.
@@ -80,6 +92,14 @@ const modes = {
     };
     await run().catch(run);
   },
+  // Has a timeout for each of its ten queries, but none for the request.
+  queryTimeouts: () => runQueries(() => AbortSignal.timeout(500)),
+  requestTimeout() {
+    const signal = AbortSignal.timeout(1200);
+    return runQueries(() => signal);
+  },
+  // Has no timeout, but its worker is killed before the deadline.
+  preforkQueries: (_request, response) => killIfStuck(response, runQueries(() => undefined)),
   // Responds first and makes the call afterward.
   worker: () => void setImmediate(() => void callApi().catch(console.error)),
   // Reports a failure inside a 200 that never ends.
