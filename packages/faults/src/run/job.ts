@@ -112,7 +112,8 @@ export async function runJob({ experiment, edge }: Job, instance: Instance, cont
   try {
     if (countFailed(control) > 0) throw explainControlFailure("at a light load", control, trial);
     const observed = await accountForWorkers(await run(trial, measureConditions), trial);
-    const cpuWait = measureCpuWait();
+    // A killed worker's replacement waits for a CPU as it starts, which can't explain the kill.
+    const cpuWait = trial.workers.hasExited() && !trial.workers.isRecycling ? 0 : measureCpuWait();
     const agent = link.calls.findLast(
       (call) => call.agent !== undefined && call.name === (edge.call ?? call.name),
     )?.agent;
