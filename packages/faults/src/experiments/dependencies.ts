@@ -193,6 +193,8 @@ async function findSafeConcurrency(trial: Trial): Promise<number> {
 export async function observeShutdown(trial: Trial): Promise<ShutdownObservation> {
   const { instance, config } = trial;
   const count = await findSafeConcurrency(trial);
+  // A goodbye message from the control would count as a request that the service has started.
+  await settleCalls(trial);
   let signaledAt = 0;
   let waitingCalls = 0;
   const requests = await holdCalls(trial, count, async (held) => {

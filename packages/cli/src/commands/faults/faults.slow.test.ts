@@ -215,6 +215,12 @@ it("sends the configured stop signal", async () => {
   ]);
 });
 
+it("doesn't fail a shutdown that only drops queued requests", async () => {
+  const port = await listen(createServer((socket) => void socket.on("error", () => socket.destroy()).pipe(socket)));
+  const config = writeConfig("serial", `requests: GET /\ndependencies: { API_URL: ${port} }`);
+  expectResults(await runForFindings(config, "--only", "shutdown"), { "service shutdown": "noted" });
+});
+
 it("leaves no process behind after SIGKILL", async () => {
   const pidFile = writeTempFile("pids", "");
   const config = writeConfig(

@@ -31,6 +31,8 @@ const killIfStuck = (response, work) => {
 };
 const sessions = new Set();
 let isUplinkDown = false;
+let isStopping = false;
+let queue = Promise.resolve();
 let socket;
 let session;
 
@@ -100,6 +102,16 @@ const modes = {
   },
   // Has no timeout, but its worker is killed before the deadline.
   preforkQueries: (_request, response) => killIfStuck(response, runQueries(() => undefined)),
+  // Like Django on a sync worker, handles one request at a time, and says goodbye to the database after responding.
+  serial: (_request, response) =>
+    (queue = queue.then(async () => {
+      const connection = connect(Number(API_URL), "127.0.0.1").on("error", console.error);
+      connection.write("query");
+      await once(connection, "data");
+      await new Promise((resolve) => response.end(resolve));
+      if (isStopping) process.exit(0);
+      setTimeout(() => connection.end("goodbye"), 50);
+    })),
   // Responds first and makes the call afterward.
   worker: () => void setImmediate(() => void callApi().catch(console.error)),
   // Reports a failure inside a 200 that never ends.
@@ -126,6 +138,7 @@ const server = createServer(async (request, response) => {
 });
 if (process.argv[2].startsWith("prefork") && cluster.isPrimary) cluster.on("exit", () => cluster.fork()).fork();
 else server.listen(Number(PORT ?? 0), "127.0.0.1");
+if (process.argv[2] === "serial") process.on("SIGTERM", () => (isStopping = true));
 process.on("SIGQUIT", () => server.close(() => process.exit(0)));
 if (PID_FILE !== undefined) writeFileSync(PID_FILE, `${process.pid}\n`, { flag: "a" });
 console.log("The test service is up");
