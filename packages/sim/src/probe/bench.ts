@@ -30,6 +30,7 @@ export interface Dependencies {
 export interface Tools {
   sleep(ms: number): Promise<void>;
   send(step: Step): Promise<Response>;
+  hasCredentials(step: Step): boolean;
   /** Repeats the requests that gave this one its credentials. Their writes don't count toward the effect. */
   signIn(step: Step): Promise<void>;
   watch(injection?: Injection, onFault?: () => void): readonly Call[];
@@ -171,6 +172,7 @@ export class Bench {
     return {
       sleep: (ms) => sim.sleep(ms),
       send: (step) => client.send(step),
+      hasCredentials: (step) => client.hasCredentials(step),
       signIn: async ({ headers }) => {
         const names = listReferences(headers);
         const sources = this.#earlier.filter(

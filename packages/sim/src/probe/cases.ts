@@ -99,7 +99,7 @@ async function runFault(
   const retried = await retryAsClient(tools, step, isOk, changes.length === 0);
   const repaired = await tools.settle();
   const last = isLost(retried, repaired) ? await tools.settle(redeliveryMs) : repaired;
-  return { ...run, retry: { response: retried, effect: last } };
+  return { ...run, retry: { response: retried, effect: last, hasCredentials: tools.hasCredentials(step) } };
 }
 
 export function listFaultCases(subject: Subject): Case[] {

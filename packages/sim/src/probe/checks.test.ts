@@ -1,11 +1,12 @@
 import { expect, it } from "vitest";
 import { Absences } from "./absences.ts";
 import { judgeFault } from "./checks.ts";
+import type { FaultRun } from "./checks.ts";
 import { Normalizer } from "./effects.ts";
 import type { Row } from "./effects.ts";
 
 /** Judges an acknowledged request that added `actual` instead of `expected`. */
-function judge(expected: Row[], actual: Row[]) {
+function judge(expected: Row[], actual: Row[], rest: Partial<FaultRun> = {}) {
   const response = { status: 200 };
   const good = {
     responses: [response],
@@ -14,7 +15,7 @@ function judge(expected: Row[], actual: Row[]) {
     foregroundCalls: 0,
     held: 0,
   };
-  const run = { response, effect: { added: actual, removed: [] }, held: 0, wasResent: false };
+  const run = { response, effect: { added: actual, removed: [] }, held: 0, wasResent: false, ...rest };
   return judgeFault(new Normalizer([], new Set(["pi_1", "pi_2"])), good, run);
 }
 
@@ -28,6 +29,17 @@ it.each([
     [charge, charge, ["orders", { intent: "pi_2", status }]],
   );
   expect(alarms.map(({ check, detail }) => `${check} ${detail}`)).toEqual(keys);
+});
+
+it("only blames a retry's 401 on credentials if the request has any", () => {
+  const user: Row = ["users", { name: "ann" }];
+  const signUp = (hasCredentials: boolean) =>
+    judge([user, ["carts", {}]], [user], {
+      response: { status: 500 },
+      retry: { response: { status: 401 }, effect: { added: [user], removed: [] }, hasCredentials },
+    });
+  expect(signUp(false)).toMatchObject([{ check: "partial", detail: "(carts)" }]);
+  expect(() => signUp(true)).toThrow("the retry got 401");
 });
 
 it("shows a difference among many rows, in a null field, or at the end of a long value", () => {

@@ -21,7 +21,7 @@ export interface FaultRun {
   readonly held: number;
   /** Whether the service sent the faulted call more often than it does without a fault. */
   readonly wasResent: boolean;
-  readonly retry?: { readonly response: Response; readonly effect: Effect };
+  readonly retry?: { readonly response: Response; readonly effect: Effect; readonly hasCredentials: boolean };
 }
 
 export type RaceRun = Pick<Reference, "responses" | "effect">;
@@ -65,7 +65,9 @@ export function judgeFault(normalizer: Normalizer, good: Reference, run: FaultRu
   } else if (retry) {
     const { status } = retry.response;
     if (status === 429) throw new NoVerdictError("the retry was rate limited. Raise the service's limit with --env.");
-    if (status === 401) throw new NoVerdictError("the retry got 401. Add a sign-in request that can be repeated.");
+    // Without credentials, a 401 is an ordinary rejection, such as a sign-up's "email taken."
+    if (status === 401 && retry.hasCredentials)
+      throw new NoVerdictError("the retry got 401. Add a sign-in request that can be repeated.");
     const [unfinished, difference] = [subtract(expected, retried!), differ(expected, retried!)];
     if (status === "hung" || (actual.length === 0 && !isOk(retry.response)))
       add("stuck", `still fails (${status}) after the faults have ended`, "(no recovery)");

@@ -1,7 +1,7 @@
 // Sends the user's requests from inside the simulation.
 import { request } from "node:http";
 import { NoVerdictError } from "../errors.ts";
-import { responseReference } from "./requests-file.ts";
+import { listReferences, responseReference } from "./requests-file.ts";
 import type { Response, Step } from "./types.ts";
 
 export const hangMs = 120_000;
@@ -47,6 +47,12 @@ export class Client {
       const [pair = ""] = cookie.split(";");
       this.#cookies.set(pair.split("=")[0]!, pair);
     }
+  }
+
+  /** Returns whether the request carries anything that could expire. */
+  hasCredentials(step: Step): boolean {
+    const hasHeader = step.headers.some(([name]) => /auth|cookie|token|session|jwt|key/.test(name));
+    return hasHeader || this.#cookies.size > 0 || listReferences(step).length > 0;
   }
 
   send(step: Step): Promise<Response> {
