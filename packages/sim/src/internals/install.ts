@@ -13,6 +13,7 @@ import { installGuards } from "./guards.ts";
 import { installRemovableGlobals } from "./host-globals.ts";
 import { hasHttpMocks, installHttpPools } from "./http-pools.ts";
 import { installOutput } from "./output.ts";
+import { installPasswordHashes } from "./password-hashes.ts";
 import { installProcess } from "./process.ts";
 import { installRandom } from "./random.ts";
 import { installSockets } from "./sockets.ts";
@@ -67,6 +68,7 @@ function install(): string | undefined {
     installClocks();
     installRandom();
     installThreadPool();
+    installPasswordHashes();
     installFiles();
     installOutput();
     installSockets();

@@ -7,7 +7,7 @@ import type { SimProcess } from "../model.ts";
 import { listMethods, patch, prototypeOf, wrap } from "./patch.ts";
 import type { Callable } from "./patch.ts";
 
-const workMicros = 50;
+export const workMicros = 50;
 let cancelLatest: (() => void) | undefined;
 
 /** Native code calls `request[key]` when it's done. It gets a function that only stores the result for an event. */

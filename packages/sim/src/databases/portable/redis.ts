@@ -3,8 +3,8 @@ import { epochMs } from "../../internals/clocks.ts";
 import type { Delivery, Rollback } from "../../model.ts";
 import type { Link } from "../lockstep.ts";
 import { RedisServer } from "../redis.ts";
-import { encode, send } from "../redis-wire.ts";
-import { disarmBlocking, expireKeys, RedisClock, splitCommands } from "./redis-clock.ts";
+import { disarmBlocking, encode, send, splitCommands } from "../redis-wire.ts";
+import { expireKeys, RedisClock } from "./redis-clock.ts";
 
 interface Connection {
   readonly id: string;
@@ -99,6 +99,10 @@ export class PortableRedis extends RedisServer {
       await this.#waitUntilIdle();
     }
     await this.#run();
+  }
+
+  protected override isTickDue(): boolean {
+    return [...this.#connections.values()].some(({ blocked }) => blocked && blocked.untilMicros <= this.nowMicros);
   }
 
   protected needsTicks(): boolean {
