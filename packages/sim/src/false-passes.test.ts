@@ -28,6 +28,18 @@ describe("replicas", () => {
   it.each([
     ["on first use", "", "(globalThis.state ??= { count: 0 })"],
     ["at startup", "await null; globalThis.state ??= { count: 0 }", "state"],
+    ["on process", "", "(process.state ??= { count: 0 })"],
+    ["by the test file's imports too", "", "(globalThis.imported ??= { count: 0 })"],
+    [
+      "by wrapping fetch",
+      "const inner = fetch; globalThis.fetch = Object.assign((url) => inner(url), { state: { count: 0 } })",
+      "fetch.state",
+    ],
+    [
+      "with defineProperties",
+      "global.state ?? Object.defineProperties(global, { state: { value: { count: 0 } } })",
+      "state",
+    ],
     [
       "with defineProperty",
       'const key = Symbol.for("state")',
@@ -38,12 +50,30 @@ describe("replicas", () => {
       "main.mjs": `import { createServer } from "node:http"; ${startup};
         createServer((_, response) => setImmediate(() => response.end(String(++${state}.count)))).listen(80);`,
     });
+    vi.stubGlobal("imported", { count: 7 });
+    onTestFinished(() => void vi.unstubAllGlobals());
     const test: SimTest = async (sim) => {
       await Promise.all([start(sim, "a"), start(sim, "b")]);
       expect([await get("http://a/"), await get("http://b/"), await get("http://a/")]).toEqual(["1", "1", "2"]);
+      expect(globalThis).toHaveProperty("imported.count", 7);
     };
     expect((await check(test, { faults: [] })).warnings).toEqual([]);
-    expect("state" in globalThis || Symbol.for("state") in globalThis).toBe(false);
+    expect("state" in globalThis || "state" in process || Symbol.for("state") in globalThis).toBe(false);
+    expect(globalThis).toHaveProperty("imported.count", 7);
+  });
+
+  it("get no verdict if they both use a global that the test added during the run", async () => {
+    const { start } = createProject({ "main.mjs": "globalThis.client ??= {}" });
+    const startAll =
+      (...names: string[]): SimTest =>
+      async (sim) => {
+        Reflect.set(globalThis, "client", {});
+        for (const name of names) await start(sim, name);
+      };
+    await check(startAll("a"));
+    await expect(check(startAll("a", "b"))).rejects.toThrow(
+      "No verdict: b used globalThis.client, which the test added",
+    );
   });
 
   it("get no verdict if they're function hosts that share a global", async () => {
@@ -75,11 +105,73 @@ describe("a test that proves nothing", () => {
   it.each([
     [500, ""],
     [401, ""],
-    [200, '{"errors":[{"message":"denied"}]}'],
+    [200, '{"data":null,"errors":[{"message":"denied"}]}'],
+    [200, '{"ok":false}'],
   ])("has no verdict if every response is a %i %s", async (status, body) => {
     const test = shop(status, body, ["auth", "pay"]);
     await expect(check(test, { faults })).rejects.toThrow("No verdict: every request from the test failed");
     await check(test, { faults, expectErrors: true });
+  });
+
+  /** Starts a shop that calls `auth` and then `respond`, and runs `act`. */
+  const withShop =
+    (respond: http.RequestListener, act: SimTest): SimTest =>
+    async (sim) => {
+      await serve(sim, "auth", () => "ok");
+      const handle: http.RequestListener = (...args) =>
+        void get("http://auth/")
+          .finally(() => respond(...args))
+          .catch(String);
+      await sim.host("shop", () => http.createServer(handle).listen(80));
+      await act(sim);
+    };
+  const post = () => fetch("http://shop/", { method: "POST", signal: AbortSignal.timeout(100_000) }).catch(String);
+  const rejectWrites: http.RequestListener = ({ method }, response) =>
+    response.writeHead(method === "GET" ? 200 : 401).end();
+
+  it.each<[string, SimTest]>([
+    ["request from the test", withShop(({ socket }) => socket.destroy(), post)],
+    ["request from the test", withShop(() => {}, post)],
+    ["write request from the test", withShop(rejectWrites, () => get("http://shop/").then(post))],
+    [
+      "HTTP request between hosts",
+      async (sim) => {
+        await sim.host("shop", () => http.createServer(rejectWrites).listen(80));
+        await sim.host("job", () => setTimeout(() => void post(), 100));
+        await sim.settle();
+      },
+    ],
+  ])("has no verdict if every %s fails, in case %#", (name, test) =>
+    expect(check(test, { faults })).rejects.toThrow(`No verdict: every ${name} failed`),
+  );
+
+  it("accepts a response that arrives during settle", () => {
+    const respond: http.RequestListener = (_request, response) => setTimeout(() => response.end(), 5000);
+    return check(
+      withShop(respond, (sim) => Promise.all([post(), sim.settle()])),
+      { faults },
+    );
+  });
+
+  it("has no verdict if a dependency is only checked at startup and read at the end", async () => {
+    const test: SimTest = async (sim) => {
+      await serve(sim, "pay", () => "0 charges");
+      await sim.host("ping", () => get("http://pay/health"));
+      await withShop((_request, response) => response.end(), post)(sim);
+      await sim.settle();
+      await get("http://pay/charges");
+    };
+    await expect(check(test, { faults })).rejects.toThrow("No verdict: nothing connected to pay");
+  });
+
+  it("has no verdict if its faults can't hit any host", async () => {
+    const test: SimTest = async (sim) => {
+      const options = { stable: true };
+      await sim.host("pay", () => http.createServer((_request, response) => response.end()).listen(80), options);
+      await sim.host("job", () => setTimeout(() => void get("http://pay/"), 100), options);
+      await sim.settle();
+    };
+    await expect(check(test, { faults: ["crash"] })).rejects.toThrow("No verdict: no fault was injected");
   });
 
   it("has no verdict if it never reaches a dependency", async () => {
@@ -103,12 +195,23 @@ describe("a crashed host", () => {
   it.each<[string, () => unknown]>([
     ["JSON", () => JSON.parse("{") as unknown],
     ["exited with code 1", () => setTimeout(() => process.exit(1), 300)],
+    ["exited with code 0", () => process.exit(0)],
     ["never listened again", () => {}],
   ])("fails the test if it can't restart: %s", (reason, fail) =>
     expect(check(restarting(fail, Infinity))).rejects.toThrow(
       new RegExp(`^app crashed and couldn't restart: .*${reason}`),
     ),
   );
+
+  it("fails the test if it's a worker that keeps giving up after a wait", async () => {
+    const test: SimTest = async (sim) => {
+      let starts = 0;
+      await sim.host("app", () => starts++ > 0 && setTimeout(() => process.exit(1), 10_000));
+      sim.crash("app");
+      await sim.settle(100);
+    };
+    await expect(check(test)).rejects.toThrow("app crashed and couldn't restart");
+  });
 
   it("may take a few attempts to restart", () => check(restarting(() => process.exit(1), 3)));
 

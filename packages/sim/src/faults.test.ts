@@ -97,7 +97,7 @@ it("doesn't count injected faults toward the time limit", async () => {
 
 it("reads and writes every form of replay string", () => {
   const text =
-    "7 reset,a>b#1/response0,200,50,0,rst delay,a>b#2/request1,POST,50,3000, delay,a>db#1/request2,insert,0,10,commit " +
+    "7 reset,a>b#1/response0,200,50,0,rst delay,a>b#2/request1,POST,50,3000, delay,a>db#1/request2,insert,2,10,commit " +
     "partition,a>b#3/request0,syn,0,60000, pause,a>b#4/request1,GET,0,35000,b crash,a>b#5/request1,GET,100,1000,a";
   expect(formatReplay(parseReplay(text))).toBe(text);
 });

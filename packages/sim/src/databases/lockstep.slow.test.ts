@@ -117,14 +117,23 @@ describe.skipIf(!hasPostgres).each(modes)("PostgreSQL in %s mode (needs postgres
     ["a prepared statement", (client, sql) => client.query(`${sql} and $1`, [true])],
     ["a DO block", (client, sql) => client.query(`do $$ begin ${sql}; end $$`)],
     ["a one-message transaction", (client, sql) => client.query(`begin; ${sql}; commit`)],
+    ["a query that also notifies", (client, sql) => client.query(`${sql}; notify seats`)],
     [
-      "a pipeline",
-      ({ connection: { stream } }, sql) => stream.removeAllListeners("data").write(toQueries("select 1", sql)),
+      "the second transaction of a query",
+      (client, sql) => client.query(`begin; insert into items default values; commit; begin; ${sql}; commit; select 1`),
+    ],
+    [
+      "the second write of a pipeline",
+      ({ connection: { stream } }, sql) =>
+        stream.removeAllListeners("data").write(toQueries("rollback", "insert into items default values", sql)),
     ],
   ])("finds a race inside %s", (_style, send) => expect(race("seats", send)).rejects.toThrow(/seats[^]*to commit/));
 
   it("passes that statement with a unique index", () =>
     race("keyed", (client, sql) => client.query(sql).catch(String)));
+
+  it("passes that statement after a table lock", () =>
+    race("seats", (client, sql) => client.query(`lock seats; ${sql}`)));
 
   it("detects a deadlock", () =>
     check(async (sim) => {
@@ -216,3 +225,31 @@ it.skipIf(!hasProgram("redis-server"))("gives no verdict on keyspace notificatio
     await expect(run).rejects.toThrow("keyspace notifications");
   }
 });
+
+it.skipIf(!hasProgram("redis-server")).each(modes)(
+  "times out each blocking command on time in %s mode (needs redis-server)",
+  async (mode) => {
+    const cache = await startIn(mode, redis);
+    onTestFinished(() => cache.stop());
+    await check(async (sim) => {
+      await sim.attach("cache", cache);
+      const startedAtMs = Date.now();
+      /** Sends each command without waiting for the one before, and returns the second of each reply. */
+      const block = async (...timeouts: string[]): Promise<number[]> => {
+        const seconds: number[] = [];
+        const socket = net.connect(6379, "cache");
+        socket.on("data", () => seconds.push(Math.floor((Date.now() - startedAtMs) / 1000)));
+        for (const timeout of timeouts)
+          await sim.sleep(100).then(() => socket.write(encode(["BLPOP", "jobs", timeout])));
+        await sim.sleep(15_000);
+        return seconds;
+      };
+      expect(await Promise.all([block("0"), block("2"), block("4", "1"), block("7", "3")])).toEqual([
+        [],
+        [2],
+        [4, 5],
+        [7, 10],
+      ]);
+    });
+  },
+);

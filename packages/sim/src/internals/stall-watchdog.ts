@@ -38,7 +38,7 @@ async function interrupt(beat) {
   const send = await attach(session);
   while (load(${beats}) === beat) {
     Atomics.store(shared, ${phase}, ${probed});
-    const probe = await send("Runtime.evaluate", { expression: 'process[Symbol.for("${hookName}")](' + beat + ")" });
+    const probe = await send("Runtime.evaluate", { expression: 'Atomics[Symbol.for("${hookName}")](' + beat + ")" });
     while (load(${phase}) === ${probed}) await sleep(1);
     if (load(${phase}) === ${ready}) {
       const { reply } = await send("Runtime.terminateExecution");
@@ -93,7 +93,8 @@ export function watchForStalls(ms: number): () => void {
   // A breakpoint looks like an endless loop.
   if (process.getBuiltinModule("node:inspector").url() !== undefined) return () => {};
   if (thread === undefined) {
-    Reflect.set(process, Symbol.for(hookName), onStall);
+    // A host can't see new properties of `process` or `globalThis`.
+    Reflect.set(Atomics, Symbol.for(hookName), onStall);
     const workerData = { shared, isMainThread, threadId };
     thread = outside(() => new Worker(script, { eval: true, workerData, execArgv: [], env: {} }));
     thread.on("error", abandon).unref();

@@ -18,7 +18,7 @@ export function isWrite(message: Message): boolean {
   if (text === undefined) return false;
   if (message.protocol === "redis") return !redisRead.test(text);
   if (message.protocol !== "postgres") return !/^(GET|HEAD|OPTIONS) /.test(text);
-  return message.isAutocommit || /^commit\b/i.test(text) || mayWrite(text);
+  return message.commits > 0 || /^commit\b/i.test(text) || mayWrite(text);
 }
 
 /** Returns a message's bytes without its numbers and IDs. An HTTP response keeps its status. */

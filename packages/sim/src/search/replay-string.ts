@@ -1,4 +1,5 @@
 // A replay string is a seed, then each fault as "KIND,MESSAGE,WORD,PERCENT,MS,TARGET".
+// A slow commit has its index in place of the percentage.
 import { NoVerdictError } from "../errors.ts";
 import type { Fault, FaultEffect, TestCase } from "../model.ts";
 
@@ -7,14 +8,14 @@ type Fields = [kind: string, percent: number, ms: number, target: string];
 function toFields(fault: Fault): Fields {
   if (fault.kind === "reset") return [fault.kind, fault.deliveredPercent, 0, fault.closeWith];
   if (fault.kind === "delay") return [fault.kind, fault.deliveredPercent, fault.durationMs, ""];
-  if (fault.kind === "slow-commit") return ["delay", 0, fault.durationMs, "commit"];
+  if (fault.kind === "slow-commit") return ["delay", fault.index, fault.durationMs, "commit"];
   if (fault.kind === "partition") return [fault.kind, 0, fault.durationMs, ""];
   return [fault.kind, fault.kind === "crash" && fault.isSent ? 100 : 0, fault.durationMs, fault.host];
 }
 
 function fromFields([kind, deliveredPercent, durationMs, target]: Fields): FaultEffect {
   if (kind === "reset") return { kind, deliveredPercent, closeWith: target === "fin" ? "fin" : "rst" };
-  if (kind === "delay" && target === "commit") return { kind: "slow-commit", durationMs };
+  if (kind === "delay" && target === "commit") return { kind: "slow-commit", index: deliveredPercent, durationMs };
   if (kind === "delay") return { kind, deliveredPercent, durationMs };
   if (kind === "pause") return { kind, durationMs, host: target };
   if (kind === "crash") return { kind, durationMs, host: target, isSent: deliveredPercent > 0 };

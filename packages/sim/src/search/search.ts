@@ -15,7 +15,7 @@ import { Pool } from "./pool.ts";
 import { parseReplay } from "./replay-string.ts";
 import { planSingleFaults } from "./single-faults.ts";
 import type { FaultPlan } from "./single-faults.ts";
-import { assertHostsReached, assertRequestsSucceed, assertSingleHost } from "./vacuous.ts";
+import { assertHostsReached, assertRequestsSucceed, assertSingleHost, rejectMissingTargets } from "./vacuous.ts";
 import { WarmRunner } from "./warm-runner.ts";
 
 const progressIntervalMs = 5000;
@@ -117,6 +117,7 @@ function summarize({ baseline, plan, pool, fullSearchMs }: Finished, settings: S
     const all = [...reports.values()];
     const hadRandomFaults = [...reports].some(([index, run]) => index >= plan.faults.length && run.faultCount > 0);
     if (countOpenSites(baseline) === 0 && !hadRandomFaults) warnings.add(assertSingleHost(baseline));
+    else if (plan.faults.length === 0 && !hadRandomFaults) rejectMissingTargets();
     assertHostsReached(
       baseline,
       all.map(({ idleHosts }) => idleHosts),

@@ -26,7 +26,10 @@ function listEffects({ message, targets }: FaultSite): FaultEffect[] {
   if (message.segment === "syn") return [...always, partition];
   return [
     ...always,
-    ...(message.isAutocommit ? [{ kind: "slow-commit", durationMs: 10_000 } as const] : []),
+    ...Array.from(
+      { length: message.commits },
+      (_, index) => ({ kind: "slow-commit", index, durationMs: 10_000 }) as const,
+    ),
     ...targets.map((host) => ({ kind: "crash", host, durationMs: 1000, isSent: false }) as const),
     { kind: "reset", deliveredPercent: 100, closeWith: "rst" },
     ...targets.slice(0, 1).map((host) => ({ kind: "pause", host, durationMs: 35_000 }) as const),

@@ -3,7 +3,8 @@ import type { SimWorld } from "./sim-world.ts";
 
 /** Services often finish their work after they respond, so `settle` leaves that work exposed to every fault. */
 const settleGraceMs = 1000;
-const maxRecoveryMs = 60_000;
+/** A minute to come back, and 30 s to stay up. */
+const maxRecoveryMs = 90_000;
 const quietMs = 60_000;
 
 /** Waits until `ms` after the last fault has ended. A single fault may still hit a message during the first wait. */

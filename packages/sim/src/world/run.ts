@@ -102,7 +102,7 @@ async function cleanUp(world: SimWorld, restoreGlobals: () => void): Promise<voi
   const services = [...world.services.values()];
   for (const { proc } of services) proc.alive = false;
   const steps = [
-    () => world.globals.close(),
+    ...world.globals.map((globals) => () => globals.close()),
     () => reportUnreachable(world),
     assertUsable,
     drainTimers,

@@ -17,8 +17,8 @@ export interface ServiceWorld extends World {
 }
 
 const restartMs = 1000;
-/** A restarted process that dies sooner than this is in a crash loop. */
-const minUptimeMicros = 5e6;
+/** A restarted process that dies sooner than this is in a crash loop. It may wait for a lock before it gives up. */
+const minUptimeMicros = 30e6;
 
 /** Follows the work that an uncaught-error handler starts, because many handlers flush their logs before they exit. */
 const handling = new AsyncLocalStorage<{ readonly proc: SimProcess; readonly error: unknown }>();
@@ -99,7 +99,7 @@ export class Service {
     return this.#restarts > 0 && (!isServing || uptimeMicros < minUptimeMicros);
   }
 
-  /** Why a host that's still recovering counts as broken. One that's only down as scripted, or exits cleanly, doesn't. */
+  /** Why a host that's still recovering counts as broken. One that's down as scripted, or a job that succeeds, doesn't. */
   get restartProblem(): string | undefined {
     if (!this.isRecovering) return undefined;
     const isSilent = this.proc.alive && this.#wasListening && this.host.listeners.size === 0;
@@ -153,7 +153,7 @@ export class Service {
     // A program that succeeds during startup is a one-off job, such as a migration.
     if (!this.hasStarted) return this.kill();
     this.#world.warnings.add(`${this.host.name} exited with code ${code} in at least one run.`);
-    this.crash(restartMs, code === 0 ? undefined : `it exited with code ${code}`);
+    this.crash(restartMs, code === 0 && !this.#wasListening ? undefined : `it exited with code ${code}`);
   }
 
   #raise(proc: SimProcess, error: unknown, event: string): void {
