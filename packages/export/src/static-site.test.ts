@@ -17,6 +17,9 @@ it.each([
   '<code>&lt;a href="/lab/"></code>',
   '<script type="application/json">["<a href="/lab/">"]</script>',
   '<a href="//example.org/" data-href="/lab/">',
+  '<!-- <a href="/lab/"> -->',
+  '<textarea><a href="/lab/"></textarea>',
+  `<a title=' href="/lab/"'>`,
 ])("leaves %s alone", (html) => {
   expect(toStaticPage("a/index.html", html, {})).toBe(html);
 });
@@ -24,6 +27,22 @@ it.each([
 it("converts redirects, scripts, and tags with a bracket in an attribute", () => {
   const html = '<meta content="0; url=/b/"><script src="/b.js"></script><a title="1 > 0" href="/b/">';
   expect(toStaticPage("a/index.html", html, {})).toBe(html.replaceAll("/b", "../b"));
+});
+
+it.each([
+  '<template><a href="/b/">x</a></template>',
+  '<noscript><a href="/b/">x</a></noscript>',
+  '<svg><a href="/b/"><use xlink:href="/b.svg"/></a></svg>',
+  '<p><a href="/b/?x=1&amp;y=2">left open<p>across blocks',
+])("converts the URLs in %s", (html) => {
+  expect(toStaticPage("a/index.html", html, {})).toBe(html.replaceAll('"/b', '"../b'));
+});
+
+it("adds the policy and the script after the charset, and removes links to the server", () => {
+  const html = '<meta charset="utf-8"><body><noscript data-needs-server><a href="/threads/">x</a></noscript><p>Text';
+  expect(toStaticPage("a/index.html", html, { policy: "default-src 'self'; frame-ancestors 'none'" })).toBe(
+    `<meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="default-src 'self'"><script src="../static-site.js"></script><body><p>Text`,
+  );
 });
 
 it("uses absolute URLs on the 404 page", () => {

@@ -2,6 +2,8 @@ import { UserError } from "@fieldbook/kernel";
 import { escapeHtml } from "@fieldbook/kernel/internal";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
+import type { Token } from "parse5";
+import { editHtml } from "./edit-html.ts";
 
 /** The site hasn't been built. */
 export class OfflineError extends UserError {
@@ -17,10 +19,9 @@ export interface StaticSiteOptions {
   readonly fromDisk?: boolean;
 }
 
-/** Matches a start tag. A script's content is captured separately, so its data isn't mistaken for markup. */
-const startTag = /(<script\b(?:"[^"]*"|[^">])*>)(.*?<\/script>)|<[a-z](?:"[^"]*"|[^">])*>/gs;
-const urlAttribute = /(\s(?:href|src|action)="|\scontent="\d+; ?url=)(\/(?!\/)[^"]*)/g;
-const serverOnly = /<noscript data-needs-server\b.*?<\/noscript>/gs;
+const urlAttributes = new Set(["href", "src", "action"]);
+/** Matches what precedes the URL in a `<meta>` redirect's content. */
+const redirectPrefix = /^\d+; ?url=/;
 /** Matches a root-relative Markdown link, or code, which has to stay as it is. */
 const markdownLink = /(`+).*?\1|\]\((\/(?!\/)[^\s)]*)/gs;
 
@@ -31,6 +32,14 @@ function toRelativeUrl(page: string, url: string, fromDisk = false): string {
   return (path === "" ? "./" : path) + rest;
 }
 
+/** Returns an attribute's value with its URL converted, or undefined if it has no root-relative URL. */
+function convertAttribute({ name, value }: Token.Attribute, convert: (url: string) => string): string | undefined {
+  const prefix = urlAttributes.has(name) ? "" : name === "content" ? redirectPrefix.exec(value)?.[0] : undefined;
+  if (prefix === undefined) return undefined;
+  const url = value.slice(prefix.length);
+  return url.startsWith("/") && !url.startsWith("//") ? prefix + convert(url) : undefined;
+}
+
 /**
  * Adapts a built page to a file server.
  *
@@ -38,17 +47,18 @@ function toRelativeUrl(page: string, url: string, fromDisk = false): string {
  */
 export function toStaticPage(page: string, html: string, { url = "", policy, fromDisk }: StaticSiteOptions): string {
   const convert = (target: string): string =>
-    page === "404.html" && fromDisk !== true ? escapeHtml(url) + target : toRelativeUrl(page, target, fromDisk);
-  const convertTag = (tag: string): string =>
-    tag.replaceAll(urlAttribute, (_, start: string, target: string) => start + convert(target));
+    page === "404.html" && fromDisk !== true ? url + target : toRelativeUrl(page, target, fromDisk);
   // Browsers only accept frame-ancestors in a header.
   const directives = policy?.replace(/; frame-ancestors[^;]*/, "");
   const policyTag =
     directives === undefined ? "" : `<meta http-equiv="Content-Security-Policy" content="${directives}">`;
-  return html
-    .replaceAll(serverOnly, "")
-    .replace(/<meta charset[^>]*>/, (tag) => `${tag}${policyTag}<script src="/static-site.js"></script>`)
-    .replaceAll(startTag, (tag, script?: string, content?: string) => convertTag(script ?? tag) + (content ?? ""));
+  const scriptTag = `<script src="${escapeHtml(convert("/static-site.js"))}"></script>`;
+  return editHtml(html, ({ tagName, attrs }) => {
+    const has = (attribute: string): boolean => attrs.some(({ name }) => name === attribute);
+    if (tagName === "noscript" && has("data-needs-server")) return { remove: true };
+    if (tagName === "meta" && has("charset")) return { after: policyTag + scriptTag };
+    return { attribute: (attribute) => convertAttribute(attribute, convert) };
+  });
 }
 
 const toStaticMarkdown = (page: string, text: string): string =>
