@@ -1,9 +1,8 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { describeEachStore } from "../data/each-store.fixture.ts";
-import { openStore } from "../data/store.ts";
 import { openMailServer } from "../mail/mail-server.ts";
 import { startSmtp } from "../mail/smtp.fixture.ts";
-import { getAccountDatabase, accountMigrations } from "./account-tables.ts";
+import { getAccountDatabase } from "./account-tables.ts";
 import { Accounts } from "./accounts.ts";
 import { AccountMailer } from "./account-mailer.ts";
 import { createUser } from "./users.fixture.ts";
@@ -23,13 +22,13 @@ describe("account emails", () => {
     for (const stop of cleanups.splice(0)) await stop();
   });
 
-  describeEachStore(({ newSettings }) => {
+  describeEachStore(({ open }) => {
     const start = async () => {
       let clockOffset = 0;
-      const store = await openStore(await newSettings(), accountMigrations, () => Date.now() + clockOffset);
+      const store = await open(() => Date.now() + clockOffset);
       const smtp = await startSmtp();
       const server = openMailServer({ url: smtp.url, from: "Fieldbook <f@example.org>" });
-      cleanups.push(() => store.close(), smtp.stop, server.close);
+      cleanups.push(smtp.stop, server.close);
       const accounts = new Accounts(store, createTestSettings(publicUrl));
       const { person: owner } = await createUser(accounts, "Ada");
       const errors: unknown[] = [];

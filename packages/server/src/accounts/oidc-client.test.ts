@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Configuration } from "oidc-provider";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { writeMigratedSqlite } from "../data/migrated.fixture.ts";
 import { openFieldbookStore } from "../open-fieldbook-store.ts";
 import { toCookieHeader } from "../testing/cookies.ts";
 import { getAccountDatabase } from "./account-tables.ts";
@@ -24,6 +25,7 @@ async function setUp(
   rules: Partial<RoleRules> = {},
 ) {
   const dataDir = mkdtempSync(join(tmpdir(), "fieldbook-oidc-"));
+  await writeMigratedSqlite(dataDir);
   const store = await openFieldbookStore({ dataDir });
   const provider = await startProvider(configuration);
   onTestFinished(async () => {

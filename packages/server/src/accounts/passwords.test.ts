@@ -2,13 +2,15 @@ import { describe, expect, it } from "vitest";
 import { PasswordHasher } from "./passwords.ts";
 
 const hasher = new PasswordHasher();
+/** Matching doesn't depend on the cost, and each full-cost hash takes a third of a second. */
+const cheapHasher = new PasswordHasher(16);
 
 describe("a password", () => {
   it("matches only itself", async () => {
-    const hash = await hasher.hash("correct horse battery");
-    expect(await hasher.verify("correct horse battery", hash)).toBe(true);
+    const hash = await cheapHasher.hash("correct horse battery");
+    expect(await cheapHasher.verify("correct horse battery", hash)).toBe(true);
     for (const attempt of ["correct horse batterz", "", " correct horse battery", "Correct horse battery"]) {
-      expect(await hasher.verify(attempt, hash), attempt).toBe(false);
+      expect(await cheapHasher.verify(attempt, hash), attempt).toBe(false);
     }
   });
 
@@ -16,12 +18,13 @@ describe("a password", () => {
     const [first, second] = await Promise.all([hasher.hash("same"), hasher.hash("same")]);
     expect(first).not.toBe(second);
     expect(first).toMatch(/^scrypt\$32768\$8\$3\$[\w-]{22}\$[\w-]{43}$/);
+    expect(await hasher.verify("same", first)).toBe(true);
   });
 
   it("never matches for an unknown user", async () => {
-    expect(await hasher.verify("", undefined)).toBe(false);
-    expect(await hasher.verify("anything", null)).toBe(false);
-    expect(await hasher.verify("anything", "plain$anything")).toBe(false);
+    expect(await cheapHasher.verify("", undefined)).toBe(false);
+    expect(await cheapHasher.verify("anything", null)).toBe(false);
+    expect(await cheapHasher.verify("anything", "plain$anything")).toBe(false);
   });
 
   it("is queued when many are checked at once", async () => {

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { openFieldbookStore } from "../open-fieldbook-store.ts";
+import { writeMigratedSqlite } from "../data/migrated.fixture.ts";
 import type { Store } from "../data/store.ts";
 import { getAccountDatabase } from "./account-tables.ts";
 import type { Mail } from "../mail/mail-server.ts";
@@ -32,6 +33,7 @@ const extractLink = (page: string): string => /<code data-link>([^<]+)<\/code>/.
 beforeEach(async () => {
   emails.length = 0;
   dir = mkdtempSync(join(tmpdir(), "fieldbook-team-"));
+  await writeMigratedSqlite(dir);
   store = await openFieldbookStore({ dataDir: dir });
   team = createTeam({ store, settings, deliver: async (mail) => void emails.push(mail) });
   app = new Hono();

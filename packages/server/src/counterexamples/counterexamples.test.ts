@@ -99,12 +99,12 @@ class FakeReplayer implements RunReplayer {
   }
 }
 
-describeEachStore(({ newSettings }) => {
+describeEachStore(({ migratedSettings }) => {
   const run = { claim: "never-stale", seed: 17 };
   const submission = { kind: "counterexample", chapter: "physics/consistency-models", body: "Look.", run } as const;
 
   it("disputes a claim until someone settles it with a reason", async () => {
-    const store = await openFieldbookStore(await newSettings());
+    const store = await openFieldbookStore(await migratedSettings());
     const replayer = new FakeReplayer();
     const counterexamples = new Counterexamples(store, replayer);
     const subjects = { resolver: undefined, counterexamples };
@@ -140,7 +140,7 @@ describeEachStore(({ newSettings }) => {
   });
 
   it("rejects a counterexample that has no run or contradicts nothing", async () => {
-    const store = await openFieldbookStore(await newSettings());
+    const store = await openFieldbookStore(await migratedSettings());
     const replayer = new FakeReplayer();
     replayer.contradicts = false;
     const subjects = { resolver: undefined, counterexamples: new Counterexamples(store, replayer) };

@@ -8,7 +8,6 @@ import { readPosts, readThread } from "../threads/read-threads.ts";
 import { updateThread } from "../threads/update-thread.ts";
 import { editPost, reply, startThread } from "../threads/write-threads.ts";
 import { backUp, move, restore } from "./backup.ts";
-import { startPostgres } from "@fieldbook/trials";
 import { describeEachStore } from "./each-store.fixture.ts";
 import { exportThreads, threadAsMarkdown } from "./export-threads.ts";
 import type { Store, StoreSettings } from "./store.ts";
@@ -36,6 +35,30 @@ async function populate(store: Store): Promise<string> {
   return threadId;
 }
 
+/** Adds numbered copies of a reply and its notification, in one statement per table. */
+async function repeatReply(store: Store, postId: string, count: number): Promise<void> {
+  const { db } = store;
+  const post = await db.selectFrom("post").selectAll().where("id", "=", postId).executeTakeFirstOrThrow();
+  const notification = await db
+    .selectFrom("notification")
+    .selectAll()
+    .where("post_id", "=", postId)
+    .executeTakeFirstOrThrow();
+  const posts = Array.from({ length: count }, (_, index) => ({
+    ...post,
+    id: store.newId(),
+    body: `${index}${post.body}`,
+  }));
+  const notifications = posts.map(({ id }) => ({ ...notification, id: store.newId(), post_id: id }));
+  await db.insertInto("post").values(posts).execute();
+  await db.insertInto("notification").values(notifications).execute();
+  await db
+    .updateTable("thread")
+    .set((eb) => ({ post_count: eb("post_count", "+", count) }))
+    .where("id", "=", post.thread_id)
+    .execute();
+}
+
 /** Returns every row of every table, in an order that's the same on both databases. */
 async function readAllRows(store: Store): Promise<unknown> {
   const rows = { threads: await exportThreads(store) };
@@ -54,9 +77,9 @@ async function withStore<Value>(settings: StoreSettings, use: (store: Store) => 
 }
 
 describe("a backup", () => {
-  describeEachStore(({ newSettings }) => {
+  describeEachStore(({ newSettings, migratedSettings }) => {
     it("is consistent under concurrent writes and restores on an empty machine", async () => {
-      const settings = await newSettings();
+      const settings = await migratedSettings();
       const file = createBackupPath();
       const before = await withStore(settings, async (store) => {
         const threadId = await populate(store);
@@ -81,7 +104,7 @@ describe("a backup", () => {
     });
 
     it("restores every row", async () => {
-      const settings = await newSettings();
+      const settings = await migratedSettings();
       const file = createBackupPath();
       const before = await withStore(settings, async (store) => {
         await populate(store);
@@ -94,13 +117,12 @@ describe("a backup", () => {
     });
 
     it("restores multiple batches, and text with every kind of line break", async () => {
-      const settings = await newSettings();
+      const settings = await migratedSettings();
       const file = createBackupPath();
       const before = await withStore(settings, async (store) => {
         const threadId = await populate(store);
-        for (let index = 0; index < 1_001; index += 1) {
-          await reply(store, ada, threadId, `${index} \r\n a \u2028 b \u0085 c \v d`);
-        }
+        const postId = await reply(store, ada, threadId, " \r\n a \u2028 b \u0085 c \v d");
+        await repeatReply(store, postId, 1_000);
         await backUp(store, file);
         return readAllRows(store);
       });
@@ -110,7 +132,7 @@ describe("a backup", () => {
     }, 60_000);
 
     it("is rejected if it's corrupt, and nothing is restored", async () => {
-      const settings = await newSettings();
+      const settings = await migratedSettings();
       const file = createBackupPath();
       await withStore(settings, async (store) => {
         await populate(store);
@@ -126,7 +148,7 @@ describe("a backup", () => {
     });
 
     it("never overwrites existing content", async () => {
-      const settings = await newSettings();
+      const settings = await migratedSettings();
       const file = createBackupPath();
       await withStore(settings, async (store) => {
         await populate(store);
@@ -142,24 +164,30 @@ describe("a backup", () => {
 });
 
 describe("moving data", () => {
-  it("from SQLite to PostgreSQL copies every row and compares counts", async () => {
-    const postgres = await startPostgres();
-    try {
-      const from = createDataDir();
-      const to = { ...createDataDir(), databaseUrl: await postgres.newDatabase() };
-      const before = await withStore(from, async (store) => {
-        await populate(store);
-        return readAllRows(store);
+  describeEachStore(
+    ({ newSettings }) => {
+      it("from SQLite copies every row and compares counts", async () => {
+        const from = createDataDir();
+        const to = await newSettings();
+        const before = await withStore(from, async (store) => {
+          await populate(store);
+          return readAllRows(store);
+        });
+        const counts = await move(from, to, open);
+        expect(Object.fromEntries(counts)).toMatchObject({
+          thread: 1,
+          post: 2,
+          post_version: 1,
+          person: 2,
+          mention: 1,
+        });
+        expect(await withStore(to, readAllRows)).toEqual(before);
+        expect(await withStore(from, readAllRows)).toEqual(before);
+        await expect(move(from, to, open)).rejects.toThrow("never overwritten");
       });
-      const counts = await move(from, to, open);
-      expect(Object.fromEntries(counts)).toMatchObject({ thread: 1, post: 2, post_version: 1, person: 2, mention: 1 });
-      expect(await withStore(to, readAllRows)).toEqual(before);
-      expect(await withStore(from, readAllRows)).toEqual(before);
-      await expect(move(from, to, open)).rejects.toThrow("never overwritten");
-    } finally {
-      await postgres.stop();
-    }
-  }, 30_000);
+    },
+    ["postgres"],
+  );
 
   it("is rejected while a server is using the directory", async () => {
     const from = createDataDir();

@@ -19,7 +19,7 @@ const readBodies = async (store: Store, threadId: string): Promise<readonly stri
   (await readPosts(store.db, threadId)).map(({ body }) => body);
 
 describe("a request retried with its idempotency key", () => {
-  describeEachStore(({ kind, open, newSettings }) => {
+  describeEachStore(({ kind, open, migratedSettings }) => {
     it("runs once and returns the original response", async () => {
       const store = await open();
       const first = await submitThread(store, subjects, ada, question, "a");
@@ -31,7 +31,7 @@ describe("a request retried with its idempotency key", () => {
     });
 
     it("runs once across concurrent servers", async () => {
-      const settings = await newSettings();
+      const settings = await migratedSettings();
       const stores = await Promise.all([0, 1].map(() => openFieldbookStore(settings)));
       const { threadId } = await submitThread(stores[0]!, subjects, ada, question);
       const posts = await Promise.all(

@@ -33,9 +33,9 @@ async function fetchPage(app: Hono, threadId: string, reader: string): Promise<s
 }
 
 describe("a thread's page", () => {
-  describeEachStore(({ newSettings }) => {
+  describeEachStore(({ migratedSettings }) => {
     it("is current for every user after changes from another process", async () => {
-      const settings = await newSettings();
+      const settings = await migratedSettings();
       const local = await openFieldbookStore(settings);
       const remote = await openFieldbookStore(settings);
       try {
@@ -72,7 +72,7 @@ describe("a thread's page", () => {
     });
 
     it("renders the same in its chapter, supports ETags, and returns errors to scripts as JSON", async () => {
-      const store = await openFieldbookStore(await newSettings());
+      const store = await openFieldbookStore(await migratedSettings());
       try {
         const { threadId } = await startThread(store, ben, { kind: "question", chapter: "", body: "Why?" });
         const app = serve(store);
@@ -105,7 +105,7 @@ describe("a thread's page", () => {
     });
 
     it("shows each user the actions that their role and authorship allow", async () => {
-      const store = await openFieldbookStore(await newSettings());
+      const store = await openFieldbookStore(await migratedSettings());
       try {
         const { threadId } = await startThread(store, ada, { kind: "question", chapter: "", body: "Why?" });
         await reply(store, ben, threadId, "Because.");
