@@ -1,16 +1,17 @@
 import { describe, expect, it } from "vitest";
 import type { AnyValues } from "@fieldbook/lab";
+import { cacheRuns } from "../../cache-runs.fixture.ts";
 import { reconnectStorm } from "./reconnect-storm.scenario.ts";
 
+const run = cacheRuns(reconnectStorm);
 const seeds = [1, 2, 3, 4, 5];
 const small = { devices: 2_000, connectionsPerSecond: 10 };
 const ideal = 200;
 
 const collectVerdicts = (values: AnyValues, property: string): string[] =>
-  seeds.map((seed) => reconnectStorm.run({ ...small, ...values }, seed).verdicts[property]!.verdict);
+  seeds.map((seed) => run({ ...small, ...values }, seed).verdicts[property]!.verdict);
 const repeatPerSeed = (verdict: string): string[] => seeds.map(() => verdict);
-const measureMetric = (values: AnyValues, name: string, seed = 1): number =>
-  reconnectStorm.run(values, seed).metrics[name]!;
+const measureMetric = (values: AnyValues, name: string, seed = 1): number => run(values, seed).metrics[name]!;
 
 describe("claim: with jitter and a queue shorter than the timeout, the fleet reconnects in devices / capacity", () => {
   it("holds for every seed, and the last device is within 10% plus one timeout of N / C", () => {
@@ -71,7 +72,7 @@ describe("claim: TR-369's defaults take 40 minutes to recover from a 30-minute o
 
 it("every parameter affects the run", () => {
   const base = { ...small, policy: "full-jitter", queueSeconds: 20 };
-  const hash = reconnectStorm.run(base, 1).traceHash;
+  const hash = run(base, 1).traceHash;
   const changes: AnyValues[] = [
     { policy: "range" },
     { baseSeconds: 3 },
@@ -84,7 +85,7 @@ it("every parameter affects the run", () => {
     { horizonMinutes: 2 },
   ];
   for (const change of changes) {
-    expect(reconnectStorm.run({ ...base, ...change }, 1).traceHash, JSON.stringify(change)).not.toBe(hash);
+    expect(run({ ...base, ...change }, 1).traceHash, JSON.stringify(change)).not.toBe(hash);
   }
   const full = { ...small, queueSeconds: 40 };
   for (const changed of [
@@ -92,13 +93,13 @@ it("every parameter affects the run", () => {
     { ...full, dropsAbandoned: true },
     { ...full, queueSeconds: 39 },
   ]) {
-    const { traceHash } = reconnectStorm.run(changed, 1);
-    expect(traceHash, JSON.stringify(changed)).not.toBe(reconnectStorm.run(full, 1).traceHash);
+    const { traceHash } = run(changed, 1);
+    expect(traceHash, JSON.stringify(changed)).not.toBe(run(full, 1).traceHash);
   }
 });
 
 it("rejects inconsistent parameters with a clear error", () => {
-  expect(() => reconnectStorm.run({ capSeconds: 10, baseSeconds: 20 }, 1)).toThrow("is below the initial delay, 20 s");
+  expect(() => run({ capSeconds: 10, baseSeconds: 20 }, 1)).toThrow("is below the initial delay, 20 s");
 });
 
 it("the figure shows the run, control, reference lines, and outage on one time axis", () => {

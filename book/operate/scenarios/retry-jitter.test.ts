@@ -1,17 +1,19 @@
 import { describe, expect, it } from "vitest";
+import { cacheRuns } from "../../cache-runs.fixture.ts";
 import { retryJitter } from "./retry-jitter.scenario.ts";
 
+const run = cacheRuns(retryJitter);
 const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 const devices = 10_000;
 const spanSeconds = 100;
 const measureMetric = (jitter: string, name: string, seed: number): number =>
-  retryJitter.run({ jitter, devices, spanSeconds }, seed).metrics[name]!;
+  run({ jitter, devices, spanSeconds }, seed).metrics[name]!;
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 describe("claim: full jitter spreads N retries to N / cap per second", () => {
   it("holds for every seed", () => {
     for (const seed of seeds) {
-      expect(retryJitter.run({ devices, spanSeconds }, seed).verdicts["spread"]!.verdict).toBe("holds");
+      expect(run({ devices, spanSeconds }, seed).verdicts["spread"]!.verdict).toBe("holds");
       expect(Math.abs(measureMetric("full", "rate", seed) / (devices / spanSeconds) - 1)).toBeLessThan(0.01);
     }
   });
@@ -28,7 +30,7 @@ describe("claim: full jitter spreads N retries to N / cap per second", () => {
 
   it("control: without jitter all N arrive in one second, for every seed", () => {
     for (const seed of seeds) {
-      const { verdicts, metrics } = retryJitter.run({ jitter: "none", devices, spanSeconds }, seed);
+      const { verdicts, metrics } = run({ jitter: "none", devices, spanSeconds }, seed);
       expect(verdicts["spread"]!.verdict).toBe("violated");
       expect(metrics["peak"]).toBe(devices);
     }
@@ -47,7 +49,7 @@ it("the chart starts when backoff begins and shows one retry per device", () => 
   });
   if (chart.kind !== "time-series") throw new Error("Expected a time series.");
   expect(chart.x[0]).toBe(15);
-  const run = chart.panels[0]!.series.find(({ role }) => role === "run")!;
-  expect(run.values.reduce<number>((sum, value) => sum + (value ?? 0), 0)).toBe(devices);
+  const retries = chart.panels[0]!.series.find(({ role }) => role === "run")!;
+  expect(retries.values.reduce<number>((sum, value) => sum + (value ?? 0), 0)).toBe(devices);
   expect(chart.says).toContain("Without jitter: at most 10000 of 10000 retries arrive in one second");
 });

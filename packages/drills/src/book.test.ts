@@ -43,9 +43,12 @@ describe("the handbook's drills", () => {
     expect([won, ...steps.map(({ verdict }) => verdict)]).toEqual([true, "Ended the outage", "Prevented a repeat"]);
   });
 
+  /** One player per drill, so a link continues the previous link's simulation where it can. */
+  const players = new Map<string, ReturnType<typeof createPlayer>>();
   const playLink = (name: string, link: string): DrillState => {
     const [, drill, { outcomes }] = bookDrills.find(([id]) => id === name)!;
-    return createPlayer(drill, outcomes).play(readMoves(link, drill));
+    if (!players.has(name)) players.set(name, createPlayer(drill, outcomes));
+    return players.get(name)!.play(readMoves(link, drill));
   };
 
   it("show the autoscaler removing web servers as their CPU usage falls", () => {

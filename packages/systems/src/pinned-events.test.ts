@@ -45,8 +45,17 @@ function hashEvents(system: System, seed: number): string {
   return (hashPlain([events, bodies, responses]) >>> 0).toString(16).padStart(8, "0");
 }
 
+const correctHashes = new Map<string, string>();
+
+/** Hashes a run of the unmodified system, once for all tests. */
+function hashCorrectEvents(system: System, seed: number): string {
+  const key = `${system.id} ${seed}`;
+  if (!correctHashes.has(key)) correctHashes.set(key, hashEvents(system, seed));
+  return correctHashes.get(key)!;
+}
+
 it.each(systems.map((system) => [system.id, system] as const))("%s produces its pinned events", (_id, system) => {
-  const events = Array.from({ length: seeds }, (_, index) => hashEvents(system, index + 1));
+  const events = Array.from({ length: seeds }, (_, index) => hashCorrectEvents(system, index + 1));
   expect(events.join(" ")).toMatchSnapshot();
 });
 
@@ -74,14 +83,13 @@ describe("the pinned events reveal a dropped message, even if later messages mak
     ["lww-register", lwwRegister, "merge_ok"],
   ] as const)("%s", (id, node, types) => {
     const system = findSystem(id);
-    const pinned: string[] = [];
     for (const type of types.split(" ")) {
       const isDetected = Array.from({ length: seeds }, (_, index) => index + 1).some((seed) => {
-        pinned[seed] ??= hashEvents(system, seed);
+        const pinned = hashCorrectEvents(system, seed);
         dropMessages(node, type);
         const events = hashEvents(system, seed);
         restoreHandlers();
-        return events !== pinned[seed];
+        return events !== pinned;
       });
       expect([type, isDetected]).toEqual([type, true]);
     }

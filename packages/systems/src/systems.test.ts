@@ -24,7 +24,9 @@ describe.each(systems.map((system) => [system.id, system] as const))("%s", (_id,
     ...(rareSeeds[system.id] ?? []),
     ...Array.from({ length: runsToSearch }, (_, index) => index + 1),
   ];
+  const tried = new Set<number>();
   const run = (seed: number) => {
+    tried.add(seed);
     const result = runSystem(system, { seed }, { checked: seed <= checkedRuns });
     for (const [label, { times }] of result.run.marks) if (times > 0) missing.delete(label);
     return result;
@@ -56,7 +58,7 @@ describe.each(systems.map((system) => [system.id, system] as const))("%s", (_id,
   });
 
   it("reaches every situation it lists", { timeout: 60_000 }, () => {
-    for (const seed of searchSeeds) if (missing.size > 0) run(seed);
+    for (const seed of searchSeeds) if (missing.size > 0 && !tried.has(seed)) run(seed);
     expect([...missing]).toEqual([]);
   });
 

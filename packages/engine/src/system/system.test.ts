@@ -13,9 +13,12 @@ import { necessityOf } from "../shrink/necessity.ts";
 import { shrink } from "../shrink/shrink.ts";
 import { shrinkSmallest } from "../shrink/smallest.ts";
 
+const firstFailures = new Map<string, SystemRun>();
+
 const findFirstFailure = (mutant: string): SystemRun => {
-  const { found } = searchSeeds(copiesSystem, { mutant }, 1, 500);
+  const found = firstFailures.get(mutant) ?? searchSeeds(copiesSystem, { mutant }, 1, 500).found;
   if (found === undefined) throw new Error(`${mutant} wasn't found`);
+  firstFailures.set(mutant, found);
   return found;
 };
 

@@ -83,7 +83,7 @@ describe("a campaign on worker threads", () => {
   });
 
   it("rejects a file that leaks state between runs or uses await", async () => {
-    const file = join(mkdtempSync(join(tmpdir(), "fieldbook-leaky-")), "leaky.ts");
+    const dir = mkdtempSync(join(tmpdir(), "fieldbook-leaky-"));
     const text = `import { defineNode, defineSystem } from "@fieldbook/engine";
       let first;
       const node = defineNode({
@@ -108,17 +108,17 @@ describe("a campaign on worker threads", () => {
         }),
         properties: [{ id: "none", says: "", judge: () => ({ verdict: "holds", says: "" }) }],
       });`;
-    writeFileSync(file, text);
-    const request = { system: file, settings: {}, seeds: 10, checked: 10 };
-    await expect(pool.runSystem(request)).rejects.toThrow("state is leaking between runs, for example through a cache");
-    writeFileSync(file, text.replace("first ??= ", ""));
-    const second = new CampaignPool(1);
-    await expect(second.runSystem(request)).resolves.toMatchObject({ runs: 10 });
-    await second.close();
-    writeFileSync(file, text.replace("first ??= ctx.now()", "1; (async () => (state.at = await 2))()"));
-    const third = new CampaignPool(1);
-    await expect(third.runSystem(request)).rejects.toThrow(`a handler calls an async function (${file}:9)`);
-    await third.close();
+    // Each version needs its own file, because the workers cache modules.
+    const run = (name: string, code: string) => {
+      writeFileSync(join(dir, name), code);
+      return pool.runSystem({ system: join(dir, name), settings: {}, seeds: 10, checked: 10 });
+    };
+    await expect(run("leaky.ts", text)).rejects.toThrow("state is leaking between runs, for example through a cache");
+    await expect(run("fixed.ts", text.replace("first ??= ", ""))).resolves.toMatchObject({ runs: 10 });
+    const awaiting = text.replace("first ??= ctx.now()", "1; (async () => (state.at = await 2))()");
+    await expect(run("async.ts", awaiting)).rejects.toThrow(
+      `a handler calls an async function (${join(dir, "async.ts")}:9)`,
+    );
   });
 
   it("reports the line of a handler that never returns", async () => {

@@ -87,6 +87,11 @@ describe("editing a run's faults", () => {
 describe("an added fault", () => {
   const choices = faultChoices(raft);
   const base = recordRun(randomPlan);
+  const runs = new Map<string, SystemRun>();
+  const recordWith = (fault: Fault): SystemRun => {
+    if (!runs.has(fault.kind)) runs.set(fault.kind, recordRun(withFaults(randomPlan, [...originalFaults, fault])));
+    return runs.get(fault.kind)!;
+  };
 
   it("can be of any kind, or one of the system's operator commands", () => {
     const kinds = [...choices.map(({ kind }) => kind), "operator", "poison-message"].toSorted();
@@ -100,7 +105,7 @@ describe("an added fault", () => {
 
   it.each(choices.map(({ kind }) => kind))("of kind %s doesn't change earlier events", (kind) => {
     const fault = addedFault(kind, randomPlan, "n2");
-    const edited = recordRun(withFaults(randomPlan, [...originalFaults, fault]));
+    const edited = recordWith(fault);
     const difference = compareRuns(base.run, edited.run);
     // A fault may have no effect. For example, a lost sync only matters if a crash follows.
     if (difference !== undefined) expect(difference.at).toBeGreaterThanOrEqual(fault.at);
@@ -111,7 +116,7 @@ describe("an added fault", () => {
     "of kind %s changes the run",
     (kind) => {
       const fault = addedFault(kind, randomPlan, "n2");
-      const edited = recordRun(withFaults(randomPlan, [...originalFaults, fault]));
+      const edited = recordWith(fault);
       expect(compareRuns(base.run, edited.run)).toBeDefined();
     },
   );

@@ -4,6 +4,7 @@ import { simulateGraph } from "../graph/simulate-graph.ts";
 import { batchMeans } from "../testing/batch-means.ts";
 import { measureCoverage } from "../testing/coverage.ts";
 import { contains, estimateMean } from "../statistics/estimate.ts";
+import type { Estimate } from "../statistics/estimate.ts";
 import { estimateRatio } from "../testing/regenerative.ts";
 import { solveBatchArrivals } from "../testing/batch-arrivals.ts";
 import { solveMmcQueue } from "../testing/many-servers.ts";
@@ -20,6 +21,15 @@ import {
 
 const halfLoad = solveMmcQueue({ arrivalRate: 0.5, meanServiceTime: 1 });
 
+const shortQueue = buildQueueGraph({ utilization: 0.5, customers: 1_000 });
+const replicated: Estimate[] = [];
+
+/** Estimates the mean wait from eight runs. Two tests share the results. */
+const replicate = (experiment: number): Estimate =>
+  (replicated[experiment] ??= estimateMean(
+    Array.from({ length: 8 }, (_, run) => getMeanWait(runGraph(shortQueue, 10 * experiment + run))),
+  ));
+
 describe("95% intervals contain the true value in 90 to 99 of 100 experiments", () => {
   it("using batch means from a single run", () => {
     const graph = buildQueueGraph({ utilization: 0.5, customers: 8_000 });
@@ -34,10 +44,7 @@ describe("95% intervals contain the true value in 90 to 99 of 100 experiments", 
   });
 
   it("using replications", () => {
-    const graph = buildQueueGraph({ utilization: 0.5, customers: 1_000 });
-    const { rate, halfWidth } = measureCoverage(halfLoad.meanWait, 200, (experiment) =>
-      estimateMean(Array.from({ length: 8 }, (_, run) => getMeanWait(runGraph(graph, 10 * experiment + run)))),
-    );
+    const { rate, halfWidth } = measureCoverage(halfLoad.meanWait, 200, replicate);
     expect(rate).toBeGreaterThanOrEqual(0.9);
     expect(rate).toBeLessThanOrEqual(0.99);
     expect(halfWidth / halfLoad.meanWait).toBeLessThan(0.25);
@@ -59,10 +66,7 @@ describe("95% intervals contain the true value in 90 to 99 of 100 experiments", 
   });
 
   it("and don't contain a wrong value", () => {
-    const graph = buildQueueGraph({ utilization: 0.5, customers: 1_000 });
-    const { rate } = measureCoverage(1.3 * halfLoad.meanWait, 40, (experiment) =>
-      estimateMean(Array.from({ length: 8 }, (_, run) => getMeanWait(runGraph(graph, 10 * experiment + run)))),
-    );
+    const { rate } = measureCoverage(1.3 * halfLoad.meanWait, 40, replicate);
     expect(rate).toBeLessThan(0.3);
   });
 });

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync } from "node:fs";
+import { cpSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
@@ -68,6 +68,15 @@ async function measure({ repo, hashes }: ReturnType<typeof createSixCommitRepo>,
 }
 
 const plain = createSixCommitRepo();
+
+/** Copies the plain repository for a test that adds tags. */
+function copyPlainRepo(): typeof plain {
+  repositories += 1;
+  const repo = join(dir, `repo-${repositories}`);
+  cpSync(plain.repo, repo, { recursive: true });
+  return { ...plain, repo };
+}
+
 const deployed = (day: number): object => ({ at: at(day, "15:00") });
 
 describe("lead time", () => {
@@ -136,7 +145,7 @@ describe("deployment records", () => {
 });
 
 describe("the input summary", () => {
-  const { repo, hashes } = createSixCommitRepo();
+  const { repo, hashes } = copyPlainRepo();
   const run = (header: string, cells: (day: number) => string, ...args: readonly string[]) => {
     const text = [`${header},Timestamp`, ...days.map((day) => `${cells(day)},${at(day, "10:00")}`)].join("\r\n");
     return runFieldbook(
@@ -222,7 +231,7 @@ describe("the input summary", () => {
     [0, "v1.0 hotfix-1.0.1 1.1 v1.2"],
     [0, "v1.0,chart-0.1 v1.1 v1.2,chart-0.2"],
   ])("exits %i for the tags %s", async (code, tags) => {
-    const tagged = createSixCommitRepo();
+    const tagged = copyPlainRepo();
     for (const [index, names] of tags.split(" ").entries())
       for (const name of names.split(","))
         execFileSync("git", ["-C", tagged.repo, "update-ref", `refs/tags/${name}`, tagged.hashes[index]!]);
@@ -244,7 +253,7 @@ describe("the input summary", () => {
 });
 
 it("has no fail rate if nothing could reveal a failure", async () => {
-  const { repo } = createSixCommitRepo();
+  const { repo } = plain;
   const rows = days.map((day) => `${day % 2 === 0 ? "Success" : "Failure"},${at(day, "10:00")}`);
   const args = [
     "delivery",
@@ -260,7 +269,7 @@ it("has no fail rate if nothing could reveal a failure", async () => {
 });
 
 describe("an incident's cause", () => {
-  const { repo, hashes } = createSixCommitRepo();
+  const { repo, hashes } = plain;
   const run = async (fourth: string, cause: string): Promise<string> => {
     const rows = days.map(
       (day) => `D${day},${hashes[day - 1]!},${at(day, "10:00")},${day === 4 ? fourth : "prod,success"}`,

@@ -1,6 +1,6 @@
 import { bookDir } from "@fieldbook/book/folder";
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
@@ -32,8 +32,7 @@ it("creates a patch that applies cleanly", async () => {
   expect(output).toMatch(/^book\/operate\/queues\.md:\d+\. Apply it: git apply /);
   expect(code).toBe(0);
   const copy = join(scratch, "copy");
-  mkdirSync(copy);
-  cpSync(bookDir, join(copy, "book"), { recursive: true, filter: (path) => !path.includes("node_modules") });
+  cpSync(join(bookDir, "operate/queues.md"), join(copy, "book/operate/queues.md"));
   const applied = spawnSync("git", ["apply", "--unsafe-paths", patch], { cwd: copy, encoding: "utf8" });
   expect(applied.stderr).toBe("");
   const before = readFileSync(join(bookDir, "operate/queues.md"), "utf8");

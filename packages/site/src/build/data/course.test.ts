@@ -4,7 +4,7 @@ import { buildCoursePage } from "../pages/course-page.ts";
 import { buildUnitPages } from "../pages/unit-pages.ts";
 import { groupChaptersByUnit } from "./course.ts";
 import { renderChapterTools } from "../pages/docs-pages.ts";
-import { readManuals, repositoryRoot } from "./manuals.ts";
+import { listManuals, repositoryRoot } from "./manuals.ts";
 import { readSiteBook } from "./site-book.ts";
 import { renderStepEnd } from "../sections/step-html.ts";
 import { renderTopFive } from "../sections/top-five.ts";
@@ -46,7 +46,7 @@ it.each(["manager", "executive"] as const)("has a top-five list for the %s, each
 
 it("links every chapter to a tool, and every command-line tool to a manual", () => {
   for (const { id } of chapters) expect(renderChapterTools(id, book), id).toContain('<li><a href="/');
-  const manuals = readManuals().map(({ url }) => url);
+  const manuals = listManuals().map(({ url }) => url);
   const commands = book.lookups.tools.filter(({ command }) => command !== undefined);
   expect(commands.map(({ url }) => url).filter((url) => !manuals.includes(url))).toEqual([]);
 });

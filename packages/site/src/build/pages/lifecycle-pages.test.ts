@@ -41,21 +41,20 @@ describe.each([
 it("the radar shows each practice in both the chart and the table", () => {
   const { html } = buildRadarPage(book);
   const [chart = "", table = ""] = html.split("</figure>");
-  for (const { id } of chapters) {
-    expect(extractLinks(chart)).toContain(`/${id}/`);
-    expect(extractLinks(table)).toContain(`/${id}/`);
+  for (const links of [chart, table].map(extractLinks)) {
+    for (const { id } of chapters) expect(links).toContain(`/${id}/`);
   }
 });
 
 it("the due page lists every chapter and cited source with its date", () => {
-  const { html } = buildDuePage(book);
-  for (const { id } of chapters) expect(extractLinks(html)).toContain(`/${id}/`);
+  const links = extractLinks(buildDuePage(book).html);
+  for (const { id } of chapters) expect(links).toContain(`/${id}/`);
   const cited = new Set(
     chapters.flatMap(({ sources }) =>
       sources.flatMap(({ key, checked }) => (checked === undefined ? [] : [`/sources/#source-${key}`])),
     ),
   );
-  for (const link of cited) expect(extractLinks(html)).toContain(link);
+  for (const link of cited) expect(links).toContain(link);
 });
 
 it("the changes page has the author and reason for every ledger entry", () => {
