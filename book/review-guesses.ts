@@ -29,6 +29,19 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     sweep: [88.2, 70.9, 54.8, 38.4, 21.5, 4.33, 0, 0, 0, 0, 0],
     answer: "At least {}. A key has to outlast the outage and the first retry after it.",
   },
+  "wait-at-twenty": {
+    claim: "ninety-percent-busy-waits-nine",
+    question:
+      "Requests arrive at random at one server, and take 20 ms on average. How busy can it be before the average wait passes 100 ms?",
+    slider: slider("load", "Utilization", [50, 95, 5], "%"),
+    measures: "wait",
+    caption: "The average wait, in service times.",
+    target: { atMost: 5 },
+    runs: 10,
+    sweep: [1.02, 1.23, 1.51, 1.88, 2.38, 3.06, 4.06, 5.79, 9.45, 20.8],
+    answer:
+      "About {}. The wait is the service time multiplied by busy ÷ idle, so it can be busy five times as long as it's idle.",
+  },
   "fan-out": {
     claim: "slowest-of-a-hundred",
     parameters: { slowPercent: 2 },
@@ -56,15 +69,16 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
   },
   "shared-misses": {
     claim: "a-second-phone-on-the-same-network",
+    parameters: { people: 3 },
     question:
-      "Each of two on-call engineers misses one page in twenty. How many of those misses can have a shared cause before more than 1 page in 100 reaches nobody?",
+      "Each of three on-call engineers misses one page in twenty. How many of those misses can have a shared cause before more than 1 page in 100 reaches nobody?",
     slider: slider("shared", "Shared causes", [0, 50, 5], "%"),
     measures: "unheard",
     caption: "Pages that both miss, out of 1,000.",
     target: { atMost: 10 },
     runs: 10,
-    sweep: [2.3, 4.2, 6.3, 8.5, 10.5, 13.6, 15.5, 17.3, 19.3, 20.6, 23.7],
-    answer: "About {}. A second person is no help against a cause that they share with the first.",
+    sweep: [0.1, 2.2, 4.5, 6.8, 8.9, 12.5, 14.5, 16.6, 18.7, 20.1, 23.4],
+    answer: "About {}. More people are no help against a cause that they all share.",
   },
   "batch-size": {
     claim: "large-batches-fail",
@@ -117,21 +131,23 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
   },
   "lease-length": {
     claim: "a-short-lease-stops-healthy-workers",
+    parameters: { pauses: 40, pause: 3 },
     question:
-      "A healthy worker pauses 20 times a day, for 2 s on average. How long must its lease be so that it loses it at most three times a month?",
-    slider: slider("term", "Lease duration", [4, 24, 2], " s"),
+      "A healthy worker pauses 40 times a day, for 3 s on average. How long must its lease be so that it loses it at most three times a month?",
+    slider: slider("term", "Lease duration", [6, 36, 3], " s"),
     measures: "needless",
     caption: "Leases that a healthy worker loses per month.",
     target: { atMost: 3 },
     runs: 10,
-    sweep: [115, 52.9, 23, 10.5, 4.9, 2.2, 1, 0.3, 0.2, 0.2, 0],
-    answer: "About {}, or seven times the average pause. The lease has to outlast the rare long ones.",
+    sweep: [231, 107, 45.8, 22.4, 11.3, 4.8, 2, 0.6, 0.2, 0.2, 0],
+    answer: "About {}, or eight times the average pause. The lease has to outlast the rare long ones.",
   },
   "visibility-timeout": {
     claim: "an-average-is-no-timeout",
+    parameters: { work: 60 },
     question:
-      "Jobs take 20 s on average, and some take much longer. How long must the visibility timeout be so that at most 1% run twice?",
-    slider: slider("hidden", "Visibility timeout", [20, 200, 20], " s"),
+      "Jobs take a minute on average, and some take much longer. How long must the visibility timeout be so that at most 1% run twice?",
+    slider: slider("hidden", "Visibility timeout", [60, 600, 60], " s"),
     measures: "repeated",
     caption: "The percentage of jobs that run more than once.",
     target: { atMost: 1 },
