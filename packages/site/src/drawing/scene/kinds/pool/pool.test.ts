@@ -20,6 +20,6 @@ test("a shard is down only when all its servers are", () => {
     { kind: "mark", at: 1, name: "broken", of: "0" },
     { kind: "mark", at: 2, name: "broken", of: "1" },
   ];
-  expect(draw(picture, events, 1)).toContain("4 still have an instance");
+  expect(draw(picture, events, 1)).toContain("4 still have a server");
   expect(draw(picture, events, 2)).toContain("4 down");
 });

@@ -19,14 +19,14 @@ export function drawShards({ servers }: ShardPicture, view: SceneView, findFault
     const step = (width - left - 4) / names.length;
     const radius = Math.min(4.5, step * 0.36);
     const tenants = new Map(states.filter(({ at }) => at <= time).map(({ of, value }) => [of, Number(value)]));
-    let svg = text(0, 13, `Each column is one of ${names.length} sets of instances`, "muted");
+    let svg = text(0, 13, `Each column is one of ${names.length} sets of servers`, "muted");
     for (let server = 0; server < servers; server += 1) {
       const isDown = findFault(server, time);
       svg += rect(0.5, rowY(server) - 10, width - 1, 21, isDown ? "box bad" : "box", 5);
       svg += text(
         7,
         rowY(server) + 5,
-        `${left > 24 ? "Instance " : ""}${server + 1}`,
+        `${left > 24 ? "Server " : ""}${server + 1}`,
         isDown ? "bad bold small" : "muted small",
       );
     }
@@ -48,7 +48,7 @@ export function drawShards({ servers }: ShardPicture, view: SceneView, findFault
     svg +=
       text(0, base - 46, "Customers on each set", "muted small halo") +
       text(0, base + 22, `${count(totals.ok)} unaffected`, "ok bold");
-    if (totals.retry) svg += text(0, base + 40, `${count(totals.retry)} still have an instance`, "retry bold");
+    if (totals.retry) svg += text(0, base + 40, `${count(totals.retry)} still have a server`, "retry bold");
     if (totals.bad) svg += text(width, base + 24, `${count(totals.bad)} down`, "bad big end");
     return { svg, height: base + 46 };
   };
