@@ -58,7 +58,8 @@ export function createCodeNoteRenderer(medium: "page" | "paper"): RenderCodeNote
   return (code, id, chapter) => {
     const tests = cache.get(chapter) ?? collectTestResults(chapter);
     cache.set(chapter, tests);
-    const { file, test = "", untested } = parseCodeMeta(code);
+    const { file, test = "", untested, illustration } = parseCodeMeta(code);
+    if (illustration) return "";
     const tested = tests.get(test);
     const url = listRecipes(chapter).find(({ block }) => block === id)?.url;
     const name = url === undefined || medium === "paper" ? renderFileName(file) : renderDownload(url);

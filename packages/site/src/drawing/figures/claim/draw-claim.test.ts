@@ -55,6 +55,13 @@ describe("a sweep", () => {
     expect(svg).not.toContain("cf-other");
   });
 
+  it("extends the scale to a tick that's just above the data", () => {
+    const nearlyAll = run.map((point) => ({ ...point, y: (point.y * 95) / 220 }));
+    const svg = drawClaim({ ...drawing, lines: [{ ...drawing.lines[0]!, run: nearlyAll }] }, canvas);
+    expect(svg).toContain(">100</text>");
+    expect(drawClaim(drawing, canvas)).not.toContain(">300</text>");
+  });
+
   it("draws the control's own line on the same scale", () => {
     const other = run.map((point) => ({ ...point, y: point.y * 2 }));
     const svg = drawClaim({ ...drawing, lines: [{ ...drawing.lines[0]!, other }] }, { ...canvas, controlAt: 2 });

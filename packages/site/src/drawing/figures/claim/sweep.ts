@@ -5,6 +5,8 @@ import type { SweepDrawing, SweepPoint } from "./claim-drawing.ts";
 
 const top = 32;
 const bottom = 42;
+/** The scale extends this far past the data to reach a tick, so that 95% is drawn under a line at 100. */
+const tickReach = 1.19;
 
 interface Plot {
   readonly x: (point: SweepPoint) => number;
@@ -14,8 +16,9 @@ interface Plot {
 /** Plots a metric against one parameter, with a dot for the claim and a ring for its control. */
 export function drawSweep(drawing: SweepDrawing, canvas: Canvas): string {
   const { lines, title } = drawing;
-  const max = Math.max(1e-9, ...lines.flatMap(({ run, other }) => [...run, ...other]).map((point) => point.y));
-  const ticks = max > 1e-9 ? computeTicks(max) : [0];
+  const highest = Math.max(1e-9, ...lines.flatMap(({ run, other }) => [...run, ...other]).map((point) => point.y));
+  const ticks = highest > 1e-9 ? computeTicks(highest * tickReach) : [0];
+  const max = Math.max(highest, ticks.at(-1)!);
   const left = 10 + noteCharWidth * Math.max(...ticks.map((tick) => formatTick(tick).length));
   const right = canvas.width - 10;
   const points = lines[0]!.run;
