@@ -11,7 +11,7 @@ export interface Guess {
   readonly slider: Slider;
   /** A metric, whose mean is measured, or a property, for the percentage of runs in which it holds. */
   readonly measures: string;
-  /** What the bars show, with the unit. */
+  /** The bars' caption, with the unit. */
   readonly caption: string;
   /** The measurements that count as a good outcome. The answer is the last slider value that has one. */
   readonly target: { readonly atLeast: number } | { readonly atMost: number };

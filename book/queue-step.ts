@@ -8,7 +8,7 @@ interface QueueStepOptions {
   readonly values: QueueValues;
   /** The simulated ms that the chart covers. */
   readonly span: number;
-  /** What the chart shows, and the top of its scale. */
+  /** The chart's metric, and the top of its scale. */
   readonly chart: readonly [shows: QueuePicture["chart"]["shows"], max: number];
   readonly room: number;
   /** Whether no value changes. Playback then starts with a third of the chart drawn. */

@@ -22,7 +22,7 @@ export type QueueValues = {
   readonly isUniform?: boolean;
 };
 
-/** What a goal can test, besides the values: the percentages served in time, and the mean wait in ms. */
+/** The measurements that a goal can test: the percentages served in time, and the mean wait in ms. */
 export type QueueReading = "served" | "backgroundServed" | "wait";
 
 export interface Goal {

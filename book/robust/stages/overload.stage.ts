@@ -147,7 +147,7 @@ export const steps: Readonly<Record<string, Step>> = {
     title: "One customer's import, in a shared queue",
     sliders: [slider("background", "The import sends", [0, 400, 20], "/s")],
     result: "**{served}% of the other customers' requests** succeed.",
-    captions: { start: "**A free slot goes to whoever asks next,** and that's nearly always the import." },
+    captions: { start: "**A free slot goes to the next request,** which is nearly always from the import." },
   },
   "rejected-and-back": {
     ...queueStep({
