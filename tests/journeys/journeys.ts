@@ -1,0 +1,148 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { claims } from "@fieldbook/book";
+import { repoPath } from "../../tools/paths.mjs";
+import { checkLayout } from "./layout.ts";
+import { keys } from "./page.ts";
+import type { Page } from "./page.ts";
+
+/** Uses one feature as a reader would, and returns a summary of what it saw. It throws if the feature is broken. */
+export type Journey = (page: Page) => Promise<string>;
+
+const readSlider = (page: Page, selector: string): Promise<number> =>
+  page.evaluate((target) => document.querySelector<HTMLInputElement>(target)!.valueAsNumber, selector);
+
+async function playScene(page: Page): Promise<string> {
+  await page.open("/c/dns-caches-hide-a-bad-rollout/");
+  await page.scrollTo(".scene-picture");
+  await page.read('.scene[data-drawn="0"] .scene-picture > svg');
+  const start = await readSlider(page, ".scene-scrub");
+  await page.waitUntil("the scene plays", async () => (await readSlider(page, ".scene-scrub")) > start);
+  await page.click(".scene-slider [name=stale]");
+  await page.press(keys.home);
+  const result = await page.read(".scene-outcome", /Your settings: 1 of 100 clusters/);
+  await page.click(".scene-fixes label", "Query DNS directly");
+  await page.read('.scene[data-drawn="1"] .scene-outcome', /Price: /);
+  return result;
+}
+
+async function runClaim(page: Page): Promise<string> {
+  const { id, experiment, parameters } = claims.find((claim) => claim.id === "dip-with-naive-retries")!;
+  await page.open("/robust/metastable-failure/");
+  await page.click(`#claim-${id} .claim-explore > summary`);
+  await page.click(`#claim-${id} .claim-more > summary`);
+  const trace = /Trace ([0-9a-f]{16})/.exec(await page.read(`#claim-${id} .claim-hash`))?.[1];
+  const seed = Number(/Seed (\d+)/.exec(await page.read(`#claim-${id} .claim-note`))?.[1]);
+  const expected = experiment.run(parameters, seed).traceHash;
+  assert.equal(trace, expected, `The trace hash for seed ${seed} is ${trace}, but Node's is ${expected}.`);
+  return `trace ${trace}, the same as Node's`;
+}
+
+async function search(page: Page): Promise<string> {
+  await page.open("/about/");
+  await page.click(".search-open");
+  await page.click("#search-words");
+  await page.type("hysteresis");
+  const count = await page.read(".search-count", /results? for “hysteresis”/);
+  await page.click(".search-results a", "hysteresis");
+  await page.read(":target", /hysteresis/i);
+  return count;
+}
+
+/** Replaces the exercise's code, tests it, and returns the verdict. */
+async function submitCode(page: Page, code: string): Promise<string> {
+  await page.click(".ex-editor");
+  await page.press(keys.control, "a");
+  // Typing it would trigger completion and bracket closing.
+  await page.evaluate((text) => void document.execCommand("insertText", false, text), code);
+  await page.press(keys.control, keys.enter);
+  return page.read(".ex-result h4");
+}
+
+async function solveExercise(page: Page): Promise<string> {
+  const solution = readFileSync(repoPath("packages/exercises/code/new-then-old/solution.ts"), "utf8");
+  await page.open("/exercises/new-then-old/");
+  await page.click("#new-then-old button", "Test it");
+  assert.match(await page.read(".ex-result h4"), /^Not yet: /);
+  // The editor's parser accepts a duplicate name, so it's the browser that rejects this code.
+  const syntaxError = await submitCode(page, "const total = 1;\nconst total = 2;");
+  assert.match(syntaxError, /SyntaxError.*total/);
+  assert.equal(await page.read(".ex-result .ex-line"), "line 2");
+  assert.match(await submitCode(page, solution), /^Solved\./);
+  return `failed, "${syntaxError}", solved`;
+}
+
+async function playDrill(page: Page): Promise<string> {
+  const choose = async (...labels: readonly string[]): Promise<void> => {
+    for (const label of labels) await page.click(".oc-play button", label);
+  };
+  await page.open("/on-call/nobody-can-open-the-shop/");
+  await choose("Acknowledge");
+  await page.read(".oc-bar .oc-clock", /3:13/);
+  await choose("Limit retries");
+  await page.click(".oc-targets button", "orders");
+  await choose("no retries", "No change", "Run");
+  await page.read("#oc-done", /You predicted/);
+  await choose("End drill", "All systems operational.", "The shop's own retries");
+  await page.read(".oc-debrief", /Correct: .*Ended the outage/);
+  await page.read("fieldbook-drill a", /Open in playground/);
+  return "ended the outage and reached the debrief";
+}
+
+async function usePlayground(page: Page): Promise<string> {
+  const verdict = "#pg-experiment[data-running=false] #pg-verdict";
+  await page.open("/playground/");
+  await page.read(verdict);
+  await page.click("button", "Find weak spots");
+  await page.click(".pg-spot button", "Apply");
+  return page.read(verdict, /Before your change/);
+}
+
+async function stepThroughLab(page: Page): Promise<string> {
+  const time = "fieldbook-lesson input[type=range]";
+  await page.open("/lab/raft/");
+  await page.read("fieldbook-lesson [aria-current=step]", /A normal write/);
+  const start = await readSlider(page, time);
+  await page.click("fieldbook-lesson button", "Next event");
+  await page.waitUntil("the lab's time advances", async () => (await readSlider(page, time)) > start);
+  await page.click(time);
+  await page.press(keys.end);
+  return page.read("fieldbook-lesson [aria-current=step]", /The partition heals/);
+}
+
+async function rescueService(page: Page): Promise<string> {
+  const step = "#stage-break-it";
+  const goal = `${step}[data-active][data-drawn] .stage-goal`;
+  const meetGoal = async (slider: string, presses: string, next: RegExp): Promise<void> => {
+    await page.click(`${step} [name=${slider}]`, "", presses.startsWith(keys.end) ? 0.98 : 0.02);
+    await page.type(presses);
+    await page.waitUntil(`the goal matches ${String(next)}`, async () => {
+      await page.click(`${step} [data-action=skip]`);
+      return next.test(await page.read(goal));
+    });
+  };
+  await page.open("/robust/metastable-failure/");
+  await page.scrollTo(step, "start");
+  await page.read(goal, /Goal 1 of 4/);
+  await meetGoal("capacity", keys.home, /Goal 2 of 4/);
+  await page.scrollTo("#stage-short-queue", "start");
+  await page.read("#stage-short-queue[data-active][data-drawn] .stage-title");
+  await page.scrollTo(step, "start");
+  assert.match(await page.read(goal), /Goal 2 of 4/);
+  await meetGoal("capacity", keys.end, /Goal 3 of 4/);
+  await meetGoal("load", keys.home, /Goal 4 of 4/);
+  await meetGoal("load", keys.home + keys.right.repeat(14), /You rescued it/);
+  return "met all four goals, and kept them while scrolled away";
+}
+
+export const journeys: Readonly<Record<string, Journey>> = {
+  scene: playScene,
+  claim: runClaim,
+  search,
+  exercise: solveExercise,
+  drill: playDrill,
+  playground: usePlayground,
+  lab: stepThroughLab,
+  stage: rescueService,
+  layout: checkLayout,
+};

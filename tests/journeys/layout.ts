@@ -1,0 +1,53 @@
+import assert from "node:assert/strict";
+import { narrow, wide } from "./page.ts";
+import type { Page } from "./page.ts";
+
+/** A chapter with a stage, and one without. */
+const chapters = ["/robust/metastable-failure/", "/physics/replication/"];
+
+/** The largest width and height of each kind of small SVG, in px. Engines disagree about an SVG with no CSS size. */
+const maxSizes: Readonly<Record<string, readonly [number, number]>> = {
+  "svg.icon": [32, 32],
+  ".guess-sweep svg": [160, 48],
+  "svg.claim-dots": [480, 140],
+};
+
+/** Runs in the page. Returns the size of each visible match. */
+function measure(selector: string): [number, number][] {
+  return [...document.querySelectorAll(selector)]
+    .filter((svg) => svg.checkVisibility())
+    .map((svg) => svg.getBoundingClientRect())
+    .map(({ width, height }) => [Math.round(width), Math.round(height)]);
+}
+
+/** Checks that chapters don't scroll sideways and that their small SVGs keep their size, at both widths. */
+export async function checkLayout(page: Page): Promise<string> {
+  const problems = new Set<string>();
+  const summaries: string[] = [];
+  for (const size of [wide, narrow]) {
+    const viewport = await page.resize(size);
+    const counts = new Map<string, number>();
+    for (const path of chapters) {
+      await page.open(path);
+      const overflow = await page.evaluate(async () => {
+        for (const answer of document.querySelectorAll<HTMLDetailsElement>(".guess details")) answer.open = true;
+        await document.fonts.ready;
+        return document.documentElement.scrollWidth - document.documentElement.clientWidth;
+      });
+      const where = `${path} at ${viewport} px`;
+      if (overflow > 0) problems.add(`${where} scrolls sideways by ${overflow} px.`);
+      for (const [selector, [maxWidth, maxHeight]] of Object.entries(maxSizes)) {
+        for (const [width, height] of await page.evaluate(measure, selector)) {
+          counts.set(selector, (counts.get(selector) ?? 0) + 1);
+          if (Math.min(width, height) < 8 || width > maxWidth || height > maxHeight)
+            problems.add(`${where} has a ${selector} of ${width}×${height} px.`);
+        }
+      }
+    }
+    for (const selector of Object.keys(maxSizes))
+      if (!counts.has(selector)) problems.add(`No ${selector} is visible at ${viewport} px.`);
+    summaries.push(`${[...counts.values()].reduce((sum, count) => sum + count, 0)} SVGs at ${viewport} px`);
+  }
+  assert.ok(problems.size === 0, [...problems].join("\n"));
+  return summaries.join(", ");
+}
