@@ -55,14 +55,13 @@ const bugs: Record<FaultKind, SimTest> = {
     await sim.sleep(500);
     if (Date.now() - startedAtMs > 30_000) report();
   }),
-  // It only keeps its job in memory.
+  // It doesn't record that its job has started, so a restart runs the job again.
   async crash(sim) {
-    let [starts, isDone] = [0, false];
+    let jobs = 0;
     await startEcho(sim);
-    const work = () => void ping().then(() => (isDone = true));
-    await sim.host("app", () => void (starts++ === 0 && setTimeout(work, 10)));
+    await sim.host("app", () => void setTimeout(() => void ping(`job ${++jobs}`), 10));
     await sim.settle();
-    expect(isDone, "the bug").toBe(true);
+    expect(jobs, "the bug").toBe(1);
   },
 };
 
