@@ -314,23 +314,29 @@ export const delayedCrash: AnyExperiment = smallModel({
   id: "delayed-crash",
   title: "A config that crashes servers minutes later",
   summary:
-    "A config rolls out to 200 edge sites in waves of 2, 18, 80, and 100. Each site crashes four to six minutes after loading it. After each wave, the rollout waits and then stops if any site is down. A config that passes the last check becomes the last known good one.",
+    "A config rolls out to 200 edge sites in waves of 2, 18, 80, and 100. Each site crashes some minutes after loading it, four to six by default. After each wave, the rollout waits and then stops if any site is down. A config that passes the last check becomes the last known good one.",
   leavesOut: "Recovery, and the extra load on the sites that are still up.",
   parameters: {
     bake: integer("bake time", { unit: "min", min: 1, max: 15, default: 1 }, "The wait after each wave."),
+    delay: integer(
+      "time to crash",
+      { unit: "min", min: 1, max: 30, default: 5 },
+      "Each site crashes within a minute of this time.",
+    ),
   },
   metrics: {
     crashed: { label: "sites that crash", unit: "%", digits: 0 },
     promoted: { label: "rollouts that mark the bad config as good", unit: "%", digits: 0 },
   },
   chart: { metric: "crashed", parameter: "bake", at: [1, 2, 3, 4, 5, 6, 8, 10] },
-  measure({ bake }, seed, record) {
+  measure({ bake, delay }, seed, record) {
     const random = keyedRandom(seed);
     const crashTimes: number[] = [];
     let isHealthy = true;
     for (let wave = 0; wave < waves.length && isHealthy; wave += 1) {
       const start = wave * bake;
-      for (let site = 0; site < waves[wave]!; site += 1) crashTimes.push(start + 4 + 2 * random.unit(1, wave, site));
+      for (let site = 0; site < waves[wave]!; site += 1)
+        crashTimes.push(start + delay - 1 + 2 * random.unit(1, wave, site));
       isHealthy = crashTimes.every((time) => time >= start + bake);
       if (record) recordWave(record, { wave, start, bake, passed: isHealthy }, crashTimes.slice(-waves[wave]!));
     }

@@ -5,7 +5,10 @@ export const delayedCrashScene: ClaimScene<RolloutPicture> = {
   setup:
     "After each wave, the rollout waits {bake} min, its bake time, and checks that every site is up. Only then does the next wave start. The thin lines follow a few of each wave’s sites.",
   result: "{crashed:0}% of sites crash",
-  sliders: [{ parameter: "bake", label: "Bake time", from: 1, to: 10, step: 1 }],
+  sliders: [
+    { parameter: "bake", label: "Bake time", from: 1, to: 10, step: 1 },
+    { parameter: "delay", label: "The crash takes about", from: 1, to: 11, step: 1 },
+  ],
   picture: {
     kind: "rollout",
     waves: [2, 18, 80, 100],
@@ -15,7 +18,7 @@ export const delayedCrashScene: ClaimScene<RolloutPicture> = {
     passed: "saved as last known good",
   },
   description:
-    "A config steps through four waves of sites, with a health check after each. Each site crashes about five minutes after it gets the config.",
+    "A config steps through four waves of sites, with a health check after each. Each site crashes some minutes after it gets the config.",
   clock: { unit: "min" },
   from: 0,
   until: 12,
@@ -31,6 +34,7 @@ export const delayedCrashScene: ClaimScene<RolloutPicture> = {
     failure: "**The first site crashes.**",
     fail: "The check fails, and **the rollout stops**.",
   },
+  liveSpan: { until: 24 },
   watch: {
     title: "A config rolls out in waves.",
     text: "After each wave, the rollout waits {bake} min and checks that every site is up. Only then does the next, larger wave start.",

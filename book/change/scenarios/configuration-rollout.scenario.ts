@@ -54,15 +54,16 @@ export const alertScope: AnyExperiment = smallModel({
 });
 
 const hosts = 1_000;
-const detectedAt = 10;
-const durationMinutes = 120;
+/** How long a run continues once the cause is known. The slowest rollback fits. */
+const rollbackMinutes = 110;
 
 interface Rollback {
   readonly rings: boolean;
   readonly wait: number;
+  readonly detectedAt: number;
 }
 
-function recordRollbackWaves(record: Recorder, wait: number): void {
+function recordRollbackWaves(record: Recorder, detectedAt: number, wait: number): void {
   for (const wave of waves.keys()) {
     const start = detectedAt + wave * wait;
     record(state(detectedAt, wave, "waiting", "bad"));
@@ -74,7 +75,12 @@ function recordRollbackWaves(record: Recorder, wait: number): void {
 }
 
 /** The number of hosts running the bad config in each minute. */
-function countUnhealthyHosts({ rings: inWaves, wait }: Rollback, seed: number, record?: Recorder): readonly number[] {
+function countUnhealthyHosts(
+  { rings: inWaves, wait, detectedAt }: Rollback,
+  seed: number,
+  record?: Recorder,
+): readonly number[] {
+  const durationMinutes = detectedAt + rollbackMinutes;
   const random = keyedRandom(seed);
   const unhealthy = Array.from({ length: durationMinutes }, () => 0);
   for (let host = 0; host < hosts; host += 1) {
@@ -84,7 +90,7 @@ function countUnhealthyHosts({ rings: inWaves, wait }: Rollback, seed: number, r
     for (let minute = 0; minute < Math.min(durationMinutes, recoveredAt); minute += 1)
       unhealthy[minute]! += Math.min(1, recoveredAt - minute);
   }
-  if (record) recordRollbackWaves(record, inWaves ? wait : 0);
+  if (record) recordRollbackWaves(record, detectedAt, inWaves ? wait : 0);
   return unhealthy;
 }
 
@@ -110,7 +116,7 @@ export const rollbackSpeed: AnyExperiment = defineExperiment({
   id: "way-back",
   title: "Rolling back a config change",
   summary:
-    "A bad config reaches all 1,000 servers at once and takes them down. It takes ten minutes to find the cause. The last known good config is then restored everywhere at once, or in waves of 1%, 10%, 40%, and 100%.",
+    "A bad config reaches all 1,000 servers at once and takes them down. By default, it takes ten minutes to find the cause. The last known good config is then restored everywhere at once, or in waves of 1%, 10%, 40%, and 100%.",
   leavesOut: "The last known good config is available and really is good, and servers apply it without restarting.",
   parameters: {
     rings: flag("roll back in waves", true, "Off: all servers at once, which takes two minutes."),
@@ -119,13 +125,19 @@ export const rollbackSpeed: AnyExperiment = defineExperiment({
       { unit: "min", min: 0, max: 35, step: 5, default: 30 },
       "Only used when rolling back in waves.",
     ),
+    detectedAt: integer(
+      "time to find the cause",
+      { unit: "min", min: 0, max: 120, step: 5, default: 10 },
+      "The rollback starts then.",
+    ),
   },
   metrics: { minutes: { label: "mean downtime per customer", unit: "min", digits: 0 } },
   run: (values, seed) => runRollback(values, seed),
   record: runRollback,
   picture(values, seed, comparison): Visualization {
     const unhealthy = countUnhealthyHosts(values, seed);
-    const toHealthyCounts = (counts: readonly number[]): number[] => counts.map((count) => hosts - count);
+    const toHealthyCounts = (counts: readonly number[]): number[] =>
+      unhealthy.map((_, minute) => hosts - (counts[minute] ?? 0));
     return {
       kind: "time-series",
       x: unhealthy.map((_, minute) => minute),
@@ -142,7 +154,7 @@ export const rollbackSpeed: AnyExperiment = defineExperiment({
           ],
         },
       ],
-      spans: [{ from: 0, to: detectedAt, label: "cause unknown" }],
+      spans: [{ from: 0, to: values.detectedAt, label: "cause unknown" }],
       says: describeDowntime(computeMeanDowntime(unhealthy)),
     };
   },

@@ -1,5 +1,5 @@
 import type { AnyExperiment, RunResult, Visualization } from "@fieldbook/lab";
-import { controlSeries, defineExperiment, flag, integer } from "@fieldbook/lab";
+import { controlSeries, decimal, defineExperiment, flag, integer } from "@fieldbook/lab";
 import { keyedRandom, milliseconds, naturalLogarithm, RunningHash, seconds } from "@fieldbook/kernel";
 import type { ServiceGraph } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
@@ -67,7 +67,6 @@ export const renamedColumn: AnyExperiment = smallModel({
 
 const queriesPerSecond = 200;
 const durationSeconds = 60;
-const queryTimeout = 1;
 const reportStart = 10;
 const lockRequestedAt = 15;
 const changeDuration = 0.01;
@@ -75,6 +74,7 @@ const changeDuration = 0.01;
 interface LockValues {
   readonly report: number;
   readonly givesUp: boolean;
+  readonly queryTimeout: number;
 }
 
 /** The intervals in which the change is queued for its lock and blocks everything behind it. */
@@ -106,7 +106,7 @@ function simulateQueries(
     now += -naturalLogarithm(1 - random.unit(1, query)) / queriesPerSecond;
     const until = blocked.find(({ from, to }) => now >= from && now < to)?.to ?? now;
     if (until >= durationSeconds) return { completions, lost };
-    const isLate = until - now > queryTimeout;
+    const isLate = until - now > values.queryTimeout;
     record?.({
       kind: "attempt",
       at: now * 1_000,
@@ -124,6 +124,7 @@ function recordLocks(values: LockValues, record: Recorder): void {
   const [at, until] = [reportStart * 1_000, (reportStart + values.report) * 1_000];
   record({ kind: "attempt", at, end: until, outcome: "ok", group: "report" });
   record({ kind: "mark", at, until, name: "danger", label: "report running" });
+  const { queryTimeout } = values;
   const intervals = computeBlockedIntervals(values);
   for (const [index, { from, to }] of intervals.entries()) {
     const isGranted = index === intervals.length - 1;
@@ -135,7 +136,8 @@ function recordLocks(values: LockValues, record: Recorder): void {
   }
 }
 
-const describeTimeouts = (lost: number): string => `${lost} queries timed out after a second.`;
+const describeTimeouts = (lost: number, { queryTimeout }: LockValues): string =>
+  `${lost} queries timed out after ${queryTimeout === 1 ? "a second" : `${queryTimeout} s`}.`;
 
 function runLockQueue(values: LockValues, seed: number, record?: Recorder): RunResult {
   if (record) recordLocks(values, record);
@@ -143,7 +145,7 @@ function runLockQueue(values: LockValues, seed: number, record?: Recorder): RunR
   const hash = new RunningHash();
   for (const count of [lost, ...completions]) hash.add(count);
   return {
-    verdicts: { answers: { verdict: lost === 0 ? "holds" : "violated", says: describeTimeouts(lost) } },
+    verdicts: { answers: { verdict: lost === 0 ? "holds" : "violated", says: describeTimeouts(lost, values) } },
     metrics: { lost },
     traceHash: hash.digest(),
     events: queriesPerSecond * durationSeconds,
@@ -164,8 +166,13 @@ export const lockQueue: AnyExperiment = defineExperiment({
       "The change is requested five seconds after the report starts.",
     ),
     givesUp: flag("lock timeout", false, "The change gives up after half a second and retries five seconds later."),
+    queryTimeout: decimal(
+      "query timeout",
+      { unit: "s", min: 0.25, max: 30, step: 0.25, default: 1 },
+      "A query fails if it waits longer than this.",
+    ),
   },
-  properties: { answers: { says: "Every query completes within a second." } },
+  properties: { answers: { says: "Every query completes before its timeout." } },
   metrics: { lost: { label: "timed-out queries", unit: "", digits: 0 } },
   run: (values, seed) => runLockQueue(values, seed),
   record: runLockQueue,
@@ -188,7 +195,7 @@ export const lockQueue: AnyExperiment = defineExperiment({
       spans: [
         { from: reportStart, to: Math.max(reportStart + values.report, reportStart + 1), label: "report running" },
       ],
-      says: describeTimeouts(lost),
+      says: describeTimeouts(lost, values),
     };
   },
 });

@@ -3,9 +3,12 @@ import type { ClaimScene, GridPicture } from "@fieldbook/lab/internal";
 export const rollbackScene: ClaimScene<GridPicture> = {
   title: "Rolling back a bad config",
   setup:
-    "A bad config takes down every server. You find it after ten minutes and restore the last known good config, which takes two more.",
+    "A bad config takes down every server. You find it after {detectedAt} minutes and restore the last known good config, which takes two more.",
   result: "The average server is down for {minutes:0} min",
-  sliders: [{ parameter: "wait", label: "Time between waves", from: 0, to: 35, step: 5, onlyIf: { rings: true } }],
+  sliders: [
+    { parameter: "wait", label: "Time between waves", from: 0, to: 35, step: 5, onlyIf: { rings: true } },
+    { parameter: "detectedAt", label: "Finding the cause takes", from: 5, to: 60, step: 5 },
+  ],
   picture: {
     kind: "grid",
     heading: "Each square is one of 1,000 servers.",
@@ -34,6 +37,7 @@ export const rollbackScene: ClaimScene<GridPicture> = {
     start: "A bad config has taken down every server.",
     "wave-1": "You find the cause and **start to roll back**.",
   },
+  liveSpan: { until: 180 },
   watch: {
     side: "control",
     title: "A rollback ends an outage.",

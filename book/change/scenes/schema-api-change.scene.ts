@@ -5,7 +5,18 @@ export const lockQueueScene: ClaimScene<QueuePicture> = {
   setup:
     "The report holds a shared lock on the table for {report} s. Queries take shared locks too, but the change needs the table to itself.",
   result: "{lost} queries fail",
-  sliders: [{ parameter: "report", label: "The report takes", from: 5, to: 30, step: 5 }],
+  sliders: [
+    { parameter: "report", label: "The report takes", from: 5, to: 30, step: 5 },
+    {
+      parameter: "queryTimeout",
+      label: "Queries time out after",
+      from: 0.25,
+      to: 10,
+      step: 0.25,
+      sets: "timeout",
+      scale: 1_000,
+    },
+  ],
   picture: {
     kind: "queue",
     room: 5_200,
@@ -18,7 +29,7 @@ export const lockQueueScene: ClaimScene<QueuePicture> = {
       load: "200 queries/s",
       queue: "Lock queue",
       workers: "Table",
-      comparison: "Wait: #. Queries time out after **1 s**.",
+      comparison: "Wait: #. Queries time out after **{queryTimeout} s**.",
     },
     chart: { shows: "time", from: 8_000, until: 46_000, step: 1_000, max: 26_000 },
   },

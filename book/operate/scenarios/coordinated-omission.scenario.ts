@@ -5,12 +5,14 @@ import { recordLoadTest } from "./record-load-test.ts";
 
 const runSeconds = 100;
 
+const getInterval = (rate: number): number => Math.round(seconds(1) / rate);
+
 /** A load generator that waits for each response can't measure the requests it never sent. */
 export const coordinatedOmission = defineGraphExperiment({
   id: "coordinated-omission",
   title: "Coordinated omission",
   summary:
-    "A service responds in 1 ms but stalls once for several seconds. A load generator is meant to send 100 requests per second. It either sends them on schedule or waits for each response before sending the next request.",
+    "A service responds in 1 ms but stalls once for several seconds. A load generator is meant to send requests at a steady rate, 100 per second by default. It either sends them on schedule or waits for each response before sending the next request.",
   leavesOut: "There's one connection, one stall, and no randomness, so the stall alone determines the result.",
   parameters: {
     waits: flag(
@@ -19,6 +21,11 @@ export const coordinatedOmission = defineGraphExperiment({
       "On: while the service is stalled, nothing is sent and nothing is measured.",
     ),
     stopSeconds: integer("stall duration", { unit: "s", min: 0, max: 20, default: 10 }, "How long the service stalls."),
+    rate: integer(
+      "request rate",
+      { unit: "requests/s", min: 10, max: 500, step: 10, default: 100 },
+      "The rate that the load generator is meant to send at.",
+    ),
   },
   properties: {
     seen: { says: "The measured p99 reveals the stall: it's at least a tenth of the stall's duration." },
@@ -27,14 +34,17 @@ export const coordinatedOmission = defineGraphExperiment({
     p99: { label: "measured p99", unit: "ms", digits: 0 },
     requests: { label: "measured requests", unit: "", digits: 0 },
   },
-  graph: ({ waits: isClosedLoop, stopSeconds: stallSeconds }) => ({
+  graph: ({ waits: isClosedLoop, stopSeconds: stallSeconds, rate }) => ({
     name: "A load generator",
     duration: seconds(runSeconds + 30),
     sources: {
       tester: {
         arrivals: isClosedLoop
-          ? { kind: "closed", users: 1, think: { kind: "constant", value: milliseconds(9) } }
-          : { kind: "trace", times: Array.from({ length: runSeconds * 100 }, (_, index) => index * milliseconds(10)) },
+          ? { kind: "closed", users: 1, think: { kind: "constant", value: getInterval(rate) - milliseconds(1) } }
+          : {
+              kind: "trace",
+              times: Array.from({ length: runSeconds * rate }, (_, index) => index * getInterval(rate)),
+            },
         calls: { to: "service" },
       },
     },
@@ -55,7 +65,7 @@ export const coordinatedOmission = defineGraphExperiment({
               service: "service",
               factor: stallSeconds * 1_000,
               at: seconds(40),
-              until: seconds(40) + milliseconds(10),
+              until: seconds(40) + getInterval(rate),
               says: "the service stalls",
             },
           ],

@@ -30,7 +30,8 @@ interface StationOptions {
   readonly instances?: number;
   readonly load: number;
   readonly runSeconds: number;
-  readonly work: DurationDistribution;
+  /** The parts of one request's work, in order. */
+  readonly work: DurationDistribution | readonly DurationDistribution[];
 }
 
 /** One service at a given percentage of its capacity. */
@@ -46,8 +47,19 @@ function buildStationGraph({ name, servers, instances = 1, load, runSeconds, wor
         calls: { to: "service", balance: { kind: "random" } },
       },
     },
-    services: { service: { instances, concurrency: servers, steps: [{ kind: "work", time: work }] } },
+    services: {
+      service: { instances, concurrency: servers, steps: [work].flat().map((time) => ({ kind: "work", time })) },
+    },
   };
+}
+
+/** Splits the service time into an exponential part, whose mean is `percent` of it, and a constant rest. */
+function splitWork(percent: number): DurationDistribution[] {
+  const mean = (serviceTime * percent) / 100;
+  return [
+    ...(percent > 0 ? [{ kind: "exponential", mean } as const] : []),
+    ...(percent < 100 ? [{ kind: "constant", value: serviceTime - mean } as const] : []),
+  ];
 }
 
 const computeMeanWait = (run: GraphRun): number => run.services["service"]!.means.wait / serviceTime;
@@ -64,12 +76,20 @@ const describeWait = (run: GraphRun): string => {
 export const utilizationKnee = defineGraphExperiment({
   id: "utilisation-knee",
   title: "The utilization knee",
-  summary: `Requests arrive at random at one server, which takes ${serviceMs} ms per request on average, exponentially distributed.`,
+  summary: `Requests arrive at random at one server, which takes ${serviceMs} ms per request on average, exponentially distributed by default.`,
   leavesOut,
-  parameters: { load: loadParameter, seconds: runLength },
+  parameters: {
+    load: loadParameter,
+    seconds: runLength,
+    variation: integer(
+      "variation in service time",
+      { unit: "%", min: 0, max: 100, step: 25, default: 100 },
+      "The standard deviation as a percentage of the mean. At 0%, every request takes the same time.",
+    ),
+  },
   metrics: { wait },
-  graph: ({ load, seconds: runSeconds }) =>
-    buildStationGraph({ name: "One server", servers: 1, load, runSeconds, work: exponential }),
+  graph: ({ load, seconds: runSeconds, variation }) =>
+    buildStationGraph({ name: "One server", servers: 1, load, runSeconds, work: splitWork(variation) }),
   findings: (_, run) => ({ metrics: { wait: computeMeanWait(run) }, says: describeWait(run) }),
   record({ seconds: runSeconds }, simulate, record) {
     const mark = markOnce(record);

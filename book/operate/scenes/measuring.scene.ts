@@ -2,9 +2,12 @@ import type { ClaimScene, TimelinePicture } from "@fieldbook/lab/internal";
 
 export const loadTestScene: ClaimScene<TimelinePicture> = {
   title: "A load test meets a stall",
-  setup: "The test is meant to send 100 requests per second, and the service normally responds in 1 ms.",
+  setup: "The test is meant to send {rate} requests per second, and the service normally responds in 1 ms.",
   result: "The test reports a p99 of {p99:unit}",
-  sliders: [{ parameter: "stopSeconds", label: "The stall lasts", from: 1, to: 13, step: 1 }],
+  sliders: [
+    { parameter: "stopSeconds", label: "The stall lasts", from: 1, to: 13, step: 1 },
+    { parameter: "rate", label: "Requests due", from: 20, to: 160, step: 20, unit: "/s" },
+  ],
   description: "A load test sends requests to a service. Each line runs from a request to its response.",
   picture: {
     kind: "timeline",
@@ -13,7 +16,7 @@ export const loadTestScene: ClaimScene<TimelinePicture> = {
       { id: "tester", label: "Load test", y: 56 },
       { id: "service", label: "Service", y: 216, shape: "values" },
     ],
-    shades: { stall: "100 requests per second are due|100 per second are due" },
+    shades: { stall: "{rate} requests per second are due|{rate} per second are due" },
     tally: [
       { of: "slow", label: "Slow requests measured" },
       { of: "p99", label: "p99 of the whole test" },
@@ -32,6 +35,7 @@ export const loadTestScene: ClaimScene<TimelinePicture> = {
     stall: "**The service stalls.**",
     resume: "**The service resumes.**",
   },
+  liveSpan: { until: 57 },
   watch: {
     side: "control",
     parameters: { stopSeconds: 0 },

@@ -4,7 +4,10 @@ export const utilizationScene: ClaimScene<QueuePicture> = {
   title: "One server, with random arrivals",
   setup: "The server can handle 100 requests per second.",
   result: "The average wait is {wait:1} times the work",
-  sliders: [{ parameter: "load", label: "Utilization", from: 30, to: 95, step: 5 }],
+  sliders: [
+    { parameter: "load", label: "Utilization", from: 30, to: 95, step: 5 },
+    { parameter: "variation", label: "The work varies by", from: 0, to: 100, step: 25 },
+  ],
   picture: {
     kind: "queue",
     room: 40,

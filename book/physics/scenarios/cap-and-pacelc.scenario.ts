@@ -6,7 +6,7 @@ import type { Recorder } from "@fieldbook/lab/internal";
 import { mark, state } from "../../scene-events.ts";
 
 /** Records each server's view, and the real state of the pool as a third group. Each step is one device per side. */
-function recordAssignments(record: Recorder, assigned: readonly ReadonlySet<number>[]): void {
+function recordAssignments(record: Recorder, assigned: readonly ReadonlySet<number>[], size: number): void {
   const picks = assigned.flatMap((taken, server) =>
     [...taken].map((address, step) => ({ server, address, at: step + 1 })),
   );
@@ -15,9 +15,9 @@ function recordAssignments(record: Recorder, assigned: readonly ReadonlySet<numb
     const isDuplicate = used.has(address);
     used.add(address);
     record(state(at, `${server}/${address}`, "assigned"));
-    record(state(at, server, `${100 - at} look free`, "idle"));
+    record(state(at, server, `${size - at} look free`, "idle"));
     record(state(at, `2/${address}`, isDuplicate ? "twice" : "once"));
-    record(state(at, 2, `${100 - used.size} are free`, "idle"));
+    record(state(at, 2, `${size - used.size} are free`, "idle"));
     if (!isDuplicate) continue;
     record(mark(at, "duplicate"));
     record({
@@ -37,8 +37,8 @@ export const addressPool: AnyExperiment = smallModel({
   id: "address-pool",
   title: "Two servers, one address pool",
   summary:
-    "Two DHCP servers have 100 free addresses and can’t reach each other. The same number of new devices arrive " +
-    "on each side.",
+    "Two DHCP servers have a pool of free addresses, 100 by default, and can’t reach each other. The same number " +
+    "of new devices arrive on each side.",
   leavesOut: "Devices that leave, and addresses that are released before the partition heals.",
   parameters: {
     devices: integer(
@@ -47,15 +47,16 @@ export const addressPool: AnyExperiment = smallModel({
       "Devices that arrive during the partition.",
     ),
     shares: flag("split the pool", false, "Each server only assigns addresses from its own half."),
+    perSide: integer("addresses for each side", { min: 1, max: 100, default: 50 }, "The pool holds twice this many."),
   },
   metrics: {
     doubles: { label: "addresses assigned twice", unit: "", digits: 0 },
     refused: { label: "devices without an address", unit: "", digits: 0 },
   },
   chart: { metric: "doubles", parameter: "devices", at: [0, 10, 20, 30, 40, 50, 60, 80, 100] },
-  measure({ devices, shares: isSplit }, seed, record) {
+  measure({ devices, shares: isSplit, perSide }, seed, record) {
     const random = keyedRandom(seed);
-    const pool = Array.from({ length: 100 }, (_, address) => address);
+    const pool = Array.from({ length: 2 * perSide }, (_, address) => address);
     const assigned = [0, 1].map((server) => {
       const free = isSplit ? pool.filter((address) => address % 2 === server) : [...pool];
       const taken: number[] = [];
@@ -64,7 +65,7 @@ export const addressPool: AnyExperiment = smallModel({
       }
       return new Set(taken);
     });
-    if (record) recordAssignments(record, assigned);
+    if (record) recordAssignments(record, assigned, pool.length);
     const firstSide = assigned[0]!;
     const secondSide = assigned[1]!;
     const duplicates = [...firstSide].filter((address) => secondSide.has(address)).length;

@@ -8,6 +8,8 @@ import type { ShownOrder } from "./journal-events.ts";
 import { recordOrder } from "./journal-events.ts";
 
 const orders = 1_000;
+/** How long the payment provider remembers an idempotency key. */
+const keyHours = 24;
 const steps = ["reserve", "notify", "charge", "wait", "ship"];
 
 /**
@@ -70,33 +72,44 @@ export const unrecordedActivity: AnyExperiment = smallModel({
   summary:
     "A workflow engine runs 1,000 orders to completion. Sometimes a charge succeeds, but the worker crashes or times " +
     "out before the result is recorded. The engine then replays the journal and continues.",
-  leavesOut: "Keys that expire before the retry.",
+  leavesOut: "Retries that overlap the first attempt.",
   parameters: {
-    key: flag("idempotency key", false, "The payment provider ignores a key it has already seen."),
+    key: flag(
+      "idempotency key",
+      false,
+      `The payment provider ignores a key that it first saw in the last ${keyHours} hours.`,
+    ),
     lost: integer("results lost", { unit: "%", min: 0, max: 20, default: 1 }, "As a percentage of charge attempts."),
+    retryAfter: integer(
+      "time until the retry",
+      { unit: "h", min: 0, max: 72, default: 0 },
+      "How long an order waits for a replacement worker.",
+    ),
   },
   metrics: { twice: { label: "customers charged more than once", unit: "", digits: 0 } },
   chart: { metric: "twice", parameter: "lost", at: [0, 1, 2, 5, 10] },
-  measure({ key, lost: lossPercent }, seed, record) {
+  measure({ key, lost: lossPercent, retryAfter }, seed, record) {
     const random = keyedRandom(seed);
     let shown: ShownOrder | undefined;
     let duplicates = 0;
     for (let order = 0; order < orders; order += 1) {
       const journal: string[] = [];
-      const charges = new Set<string>();
+      const chargedAt: number[] = [];
       let attempt = 0;
       const execute = (step: string): boolean => {
         if (step !== "charge") return true;
+        const now = attempt * retryAfter;
+        const isKnown = key && now - (chargedAt.at(-1) ?? -Infinity) <= keyHours;
+        if (!isKnown) chargedAt.push(now);
         attempt += 1;
-        charges.add(key ? `${order}/charge` : `request ${attempt}`);
         return random.unit(1, order, attempt) >= lossPercent / 100;
       };
       let outcome = resume(steps, journal, execute);
       while (outcome === "crashed") outcome = resume(steps, journal, execute);
-      if (charges.size > 1) duplicates += 1;
-      record?.(state(0, `charges/${order}`, charges.size));
+      if (chargedAt.length > 1) duplicates += 1;
+      record?.(state(0, `charges/${order}`, chargedAt.length));
       if (record && attempt > (shown?.attempts ?? 0) && (shown?.attempts ?? 0) < 2) {
-        shown = { journal, attempts: attempt, charges: charges.size };
+        shown = { journal, attempts: attempt, charges: chargedAt.length, hasKey: key };
       }
     }
     if (record) recordOrder(record, shown!);

@@ -100,6 +100,11 @@ const blackHoleParameters = {
     { unit: "ms", default: 2, min: 1, max: 200 },
     "It returns an error for every request.",
   ),
+  rate: integer(
+    "load",
+    { unit: "requests/s", default: 500, min: 20, max: 1_000, step: 20 },
+    "The total for all ten servers.",
+  ),
 } as const;
 type BlackHoleValues = ValuesOf<typeof blackHoleParameters>;
 
@@ -107,13 +112,13 @@ const breaksAt = 5;
 const duration = 17;
 const normalLatency = 100;
 
-const buildGraph = ({ balance, answers: errorLatency }: BlackHoleValues): ServiceGraph => ({
+const buildGraph = ({ balance, answers: errorLatency, rate }: BlackHoleValues): ServiceGraph => ({
   name: "A server that fails fast",
   duration: seconds(duration),
   warmUp: seconds(breaksAt + 1),
   sources: {
     users: {
-      arrivals: { kind: "poisson", rate: 500 },
+      arrivals: { kind: "poisson", rate },
       calls: { to: "shop", balance: { kind: balance as "round-robin" } },
     },
   },
@@ -164,8 +169,8 @@ export const blackHole: AnyExperiment = defineExperiment({
   id: "black-hole",
   title: "A server that fails fast",
   summary:
-    "Ten servers share 500 requests per second, and each request takes 100 ms. After 5 s, one server starts " +
-    "returning an immediate error for every request.",
+    "Ten servers share the load, 500 requests per second by default, and each request takes 100 ms. After 5 s, " +
+    "one server starts returning an immediate error for every request.",
   leavesOut: "No one removes the broken server, and users don’t retry.",
   parameters: blackHoleParameters,
   metrics: { failed: { label: "failed requests", unit: "%", digits: 0 } },

@@ -7,12 +7,13 @@ export interface ShownOrder {
   /** The number of times the charge step ran. Each attempt had its own worker. */
   readonly attempts: number;
   readonly charges: number;
+  readonly hasKey: boolean;
 }
 
 const rows = { first: 0, journal: 1, replacement: 2, card: 3 } as const;
 
 /** Records one order. Running a step, recording it, and replaying it each take one tick. */
-export function recordOrder(record: Recorder, { journal, attempts, charges }: ShownOrder): void {
+export function recordOrder(record: Recorder, { journal, attempts, charges, hasKey }: ShownOrder): void {
   let at = 0;
   let recorded = 0;
   const set = (row: number, cell: number, value: string, label: string): void => {
@@ -33,7 +34,8 @@ export function recordOrder(record: Recorder, { journal, attempts, charges }: Sh
       const isRetry = step === "charge" && attempt > 0;
       set(worker, cell, isRetry ? "again" : "done", step);
       if (step === "charge") {
-        if (attempt < charges) set(rows.card, attempt, isRetry ? "bad" : "done", "charged");
+        if (attempt < charges)
+          set(rows.card, attempt, isRetry ? "bad" : "done", isRetry && hasKey ? "key expired: charged" : "charged");
         else set(rows.card, attempt, "replayed", "same key: ignored");
         record(mark(at, isRetry ? "retry" : "charge"));
       }

@@ -28,24 +28,30 @@ function findNextOnRing(points: readonly Point[], hash: number): number {
   return points[low % points.length]!.server;
 }
 
-/** Adds one server and counts the customers whose data has to move. */
+/** Adds servers and counts the customers whose data has to move. */
 export const oneMoreServer: AnyExperiment = smallModel({
   id: "one-more-server",
   title: "Adding a server",
   summary:
-    "10,000 customers are spread across servers by a hash of their ID, and then one server is added. Each " +
+    "10,000 customers are spread across servers by a hash of their ID, and then servers are added, one by default. Each " +
     "server has 100 points on the ring.",
   leavesOut: "Every customer has the same amount of data.",
   parameters: {
-    servers: integer("initial servers", { min: 1, max: 50, default: 10 }, "The number of servers before one is added."),
+    servers: integer(
+      "initial servers",
+      { min: 1, max: 50, default: 10 },
+      "The number of servers before any are added.",
+    ),
     place: partitioning,
+    added: integer("servers added", { min: 1, max: 50, default: 1 }, "They all join at once."),
   },
   metrics: { moved: { label: "customers whose data moves", unit: "", digits: 0 } },
   chart: { metric: "moved", parameter: "servers", at: [1, 2, 4, 6, 10, 15, 20] },
   measure(values, seed, record) {
     const random = keyedRandom(seed);
-    const recordOwners = record && createOwnerRecorder(record, values.servers, values.place === "ring");
-    const points = Array.from({ length: (values.servers + 1) * 100 }, (_, point) => ({
+    const total = values.servers + values.added;
+    const recordOwners = record && createOwnerRecorder(record, values.servers, total, values.place === "ring");
+    const points = Array.from({ length: total * 100 }, (_, point) => ({
       at: random.u32(1, point),
       server: Math.floor(point / 100),
     })).toSorted((a, b) => a.at - b.at);
@@ -54,7 +60,7 @@ export const oneMoreServer: AnyExperiment = smallModel({
     for (let customer = 0; customer < 10_000; customer += 1) {
       const hash = random.u32(2, customer);
       const from = values.place === "remainder" ? hash % values.servers : findNextOnRing(before, hash);
-      const to = values.place === "remainder" ? hash % (values.servers + 1) : findNextOnRing(points, hash);
+      const to = values.place === "remainder" ? hash % total : findNextOnRing(points, hash);
       if (from !== to) moved += 1;
       recordOwners?.(customer, hash, from, to);
     }

@@ -16,14 +16,14 @@ const clock = choice(
 const exponential = (random: KeyedRandom, mean: number, stream: number, a: number, b = 0): number =>
   -naturalLogarithm(1 - random.unit(stream, a, b)) * mean;
 
-/** One write with a future timestamp, followed by a minute of writes on servers with accurate clocks. */
+/** One write with a future timestamp, followed by twelve writes on servers with accurate clocks. */
 export const fastClock: AnyExperiment = smallModel({
   id: "fast-clock",
   title: "One clock is fast",
   summary:
-    "A server with a fast clock writes a setting once. Over the next minute, twelve writes reach other servers. " +
-    "The latest timestamp wins.",
-  leavesOut: "Replication is instant, and the clock stays wrong for the whole minute.",
+    "A server with a fast clock writes a setting once. Twelve writes then reach other servers, over a minute " +
+    "by default. The latest timestamp wins.",
+  leavesOut: "Replication is instant, and the clock stays wrong for the whole run.",
   parameters: {
     ahead: integer(
       "clock ahead by",
@@ -31,6 +31,11 @@ export const fastClock: AnyExperiment = smallModel({
       "The error in one server’s clock.",
     ),
     clock,
+    every: integer(
+      "time between writes",
+      { unit: "s", min: 1, max: 60, default: 5 },
+      "The average for the twelve later writes.",
+    ),
   },
   metrics: { lost: { label: "acknowledged writes lost", unit: "%", digits: 0 } },
   chart: { metric: "lost", parameter: "ahead", at: [0, 15, 30, 45, 60, 75] },
@@ -41,7 +46,7 @@ export const fastClock: AnyExperiment = smallModel({
     let newest = values.ahead * 1_000;
     let lost = 0;
     for (let write = 0; write < writes; write += 1) {
-      const now = (write + random.unit(1, write)) * 5_000;
+      const now = (write + random.unit(1, write)) * (values.every * 1_000);
       const timestamp = values.clock === "hybrid" ? Math.max(now, newest + 1) : now;
       if (record) stamped.push({ now, timestamp, isKept: timestamp > newest });
       if (timestamp > newest) newest = timestamp;

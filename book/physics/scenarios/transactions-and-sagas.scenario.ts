@@ -14,7 +14,7 @@ export const withdrawals: AnyExperiment = smallModel({
   title: "Ten withdrawals from one account",
   summary:
     "An account holds 100, and ten requests each try to withdraw all of it. Each reads the balance, checks it, " +
-    "and writes the new one. A message to or from the database takes 5 ms on average.",
+    "and writes the new one. A message to or from the database takes a random time, 5 ms on average by default.",
   leavesOut: "There’s no per-customer rate limit, and no request fails.",
   parameters: {
     within: integer(
@@ -23,14 +23,19 @@ export const withdrawals: AnyExperiment = smallModel({
       "Each arrives at a random time.",
     ),
     conditional: flag("atomic conditional update", false, "The database checks and updates the balance in one step."),
+    latency: integer(
+      "database latency",
+      { unit: "ms", min: 1, max: 100, default: 5 },
+      "The average for one message, in either direction.",
+    ),
   },
   metrics: { paid: { label: "paid out of 100", unit: "", digits: 0 } },
   chart: { metric: "paid", parameter: "within", at: [1, 10, 30, 100, 300, 1_000] },
-  measure({ within, conditional }, seed, record) {
+  measure({ within, conditional, latency }, seed, record) {
     const random = keyedRandom(seed);
     const statements = Array.from({ length: 10 }, (_, request) => {
-      const readAt = random.unit(1, request) * within + exponential(random, 5, 2, request);
-      const writeAt = readAt + exponential(random, 5, 3, request) + exponential(random, 5, 4, request);
+      const readAt = random.unit(1, request) * within + exponential(random, latency, 2, request);
+      const writeAt = readAt + exponential(random, latency, 3, request) + exponential(random, latency, 4, request);
       return [
         { request, at: readAt, isWrite: false },
         { request, at: writeAt, isWrite: true },

@@ -3,9 +3,12 @@ import type { ClaimScene, AddressesPicture } from "@fieldbook/lab/internal";
 export const addressPoolScene: ClaimScene<AddressesPicture> = {
   title: "Two servers hand out addresses during a partition",
   setup:
-    "Each new phone gets a random address that its server believes is free. The strip in each server is its own record of the 100 addresses.",
+    "Each new phone gets a random address that its server believes is free. The pool is sized for {perSide} phones on each side, and the strip in each server is its own record of the whole pool.",
   result: "{doubles:0} addresses are assigned twice",
-  sliders: [{ parameter: "devices", label: "Phones on each side", from: 1, to: 60, step: 1, sets: "phones" }],
+  sliders: [
+    { parameter: "devices", label: "Phones on each side", from: 1, to: 60, step: 1, sets: "phones" },
+    { parameter: "perSide", label: "Addresses for each side", from: 10, to: 50, step: 5, sets: "pool", scale: 2 },
+  ],
   picture: { kind: "addresses", pool: 100, quota: 100, phones: 40 },
   description:
     "Two servers with a broken link between them. Each has its own phones, and some phones on opposite sides have the same address.",
@@ -42,7 +45,7 @@ export const addressPoolScene: ClaimScene<AddressesPicture> = {
       picture: { quota: 50 },
       title: "The servers split the pool in advance.",
       text: "A assigns only even addresses and B only odd ones, so neither needs to know what the other did.",
-      price: "A server runs out after 50 phones, even if the other half of the pool is unused.",
+      price: "A server runs out after {perSide} phones, even if the other half of the pool is unused.",
       captions: { end: "No address is in both servers’ records." },
     },
   ],

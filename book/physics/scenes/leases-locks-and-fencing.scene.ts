@@ -5,7 +5,10 @@ export const lateWriteScene: ClaimScene<TimelinePicture> = {
   setup:
     "Two workers each take the lock, read a counter, add one, and write. Only one holds the lock at a time, for {term} ms at most.",
   result: "{lostIncrements:0 increment is|increments are} lost in the whole run",
-  sliders: [{ parameter: "term", label: "The lease lasts", from: 60, to: 480, step: 20 }],
+  sliders: [
+    { parameter: "term", label: "The lease lasts", from: 60, to: 480, step: 20 },
+    { parameter: "patience", label: "A worker retries after", from: 40, to: 400, step: 20 },
+  ],
   description: "Two workers take turns holding a lock, and each reads and writes a counter in storage.",
   picture: {
     kind: "timeline",
@@ -38,7 +41,7 @@ export const lateWriteScene: ClaimScene<TimelinePicture> = {
     wait: "**B asks for the lock and has to wait.** A’s lease hasn’t expired.",
   },
   liveCaptions: {
-    expired: "**A lease expires,** so the lock is free.",
+    expired: "**A lease ends,** so the lock is free.",
     overwrite: "**A late write lands** and replaces a newer one.",
     rejected: "**Storage rejects a write** with an old token.",
     wait: "**A worker asks for the lock and has to wait.**",

@@ -4,8 +4,11 @@ export const brokenServerScene: ClaimScene<BalancerPicture> = {
   title: "One of ten servers starts failing fast",
   setup: "Every dot is a request. It stays in a healthy server's row for about 100 ms.",
   result: "{failed:0}% of requests fail",
-  sliders: [{ parameter: "answers", label: "An error takes", from: 2, to: 200, step: 2 }],
-  picture: { kind: "pool", shows: "requests", servers: 10, load: "500/s, each to the shortest row" },
+  sliders: [
+    { parameter: "answers", label: "An error takes", from: 2, to: 200, step: 2 },
+    { parameter: "rate", label: "Requests", from: 20, to: 800, step: 20, unit: "/s", sets: "sample" },
+  ],
+  picture: { kind: "pool", shows: "requests", servers: 10, load: "{rate}/s, each to the shortest row" },
   description: "Requests in flight at each of ten servers, and each server's share of the traffic.",
   clock: { unit: "ms", zero: 5_000 },
   from: 4_950,
@@ -33,7 +36,7 @@ export const brokenServerScene: ClaimScene<BalancerPicture> = {
   fixes: [
     {
       side: "control",
-      picture: { load: "500/s, to each row in turn" },
+      picture: { load: "{rate}/s, to each row in turn" },
       label: "Round robin",
       title: "Now it only gets its turn.",
       text: "Round robin ignores the rows, so failing fast earns no extra traffic.",

@@ -1,13 +1,16 @@
 import type { ClaimScene, MovesPicture } from "@fieldbook/lab/internal";
 
 export const rebalancingScene: ClaimScene<MovesPicture> = {
-  title: "Adding one server",
+  title: "Adding {added server|servers}",
   setup: "A hash of each customer’s ID picks the server that holds its data. The dots are 70 of the 10,000 customers.",
   result: "{moved:0} of 10,000 customers move",
-  sliders: [{ parameter: "servers", label: "Servers to start with", from: 2, to: 14, sets: "servers" }],
+  sliders: [
+    { parameter: "servers", label: "Servers to start with", from: 2, to: 14, sets: "servers" },
+    { parameter: "added", label: "Servers to add", from: 1, to: 5, sets: "added" },
+  ],
   picture: { kind: "moves", servers: 10, rule: "hash mod N" },
   description:
-    "A row of servers above the same row with one more server. A line follows each customer from its old server to its new one.",
+    "A row of servers above the same row after it has grown. A line follows each customer from its old server to its new one.",
   clock: { unit: "step" },
   seed: 6,
   frequency:
@@ -20,7 +23,7 @@ export const rebalancingScene: ClaimScene<MovesPicture> = {
     needless: "A different divisor gives a different remainder, so **this customer moves between two old servers**.",
     end: "Only the blue moves fill the new server. The amber ones achieve nothing.",
   },
-  liveCaptions: { end: "Only the blue moves fill the new server." },
+  liveCaptions: { end: "Only the blue moves put data on a new server." },
   watch: {
     title: "A hash picks each customer’s server.",
     text: "Divide the hash of the customer’s ID by {servers}, and the remainder is the server. That spreads customers about evenly.",

@@ -4,7 +4,10 @@ export const fastClockScene: ClaimScene<TimelinePicture> = {
   title: "The latest timestamp wins",
   setup: "Each server stamps its writes, and the database keeps the one with the latest timestamp.",
   result: "{lost:0}% of later writes are lost",
-  sliders: [{ parameter: "ahead", label: "Server 1's clock is ahead by", from: 0, to: 75, step: 5 }],
+  sliders: [
+    { parameter: "ahead", label: "Server 1's clock is ahead by", from: 0, to: 75, step: 5 },
+    { parameter: "every", label: "Later writes come every", from: 5, to: 8, step: 1 },
+  ],
   description: "Servers write one setting to a database, which keeps the write with the latest timestamp.",
   picture: {
     kind: "timeline",
@@ -34,6 +37,7 @@ export const fastClockScene: ClaimScene<TimelinePicture> = {
     lost: "**A newer write has an older timestamp.** The database acknowledges it and keeps the old value.",
     kept: "**A write with a later timestamp** replaces the stored one.",
   },
+  liveSpan: { until: 98_000 },
   watch: {
     parameters: { ahead: 0 },
     title: "The latest timestamp wins.",

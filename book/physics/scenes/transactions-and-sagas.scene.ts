@@ -4,7 +4,10 @@ export const withdrawalScene: ClaimScene<TimelinePicture> = {
   title: "Ten requests withdraw the same 100",
   setup: "Each one checks the balance and pays if the money is there.",
   result: "The account pays out {paid:0}",
-  sliders: [{ parameter: "within", label: "The requests arrive within", from: 2, to: 24, step: 2 }],
+  sliders: [
+    { parameter: "within", label: "The requests arrive within", from: 2, to: 24, step: 2 },
+    { parameter: "latency", label: "A database message takes", from: 1, to: 8, step: 1 },
+  ],
   description: "Ten requests each read an account’s balance of 100, and pay it out if it’s still there.",
   picture: {
     kind: "timeline",
@@ -39,6 +42,7 @@ export const withdrawalScene: ClaimScene<TimelinePicture> = {
     "second-read": "**A second request reads 100,** because the first hasn’t written yet.",
     write: "**The first write lands.**",
   },
+  liveSpan: { until: 42 },
   watch: {
     parameters: { within: 200 },
     seed: 19,

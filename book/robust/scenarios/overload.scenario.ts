@@ -119,7 +119,7 @@ export const loginsAndStatistics: AnyExperiment = smallModel({
   id: "logins-and-statistics",
   title: "Logins and statistics",
   summary:
-    "Each second, 40 users log in. Access points send statistics to the same service, which can handle 100 requests per second in total. The queue holds 20 requests, and clients time out after 3 s. The run lasts two minutes.",
+    "Users log in, 40 per second by default. Access points send statistics to the same service, which can handle 100 requests per second in total. The queue holds 20 requests, and clients time out after 3 s. The run lasts two minutes.",
   leavesOut: "Clients don't retry. Both request types take the same time.",
   parameters: {
     statistics: integer(
@@ -128,15 +128,21 @@ export const loginsAndStatistics: AnyExperiment = smallModel({
       "With 40 logins per second, there's capacity for 60.",
     ),
     ranked: flag("prioritize logins", false, "Statistics are rejected once five requests are queued."),
+    loginRate: integer(
+      "logins per second",
+      { min: 10, max: 200, default: 40 },
+      "Above 100, logins alone overload the service.",
+    ),
   },
   metrics: {
     logins: { label: "logins served", unit: "%", digits: 0 },
     statistics: { label: "statistics served", unit: "%", digits: 0 },
   },
   chart: { metric: "logins", parameter: "statistics", at: [10, 40, 60, 100, 160, 250, 400] },
-  measure({ statistics, ranked: prioritizes }, seed, record) {
+  measure({ statistics, ranked: prioritizes, loginRate }, seed, record) {
     record?.({ kind: "state", at: 0, of: "capacity", value: 100 });
-    const requests = generateRequests(keyedRandom(seed), 40 + statistics, 120, 0.2, 40 / (40 + statistics));
+    const rate = loginRate + statistics;
+    const requests = generateRequests(keyedRandom(seed), rate, 120, 0.2, loginRate / rate);
     const served = serve(
       requests,
       20,

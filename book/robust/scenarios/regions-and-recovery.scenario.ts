@@ -1,6 +1,6 @@
 import { keyedRandom, naturalLogarithm } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
-import { flag, integer } from "@fieldbook/lab";
+import { decimal, flag, integer } from "@fieldbook/lab";
 import { markOnce } from "@fieldbook/lab/internal";
 import type { Recorder } from "@fieldbook/lab/internal";
 import { smallModel } from "../../small-model.ts";
@@ -22,7 +22,7 @@ export const lostZone: AnyExperiment = smallModel({
   id: "lost-zone",
   title: "Losing one of three zones",
   summary:
-    "A service runs on six machines in three zones. Each machine can handle 100 requests per second and queue 200, and clients time out after one second. One zone fails, and no new machines are available because every company wants them. The run covers two minutes, starting 30 seconds after the failure.",
+    "A service runs on six machines in three zones. Each machine can handle 100 requests per second and queue 200, and clients time out, after one second by default. One zone fails, and no new machines are available because every company wants them. The run covers two minutes, starting 30 seconds after the failure.",
   leavesOut: "The first seconds, when requests still go to the failed zone. Clients don't retry.",
   parameters: {
     busy: integer(
@@ -32,14 +32,18 @@ export const lostZone: AnyExperiment = smallModel({
     ),
     short: flag("short queue", false, "Each machine queues at most 20 requests."),
     lost: flag("zone failure", true, "Off: all six machines are up."),
+    timeout: decimal(
+      "client timeout",
+      { unit: "s", min: 0.25, max: 10, step: 0.25, default: 1 },
+      "A full queue holds 2 s of work, or 0.2 s if it's short.",
+    ),
   },
   metrics: { answered: { label: "served in time", unit: "%", digits: 0 } },
   chart: { metric: "answered", parameter: "busy", at: [40, 50, 60, 65, 70, 75, 80, 90] },
-  measure({ busy: utilization, short: hasShortQueue, lost: isZoneLost }, seed, record) {
+  measure({ busy: utilization, short: hasShortQueue, lost: isZoneLost, timeout }, seed, record) {
     const random = keyedRandom(seed);
     const machines = isZoneLost ? 4 : 6;
     const observe = record && observeRequests(record);
-    const timeout = 1;
     const duration = 150;
     const warmUp = 30;
     const rate = 6 * utilization;

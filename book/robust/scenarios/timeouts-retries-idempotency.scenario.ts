@@ -6,9 +6,8 @@ import { recordPayment } from "./record-payment.ts";
 
 const streams = { response: 1, order: 2, pause: 3, retry: 4 } as const;
 
-/** A payment's minimum latency and the mean of its exponential tail, in ms. The p99 is 300 ms. */
+/** The network round trip, in ms. With the default processing time, a payment's p99 is 300 ms. */
 const minLatency = 24;
-const meanTailLatency = 60;
 
 const toPercent = (count: number, total: number): number => (count / total) * 100;
 
@@ -30,14 +29,15 @@ const buildPointChart = (
 interface TimeoutValues {
   readonly timeout: number;
   readonly keys: boolean;
+  readonly work: number;
 }
 
 const customers = 10_000;
 
 /** The number of customers charged twice when no message is lost and every attempt is processed. */
-function countDoubleCharges({ timeout, keys }: TimeoutValues, seed: number, record?: Recorder): number {
+function countDoubleCharges({ timeout, keys, work }: TimeoutValues, seed: number, record?: Recorder): number {
   const random = keyedRandom(seed);
-  const timeoutProbability = timeout <= minLatency ? 1 : naturalExponential((minLatency - timeout) / meanTailLatency);
+  const timeoutProbability = timeout <= minLatency ? 1 : naturalExponential((minLatency - timeout) / work);
   let doubleCharges = 0;
   for (let customer = 0; customer < customers; customer += 1) {
     const attempts = random.unit(streams.response, customer) < timeoutProbability ? 2 : 1;
@@ -49,8 +49,7 @@ function countDoubleCharges({ timeout, keys }: TimeoutValues, seed: number, reco
   }
   if (record) {
     // The scene follows the first customer. The draw that decides on a timeout also gives the latency.
-    const getLatency = (stream: number): number =>
-      minLatency - meanTailLatency * naturalLogarithm(random.unit(stream, 0));
+    const getLatency = (stream: number): number => minLatency - work * naturalLogarithm(random.unit(stream, 0));
     const [latency, retryLatency] = [getLatency(streams.response), getLatency(streams.retry)];
     recordPayment(record, { timeout, keys, latency, retryLatency, wire: minLatency / 2 });
   }
@@ -83,6 +82,11 @@ export const slowPayments: AnyExperiment = defineExperiment({
       "How long a client waits before retrying the payment.",
     ),
     keys: flag("idempotency keys", false, "Every attempt carries the same key, so the server can detect duplicates."),
+    work: integer(
+      "average processing time",
+      { unit: "ms", min: 10, max: 500, step: 10, default: 60 },
+      `Exponentially distributed. The network adds ${minLatency} ms.`,
+    ),
   },
   metrics: {
     twice: { label: "customers charged twice", unit: "", digits: 0 },

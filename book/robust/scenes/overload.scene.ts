@@ -5,7 +5,10 @@ export const loginsScene: ClaimScene<QueuePicture> = {
   setup:
     "The workers can handle 100 requests per second. A user is waiting for each login, but nobody is waiting for the statistics.",
   result: "{logins:0}% of logins succeed",
-  sliders: [{ parameter: "statistics", label: "Statistics", from: 10, to: 200, step: 10, unit: "/s" }],
+  sliders: [
+    { parameter: "statistics", label: "Statistics", from: 10, to: 200, step: 10, unit: "/s" },
+    { parameter: "loginRate", label: "Logins", from: 10, to: 120, step: 10, unit: "/s" },
+  ],
   picture: {
     kind: "queue",
     room: 20,
@@ -14,7 +17,7 @@ export const loginsScene: ClaimScene<QueuePicture> = {
     groups: ["logins", "stats"],
     labels: {
       clients: "Clients",
-      load: "40 logins/s",
+      load: "{loginRate} logins/s",
       queue: "Room for 20",
       workers: "Workers",
       comparison: "Blue is a login, and gray is statistics. Wait: #.",

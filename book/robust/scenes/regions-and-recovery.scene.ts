@@ -5,14 +5,17 @@ const labels = {
   load: "{busy}% of 600/s",
   queue: "Queue",
   workers: "400/s",
-  comparison: "Wait: #. Clients leave after **1 s**.",
+  comparison: "Wait: #. Clients leave after **{timeout} s**.",
 };
 
 export const lostZoneScene: ClaimScene<QueuePicture> = {
   title: "Losing one zone of three",
-  setup: "Six machines serve 100 requests per second each, and clients wait up to one second for a response.",
+  setup: "Six machines serve 100 requests per second each, and clients wait up to {timeout} s for a response.",
   result: "{answered:0}% of requests are served",
-  sliders: [{ parameter: "busy", label: "Utilization before the failure", from: 40, to: 90, step: 5 }],
+  sliders: [
+    { parameter: "busy", label: "Utilization before the failure", from: 40, to: 90, step: 5 },
+    { parameter: "timeout", label: "Clients wait up to", from: 0.5, to: 3, step: 0.25, sets: "timeout", scale: 1_000 },
+  ],
   picture: {
     kind: "queue",
     room: 880,
@@ -35,7 +38,7 @@ export const lostZoneScene: ClaimScene<QueuePicture> = {
   },
   liveCaptions: {
     start: "**A zone is down,** so four machines are left.",
-    late: "**A wait passes 1 s,** so its client leaves.",
+    late: "**A wait passes {timeout} s,** so its client leaves.",
     rejected: "**The queue is full,** so requests are rejected.",
   },
   watch: {

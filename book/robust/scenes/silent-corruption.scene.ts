@@ -6,7 +6,10 @@ export const replicaRepairScene: ClaimScene<LogPicture> = {
   title: "Repair meets a flipped bit",
   setup: "A repair job compares the replicas of each record and copies the winner to all three.",
   result: "{spread:0}% of damaged records spread",
-  sliders: [{ parameter: "damaged", label: "Records damaged", from: 10, to: 30, step: 5 }],
+  sliders: [
+    { parameter: "damaged", label: "Records damaged on B", from: 10, to: 30, step: 5 },
+    { parameter: "damagedOnC", label: "Records damaged on C", from: 0, to: 30, step: 5 },
+  ],
   description: "Three replicas of ten records. A repair job moves from left to right and compares each column.",
   picture: {
     kind: "log",
@@ -36,10 +39,12 @@ export const replicaRepairScene: ClaimScene<LogPicture> = {
     end: "All three replicas agree again, and **two records are wrong everywhere**.",
   },
   liveCaptions: {
-    fault: "B’s disk flips bits. **The timestamps don’t change.**",
-    spread: "The timestamps tie, and **a corrupt value overwrites both good copies**.",
-    repaired: "**B gets the good value.**",
+    fault: "Bits flip on disk. **The timestamps don’t change.**",
+    spread: "The timestamps tie, and **a corrupt value overwrites the other copies**.",
+    repaired: "**The good value wins.**",
   },
+  // The next step repairs a record that isn't drawn.
+  liveSpan: { until: 12.9 },
   watch: {
     parameters: { fault: "missed" },
     from: 1,

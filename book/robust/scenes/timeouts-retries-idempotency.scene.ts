@@ -4,7 +4,10 @@ export const latePaymentScene: ClaimScene<TimelinePicture> = {
   title: "A slow payment is retried",
   setup: "The shop asks the payment API to charge a card. If it hears nothing for {timeout} ms, it retries.",
   result: "{twice:0} of 10,000 customers are charged twice",
-  sliders: [{ parameter: "timeout", label: "Timeout", from: 150, to: 600, step: 50 }],
+  sliders: [
+    { parameter: "timeout", label: "Timeout", from: 150, to: 600, step: 50 },
+    { parameter: "work", label: "The average payment takes", from: 30, to: 100, step: 10 },
+  ],
   description: "A shop asks a payment API to charge one customer’s card, and waits for the response.",
   picture: {
     kind: "timeline",
@@ -38,6 +41,7 @@ export const latePaymentScene: ClaimScene<TimelinePicture> = {
     charge: "**The card is charged.**",
     "second-charge": "**The card is charged again.**",
   },
+  liveSpan: { until: 1_060 },
   watch: {
     seed: 5,
     seconds: 7,

@@ -10,7 +10,7 @@ export const sharedCache: AnyExperiment = smallModel({
   id: "shared-cache",
   title: "A cache shared by many customers",
   summary:
-    "For an hour, users from a thousand customers request 20 pages, at a total of five requests per second. " +
+    "For an hour, users from a thousand customers request 20 pages, by default at a total of five requests per second. " +
     "Each response is cached for a while and served to everyone who requests the same key.",
   leavesOut: "All customers and all pages are equally active.",
   parameters: {
@@ -20,14 +20,14 @@ export const sharedCache: AnyExperiment = smallModel({
       false,
       "The cache key is the page and the customer, not just the page.",
     ),
+    rate: integer("traffic", { unit: "requests/s", min: 1, max: 20, default: 5 }, "The total for all 20 pages."),
   },
   metrics: { wrong: { label: "responses with another customer's data", unit: "%", digits: 0 } },
   chart: { metric: "wrong", parameter: "kept", at: [0, 1, 5, 15, 30, 60, 120, 300, 600] },
-  measure({ kept: ttl, named: keyHasCustomer }, seed, record) {
+  measure({ kept: ttl, named: keyHasCustomer, rate: perSecond }, seed, record) {
     const random = keyedRandom(seed);
     const customers = 1_000;
     const pages = 20;
-    const perSecond = 5;
     // The first hour is a warm-up and isn't counted, because the cache starts empty.
     const from = 3_600 * perSecond;
     const until = 7_200 * perSecond;

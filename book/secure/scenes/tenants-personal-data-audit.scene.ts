@@ -4,7 +4,10 @@ export const sharedCacheScene: ClaimScene<TimelinePicture> = {
   title: "One URL, with different data for each customer",
   setup: "Customers request their list of devices through a cache. Each letter is a different customer.",
   result: "{wrong:0}% of responses leak",
-  sliders: [{ parameter: "kept", label: "Cache TTL", from: 0, to: 120, step: 5 }],
+  sliders: [
+    { parameter: "kept", label: "Cache TTL", from: 0, to: 120, step: 5 },
+    { parameter: "rate", label: "Requests, over all 20 pages", from: 1, to: 7, step: 1, unit: "/s" },
+  ],
   description: "Customers request their list of devices from an app, through a cache.",
   picture: {
     kind: "timeline",

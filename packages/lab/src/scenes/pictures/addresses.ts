@@ -6,7 +6,7 @@ export interface AddressesPicture {
   readonly kind: "addresses";
   /** The number of addresses, at most 100. */
   readonly pool: number;
-  /** How many of them each server may assign. */
+  /** The percentage of them that each server may assign. */
   readonly quota: number;
   /** The number of phones on each side, at most 60. */
   readonly phones: number;

@@ -8,6 +8,8 @@ export interface BalancerPicture {
   readonly servers: number;
   /** The request rate, such as "500/s". */
   readonly load: string;
+  /** The number of recent requests that the shares and the error rate are computed from. Default: 500. */
+  readonly sample?: number;
 }
 
 /**

@@ -66,9 +66,9 @@ const milliseconds: Readonly<Record<ClockUnit, number>> = {
 };
 
 /** Formats a length of time in the clock's display unit, such as "9.6 s". */
-export function formatLength(length: number, { unit, show = unit }: SceneClock): string {
+export function formatLength(length: number, { unit, show = unit }: SceneClock, decimals = 1): string {
   const value = (length * milliseconds[unit]) / milliseconds[show];
-  const number = value.toLocaleString("en-US", { maximumFractionDigits: Math.abs(value) < 10 ? 1 : 0 });
+  const number = value.toLocaleString("en-US", { maximumFractionDigits: Math.abs(value) < 10 ? decimals : 0 });
   return `${number} ${show === "step" ? "steps" : show === "days" && number === "1" ? "day" : show}`;
 }
 

@@ -59,3 +59,34 @@ describe("a picture agrees with its run once the sliders have moved", () => {
     expect(open(id, 1).read()).toMatch(/term 1\|(v\d+\||write\|)+(waiting|timed out)/);
   });
 });
+
+describe("two sliders show a chapter's rule", () => {
+  type Changes = Record<string, number>;
+
+  it.each<[string, number, Changes, Changes]>([
+    ["a-rollout-outruns-a-delayed-crash", 1, { delay: 8 }, { delay: 11 }],
+    ["a-cure-in-waves", 1, { detectedAt: 5 }, { detectedAt: 30 }],
+    ["a-quick-change-blocks-a-table", 1, { queryTimeout: 0.75 }, { queryTimeout: 0.25 }],
+    ["cut-off-servers-lend-addresses-twice", 0, { devices: 10 }, { devices: 10, perSide: 10 }],
+    ["a-journal-does-not-stop-duplicates", 1, { retryAfter: 24 }, { retryAfter: 30 }],
+    ["one-fast-clock-hides-a-minute-of-saves", 0, { every: 8 }, { every: 6 }],
+    ["ten-requests-overdraw-an-account", 0, { latency: 1 }, { latency: 8 }],
+    ["repair-spreads-corruption", 2, { damagedOnC: 0 }, { damagedOnC: 30 }],
+    ["late-payments-are-made-twice", 0, { work: 40 }, { work: 100 }],
+  ])("%s gets worse in run %i from %j to %j", (id, run, better, worse) => {
+    const [low, high] = [better, worse].map((changes) =>
+      Number(/[\d,]+/.exec(open(id, run, changes).result)![0].replace(",", "")),
+    );
+    expect(high).toBeGreaterThan(low!);
+  });
+
+  it("moves nobody between old servers when their number doubles", () => {
+    const labels = open("one-more-server-moves-nearly-everything", 0, { servers: 4, added: 4 }).read();
+    expect(labels).toMatch(/After: 8 servers.*fill the new servers\|0 move between old servers/);
+  });
+
+  it("gives each server half of a smaller pool", () => {
+    const labels = open("cut-off-servers-lend-addresses-twice", 1, { devices: 15, perSide: 10 }).read();
+    expect(labels).toMatch(/thinks 0 of its 10 are free.*\|10 turned away/);
+  });
+});

@@ -7,6 +7,7 @@ import { isEnabled } from "./slider.ts";
 it.each(claims.filter(({ scene }) => scene !== undefined))("the sliders of $id work at both ends", (claim) => {
   const shot = shootScene(claim, claim.scene!);
   const { data } = shot;
+  expect(data.sliders.length, "a scene needs two or three sliders").toBeGreaterThanOrEqual(2);
   for (const { values, seed } of data.runs.slice(0, -1)) {
     const { metrics, traceHash } = claim.experiment.run(values, seed);
     expect(claim.experiment.record!(values, seed)).toMatchObject({ metrics, traceHash });

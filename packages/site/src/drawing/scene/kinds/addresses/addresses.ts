@@ -67,6 +67,7 @@ function drawSide(frame: Frame, side: number, addresses: readonly number[]): str
   const offer =
     (time < arrived + 1 ? connect(arrived - 1, "ok") : "") + connect(addresses.indexOf(doubles.at(-1) ?? -1), "bad");
   const wingY = toY(phonesNear + Math.ceil(picture.phones / columns) * rowHeight + 6) + 4;
+  const quota = (picture.pool * picture.quota) / 100;
   const labelY = toY((tableFar + serverFar) / 2) + 4;
   return (
     band(1, width - 2, serverNear, serverFar, "box actor", 6) +
@@ -75,12 +76,7 @@ function drawSide(frame: Frame, side: number, addresses: readonly number[]): str
     offer +
     ticks.join("") +
     text(9, labelY, `Server ${side === 0 ? "A" : "B"}`, "bold halo") +
-    text(
-      width - 9,
-      labelY,
-      `thinks **${picture.quota - addresses.length}** of its ${picture.quota} are free`,
-      "small end muted halo",
-    ) +
+    text(width - 9, labelY, `thinks **${quota - addresses.length}** of its ${quota} are free`, "small end muted halo") +
     text(
       0,
       wingY,

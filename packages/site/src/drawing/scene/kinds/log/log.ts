@@ -10,16 +10,28 @@ const labelHeight = 17;
 const nameWarning = ({ tone, label }: LogPicture["states"][string]): string | undefined =>
   tone === "retry" ? label : undefined;
 
-function drawBracket(
-  { value, tone = "idle" }: StateEvent,
-  left: number,
-  right: number,
-  y: number,
-  width: number,
-): string {
-  const half = textWidth(String(value), 12) / 2 + 4;
-  const label = text(clamp((left + right) / 2, half, width - half), y + 20, String(value), `small bold middle ${tone}`);
-  return path(`M${left} ${y + 2}v4H${right}v-4`, `line ${tone}`, 2) + (value === "" ? "" : label);
+interface Bracket extends StateEvent {
+  readonly left: number;
+  readonly right: number;
+}
+
+/** Draws one row's brackets. If two labels would overlap, only the newer one is drawn. */
+function drawBrackets(brackets: readonly Bracket[], y: number, width: number): string {
+  const spots = brackets.map((bracket) => {
+    const half = textWidth(String(bracket.value), 12) / 2;
+    return { ...bracket, half, x: clamp((bracket.left + bracket.right) / 2, half + 4, width - half - 4) };
+  });
+  const labeled: typeof spots = [];
+  for (const spot of spots.filter(({ value }) => value !== "").toSorted((a, b) => b.at - a.at)) {
+    if (labeled.every(({ x, half }) => Math.abs(x - spot.x) >= half + spot.half)) labeled.push(spot);
+  }
+  return spots
+    .map((spot) => {
+      const { left, right, x, value, tone = "idle" } = spot;
+      const label = labeled.includes(spot) ? text(x, y + 20, String(value), `small bold middle ${tone}`) : "";
+      return path(`M${left} ${y + 2}v4H${right}v-4`, `line ${tone}`, 2) + label;
+    })
+    .join("");
 }
 
 export const drawLog: SceneKind<LogPicture> = (picture, view) => {
@@ -50,10 +62,11 @@ export const drawLog: SceneKind<LogPicture> = (picture, view) => {
         const x = clamp(Number(cursor.value) * pitch, 4, width - 4);
         svg += path(`M${x} ${y - 1}v${cellHeight + 2}`, "line", 2) + arrowhead(x, y + cellHeight - 3, -90, "ink");
       }
-      for (const [, first, last] of brackets.filter(([of]) => of === row)) {
-        const bracket = readTrack(tracks, `${row}/${first}-${last}`, time);
-        if (bracket) svg += drawBracket(bracket, 2 + first! * pitch, last! * pitch + side, y + cellHeight, width);
-      }
+      const shown = brackets.flatMap(([of, first, last]) => {
+        const bracket = of === row ? readTrack(tracks, `${row}/${first}-${last}`, time) : undefined;
+        return bracket ? [{ ...bracket, left: 2 + first! * pitch, right: last! * pitch + side }] : [];
+      });
+      svg += drawBrackets(shown, y + cellHeight, width);
     }
     const legendTop = 28 + rows.length * rowHeight;
     const bottom = legendTop + legendHeight(width) - 4;

@@ -24,22 +24,22 @@ interface Key {
   readonly seats: readonly [number, number];
 }
 
-function listKeys(tracks: Tracks, newServer: number): Key[] {
+function listKeys(tracks: Tracks, firstNewServer: number): Key[] {
   const moves = [...tracks].filter(([of]) => of.endsWith("/text")).map(([, events]) => events);
   const counts = [new Map<number, number>(), new Map<number, number>()] as const;
   const takeSeat = (row: 0 | 1, server: number): number =>
     counts[row].set(server, (counts[row].get(server) ?? 0) + 1).get(server)! - 1;
   return moves.map(([placed, moved]) => {
     const [from, to] = [Number(placed!.value), Number(moved!.value)];
-    const tone = from === to ? "idle" : to === newServer ? "ok" : "retry";
+    const tone = from === to ? "idle" : to >= firstNewServer ? "ok" : "retry";
     return { placedAt: placed!.at, movedAt: moved!.at, from, to, tone, seats: [takeSeat(0, from), takeSeat(1, to)] };
   });
 }
 
 /** Lays out the columns, with the largest dots that fit in the fullest server. */
-function layOut(servers: number, fullest: number, width: number) {
+function layOut(total: number, fullest: number, width: number) {
   const gap = isNarrow(width) ? 3 : 8;
-  const pitch = (width - 2 + gap) / (servers + 1);
+  const pitch = (width - 2 + gap) / total;
   const boxWidth = pitch - gap;
   const countColumns = (size: number): number => Math.max(1, Math.floor((boxWidth - 4) / size));
   let size = 12;
@@ -56,9 +56,9 @@ function layOut(servers: number, fullest: number, width: number) {
 
 type Layout = ReturnType<typeof layOut>;
 
-function drawServers(servers: number, { boxWidth, middle }: Layout): string {
-  return Array.from({ length: servers + 1 }, (_, server) => {
-    const [x, isNew] = [middle(server), server === servers];
+function drawServers(servers: number, total: number, { boxWidth, middle }: Layout): string {
+  return Array.from({ length: total }, (_, server) => {
+    const [x, isNew] = [middle(server), server >= servers];
     const box = (top: number, className: string): string =>
       rect(x - boxWidth / 2, top, boxWidth, boxHeight, `box ${className}`, 4);
     const label = (y: number): string => text(x, y, String(server), `tiny middle bold ${isNew ? "ok" : ""}`);
@@ -85,12 +85,13 @@ function drawTrip(key: Key, index: number, time: number, layout: Layout, isLates
   return [line, dot(...home, tone === "idle" ? "idle" : "abandoned", radius - 0.5) + dot(...position, tone, radius)];
 }
 
-export const drawMoves: SceneKind<MovesPicture> = ({ servers, rule }, view) => {
+export const drawMoves: SceneKind<MovesPicture> = ({ servers, added = 1, rule }, view) => {
+  const total = servers + added;
   const tracks = indexTracks(view.events);
   const keys = listKeys(tracks, servers);
   const fullest = 1 + Math.max(...keys.flatMap(({ seats }) => seats));
   return (time, width) => {
-    const layout = layOut(servers, fullest, width);
+    const layout = layOut(total, fullest, width);
     const placed = keys.filter(({ placedAt }) => placedAt <= time);
     const moved = keys.filter(({ movedAt }) => movedAt <= time);
     const trips = placed.map((key, index) => drawTrip(key, index, time, layout, key === moved.at(-1)));
@@ -100,16 +101,16 @@ export const drawMoves: SceneKind<MovesPicture> = ({ servers, rule }, view) => {
     ];
     const legend = [
       count("idle", "stay"),
-      count("ok", "fill the new server"),
+      count("ok", added === 1 ? "fill the new server" : "fill the new servers"),
       count("retry", "move between old servers"),
     ];
     const bottom = afterTop + boxHeight;
     const svg =
       text(0, 13, `**Before:** ${servers} servers, ${rule}`, "muted") +
       trips.map(([line]) => line).join("") +
-      drawServers(servers, layout) +
+      drawServers(servers, total, layout) +
       trips.map(([, key]) => key).join("") +
-      text(0, bottom + 17, `**After:** ${servers + 1} servers, ${rule}`, "muted") +
+      text(0, bottom + 17, `**After:** ${total} servers, ${rule}`, "muted") +
       text(width, bottom + 17, "new", "end bold ok") +
       text(0, bottom + 40, String(readTrack(tracks, "note", time)?.value ?? ""), "small muted") +
       drawSymbols(legend, bottom + 60, width);

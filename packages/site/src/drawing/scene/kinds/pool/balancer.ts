@@ -6,10 +6,9 @@ import type { DrawFrame, SceneView } from "../../kind.ts";
 import type { FindFault } from "./fault.ts";
 
 const [top, pitch] = [26, 27];
-/** The number of recent requests that the shares and the error rate are computed from. */
-const sampleSize = 500;
 
-export function drawBalancer({ servers, load }: BalancerPicture, view: SceneView, findFault: FindFault): DrawFrame {
+export function drawBalancer(picture: BalancerPicture, view: SceneView, findFault: FindFault): DrawFrame {
+  const { servers, load, sample = 500 } = picture;
   const attempts = view.events.filter((event) => event.kind === "attempt");
   const responses = attempts.toSorted((a, b) => a.end - b.end);
   const longest = attempts.reduce((max, { at, end }) => Math.max(max, end - at), 0);
@@ -25,7 +24,7 @@ export function drawBalancer({ servers, load }: BalancerPicture, view: SceneView
     const [radius, gap, barX, bend] = [narrow ? 3.5 : 4.25, narrow ? 9 : 11.5, rowX + rowWidth + 10, (exit + rowX) / 2];
     const scale = width - barX - 36;
     const arrived = countUntil(attempts, "at", time);
-    const recent = attempts.slice(Math.max(0, arrived - sampleSize), arrived);
+    const recent = attempts.slice(Math.max(0, arrived - sample), arrived);
     const inFlight = attempts
       .slice(countUntil(attempts, "at", time - longest), arrived)
       .filter(({ end }) => end > time);
@@ -72,7 +71,7 @@ export function drawBalancer({ servers, load }: BalancerPicture, view: SceneView
         path(`M0 ${middle}H${left}`, "wire", 6);
     const done = countUntil(responses, "end", time);
     return {
-      svg: svg + drawResponses(responses.slice(Math.max(0, done - sampleSize), done), width, bottom + 32),
+      svg: svg + drawResponses(responses.slice(Math.max(0, done - sample), done), width, bottom + 32),
       height: bottom + 56,
     };
   };

@@ -43,11 +43,14 @@ export function listBars(run: QueueRun): Bar[] {
 /** Draws the bars up to a time, against the capacity or the timeout. */
 export function drawChart(run: QueueRun, bars: readonly Bar[], layout: Layout, base: number, time: number): string {
   const { picture, danger, view } = run;
-  const { from, until, step, max, shows } = picture.chart;
+  const { from, until, step, shows } = picture.chart;
+  // A slider can raise the timeout above the chart's scale.
+  const max = Math.max(picture.chart.max, shows === "time" ? (picture.timeout ?? 0) : 0);
   const right = layout.width - (layout.narrow ? 88 : 116);
   const x = (at: number): number => clamp((at - from) / (until - from), 0, 1) * right;
   const y = (value: number): number => base - Math.min(1, value / max) * 76;
-  const format = (value: number): string => (shows === "time" ? formatLength(value, view.clock) : `${count(value)}/s`);
+  const format = (value: number, decimals?: number): string =>
+    shows === "time" ? formatLength(value, view.clock, decimals) : `${count(value)}/s`;
   const [past, barWidth] = [bars.filter(({ at }) => at + step <= time), x(from + step)];
   let svg = "";
   if (danger) {
@@ -76,7 +79,7 @@ export function drawChart(run: QueueRun, bars: readonly Bar[], layout: Layout, b
     svg +=
       path(line, "casing", 3.5) +
       path(line, "line", 1.5) +
-      text(right + 6, y(limit) + 4, `${name} ${format(limit)}`, "small");
+      text(right + 6, y(limit) + 4, `${name} ${format(limit, 2)}`, "small");
   } else
     svg +=
       path(`M0 ${base}H${right}`, "wire") +
