@@ -1,8 +1,9 @@
+import { groupBy } from "@fieldbook/kernel";
 import type { Aggregation } from "./expression.ts";
 import { QueryError } from "./expression.ts";
 import { quantile, computeVariance } from "./numbers.ts";
 import type { Column } from "./time-series.ts";
-import { absent, groupBy, getSeriesKey, pickLabels } from "./time-series.ts";
+import { absent, getSeriesKey, pickLabels } from "./time-series.ts";
 import type { Value } from "./value.ts";
 import { isColumns, toScalarGetter } from "./value.ts";
 

@@ -1,7 +1,8 @@
+import { groupBy } from "@fieldbook/kernel";
 import type { Binary, Matching } from "./expression.ts";
 import { QueryError } from "./expression.ts";
 import type { Column } from "./time-series.ts";
-import { absent, groupBy, getSeriesKey, mergeColumns, pickLabels, seriesText, withoutName } from "./time-series.ts";
+import { absent, getSeriesKey, mergeColumns, pickLabels, seriesText, withoutName } from "./time-series.ts";
 import type { Value } from "./value.ts";
 import { isColumns, toScalarGetter } from "./value.ts";
 

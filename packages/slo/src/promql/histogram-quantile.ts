@@ -1,5 +1,6 @@
+import { groupBy } from "@fieldbook/kernel";
 import type { Column } from "./time-series.ts";
-import { absent, groupBy, getSeriesKey, pickLabels } from "./time-series.ts";
+import { absent, getSeriesKey, pickLabels } from "./time-series.ts";
 
 interface Bucket {
   readonly upperBound: number;

@@ -1,3 +1,5 @@
+import { groupBy } from "@fieldbook/kernel";
+
 export type Labels = Readonly<Record<string, string>>;
 
 /** A series of samples in time order. Timestamps are in Unix ms. */
@@ -70,18 +72,4 @@ export function mergeColumns(columns: readonly Column[]): readonly Column[] {
     );
     return { labels: group[0]!.labels, values };
   });
-}
-
-export function groupBy<Element>(
-  elements: readonly Element[],
-  getKey: (element: Element) => string,
-): Map<string, Element[]> {
-  const groups = new Map<string, Element[]>();
-  for (const element of elements) {
-    const key = getKey(element);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [element]);
-    else group.push(element);
-  }
-  return groups;
 }
