@@ -26,7 +26,7 @@ export function recordVisits(record: Recorder, all: readonly Visit[], ttl: numbe
     const label = `${index < 2 ? `${getName(owner)}’s data|` : ""}${getName(owner)}’s`;
     if (isMiss) timeline.arrow("app", "cache", [at, at], { label });
     if (isMiss && ttl > 0) {
-      const entry = keyHasCustomer ? `+ ${getName(owner)}` : `/account → ${getName(owner)}’s data`;
+      const entry = keyHasCustomer ? `+ ${getName(owner)}` : `/devices → ${getName(owner)}’s data`;
       timeline.value("cache", at, entry, "ok");
     }
     timeline.arrow("cache", "customers", [at, at], { label, tone });
