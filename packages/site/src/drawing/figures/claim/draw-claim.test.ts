@@ -56,10 +56,16 @@ describe("a sweep", () => {
   });
 
   it("extends the scale to a tick that's just above the data", () => {
-    const nearlyAll = run.map((point) => ({ ...point, y: (point.y * 95) / 220 }));
-    const svg = drawClaim({ ...drawing, lines: [{ ...drawing.lines[0]!, run: nearlyAll }] }, canvas);
-    expect(svg).toContain(">100</text>");
-    expect(drawClaim(drawing, canvas)).not.toContain(">300</text>");
+    const listTicks = (highest: number): string[] => {
+      const scaled = run.map((point) => ({ ...point, y: (point.y * highest) / 220 }));
+      const svg = drawClaim({ ...drawing, lines: [{ ...drawing.lines[0]!, run: scaled }] }, canvas);
+      return [...svg.matchAll(/>(\d+0)<\/text>/g)].map(([, tick]) => tick!);
+    };
+    expect([95, 55, 220].map(listTicks)).toEqual([
+      ["50", "100"],
+      ["20", "40", "60"],
+      ["100", "200"],
+    ]);
   });
 
   it("draws the control's own line on the same scale", () => {

@@ -13,11 +13,17 @@ interface Plot {
   readonly y: (value: number) => number;
 }
 
+function listTicks(highest: number): readonly number[] {
+  const ticks = computeTicks(highest);
+  const next = ticks.length * ticks[1]!;
+  return next <= highest * tickReach ? [...ticks, next] : ticks;
+}
+
 /** Plots a metric against one parameter, with a dot for the claim and a ring for its control. */
 export function drawSweep(drawing: SweepDrawing, canvas: Canvas): string {
   const { lines, title } = drawing;
   const highest = Math.max(1e-9, ...lines.flatMap(({ run, other }) => [...run, ...other]).map((point) => point.y));
-  const ticks = highest > 1e-9 ? computeTicks(highest * tickReach) : [0];
+  const ticks = highest > 1e-9 ? listTicks(highest) : [0];
   const max = Math.max(highest, ticks.at(-1)!);
   const left = 10 + noteCharWidth * Math.max(...ticks.map((tick) => formatTick(tick).length));
   const right = canvas.width - 10;
