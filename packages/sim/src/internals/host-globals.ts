@@ -14,7 +14,7 @@ const scopes = new Map<object, ReadonlySet<Key>>();
 const replaceable: readonly Key[] = ["fetch"];
 
 /** Gives each process that has an entry file its own globals on one object, such as a cached database client. */
-class HostGlobals {
+export class HostGlobals {
   readonly #scope: object;
   /** The globals that existed before the run, or that the test added. */
   readonly #shared: Set<Key>;
