@@ -55,6 +55,21 @@ describe("a sweep", () => {
     expect(svg).not.toContain("cf-other");
   });
 
+  it("draws unevenly spaced values to scale", () => {
+    const uneven = [0, 1, 2, 5, 50].map((at) => ({ label: String(at), at, y: at }));
+    const getX = (here: number): number => {
+      const svg = drawClaim({ ...drawing, here, lines: [{ ...drawing.lines[0]!, run: uneven }] }, canvas);
+      return Number(getAttribute(svg, "cf-current tone-bad", "cx"));
+    };
+    expect((getX(3) - getX(0)) / (getX(4) - getX(0))).toBeCloseTo(5 / 50, 2);
+  });
+
+  it("labels the claim's value when its neighbors crowd it", () => {
+    const crowded = [11, 12, 13, 999].map((at) => ({ label: String(at), at, y: 1 }));
+    const svg = drawClaim({ ...drawing, lines: [{ ...drawing.lines[0]!, run: crowded }] }, canvas);
+    expect(svg.match(/(?<=>)1[123](?=<)/g)).toEqual(["12"]);
+  });
+
   it("extends the scale to a tick that's just above the data", () => {
     const listTicks = (highest: number): string[] => {
       const scaled = run.map((point) => ({ ...point, y: (point.y * highest) / 220 }));

@@ -41,7 +41,7 @@ export function drawSweep(drawing: SweepDrawing, canvas: Canvas): string {
   return [
     drawText("note", { x: 0, y: 13, maxWidth: canvas.width }, lines.length === 1 ? lines[0]!.title : ""),
     ...grid,
-    drawAxisLabels(points, plot, canvas),
+    drawAxisLabels(points, drawing.here, plot, canvas),
     drawText("note", { x: canvas.width, y: canvas.height - 5, anchor: "end", maxWidth: canvas.width }, title),
     ...lines.map((line) => drawMetric(line, drawing, plot, canvas)),
   ].join("");
@@ -77,29 +77,29 @@ function drawLine(points: readonly SweepPoint[], className: string, { x, y }: Pl
   return element("g", { class: className }, line + dots.join(""));
 }
 
-/** Places numbers proportionally unless most would overlap. Choices are evenly spaced. */
+/** Places numbers to scale, so that a bend in the line is a bend in the data. Choices are evenly spaced. */
 function computeXPositions(points: readonly SweepPoint[], from: number, to: number): ReadonlyMap<string, number> {
   const numbers = points.map(({ at }) => at ?? NaN);
   const low = numbers[0]!;
   const high = numbers.at(-1)!;
-  const minSpacing = Math.min(...numbers.slice(1).map((number, index) => number - numbers[index]!));
-  const isEvenlySpaced = !(minSpacing / (high - low) > 0.4 / points.length);
   const toFraction = (index: number): number =>
-    isEvenlySpaced ? index / Math.max(1, points.length - 1) : (numbers[index]! - low) / (high - low);
+    high > low ? (numbers[index]! - low) / (high - low) : index / Math.max(1, points.length - 1);
   return new Map(points.map(({ label }, index) => [label, from + (to - from) * toFraction(index)]));
 }
 
-/** Draws as many axis labels as fit. */
-function drawAxisLabels(points: readonly SweepPoint[], { x }: Plot, { width, height }: Canvas): string {
-  let lastRight = -Infinity;
-  return points
+/** Draws as many axis labels as fit, starting with the claim's and the control's values. */
+function drawAxisLabels(points: readonly SweepPoint[], here: number, { x }: Plot, canvas: Canvas): string {
+  const { width, height, controlAt } = canvas;
+  const marked = points.filter(({ at }, index) => index === here || (at !== undefined && at === controlAt));
+  const drawn: { middle: number; half: number }[] = [];
+  return [...new Set([...marked, ...points])]
     .map((point) => {
       const label =
         point.at === undefined ? point.label : point.at.toLocaleString("en-US", { maximumFractionDigits: 6 });
       const half = (label.length * noteCharWidth) / 2;
       const middle = Math.max(half, Math.min(width - half, x(point)));
-      if (middle - half < lastRight + 6) return "";
-      lastRight = middle + half;
+      if (drawn.some((other) => Math.abs(other.middle - middle) < other.half + half + 6)) return "";
+      drawn.push({ middle, half });
       return drawText("note", { x: middle, y: height - bottom + 19, anchor: "middle" }, label);
     })
     .join("");
