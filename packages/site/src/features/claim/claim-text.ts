@@ -35,7 +35,14 @@ export function fillTitle(data: ClaimData, [claim, control]: Pair<Row>): readonl
 export function renderTitle(data: ClaimData, rows: Pair<Row>): string {
   const pieces = fillTitle(data, rows);
   if (data.view.form !== "sentence") return escapeText(joinPieces(pieces));
+  // A number and its unit can be in different pieces, so join the whole sentence first. That keeps its length.
+  const sentence = joinPieces(pieces);
+  let offset = 0;
   return pieces
-    .map((piece) => (piece.isFigure ? textElement("b", {}, joinPieces([piece])) : escapeText(joinPieces([piece]))))
+    .map((piece) => {
+      const text = sentence.slice(offset, offset + piece.text.length);
+      offset += text.length;
+      return piece.isFigure ? textElement("b", {}, text) : escapeText(text);
+    })
     .join("");
 }

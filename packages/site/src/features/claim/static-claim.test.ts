@@ -121,6 +121,10 @@ describe("a claim's figure", () => {
     expect(html).not.toContain("claim-figure");
   });
 
+  it("keeps a highlighted number on the same line as its unit", () => {
+    expect(render({ form: "sentence", title: "It lasts {cut} s in all." })).toContain("<b>43</b>\u00A0s in all.");
+  });
+
   it("shows the checked metric by default, and keeps a label as text", () => {
     const html = render({ labels: ["<img src=x>", "Control"] });
     expect(toText(html)).toContain(`lost acknowledged writes: ${gone}`);
