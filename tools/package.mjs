@@ -172,10 +172,16 @@ async function bundle() {
   const [{ rolldown }, codec] = await Promise.all([import("rolldown"), import("@jridgewell/sourcemap-codec")]);
   const { minifySync } = await import("rolldown/utils");
   const replaced = replacements(await readSources());
+  const peers = optionalPeers().map(({ name }) => name);
   const engine = await rolldown({
     input: entries,
     platform: "node",
-    external: optionalPeers().map(({ name }) => new RegExp(`^${name}(/|$)`)),
+    // The simulator gets its own copy of pg, because the service under test may use another driver.
+    external: (id, importer) =>
+      /^pg-(native|cloudflare)$/.test(id) ||
+      (peers.includes(id.replace(/\/.*/, "")) &&
+        !importer?.startsWith(sourcePath("sim")) &&
+        !importer?.includes("/node_modules/pg")),
     // The source maps already name each module, so debug comments with local paths would only add size.
     experimental: { attachDebugInfo: "none" },
     // Tree-shake the unused parts of the content package.

@@ -9,11 +9,13 @@ import type { SimWorld } from "../world/sim-world.ts";
 import { WarmSession } from "../world/warm-session.ts";
 import { watchCalls } from "./calls.ts";
 import type { Call, Injection } from "./calls.ts";
-import { Client, isSuccess } from "./client.ts";
+import { Client, isDenied, isSuccess } from "./client.ts";
 import { subtractRows } from "./effects.ts";
 import type { Effect, Row } from "./effects.ts";
 import type { OutsideServices } from "./outside-services.ts";
+import { listProcesses, startService } from "./processes.ts";
 import { listReferences } from "./requests-file.ts";
+import { Statements } from "./statements.ts";
 import { countHeld, readPostgres, readRedis, skipIds } from "./stores.ts";
 import type { Plan, Response, Step } from "./types.ts";
 
@@ -75,7 +77,8 @@ const isContinued = ({ role, name = "" }: Step, steps: readonly Step[]): boolean
 
 function findCrash({ outcome, trace }: RunResult): string | undefined {
   if (outcome.kind === "no-verdict") return undefined;
-  const died = outcome.kind === "fail" && /^(app|worker\d+) (died of an uncaught error|crashed)/.test(outcome.message);
+  const died =
+    outcome.kind === "fail" && /^(app|(worker|child)\d+) (died of an uncaught error|crashed)/.test(outcome.message);
   if (died) return outcome.message;
   const exit = trace.find((entry) => "note" in entry && entry.note.startsWith("exits"));
   return exit && "note" in exit ? `${exit.from} ${exit.note}` : undefined;
@@ -85,6 +88,7 @@ export class Bench {
   readonly #plan: Plan;
   readonly #dependencies: Dependencies;
   readonly #earlier: readonly Step[];
+  readonly #statements = new Statements();
   #session: WarmSession | undefined;
   #script: Script<void> = async () => {};
   #marks = { wasInjected: false, start: 0, end: Infinity };
@@ -111,7 +115,7 @@ export class Bench {
     }
     const { wasInjected, start, end } = this.#marks;
     const crash = findCrash(run);
-    const isMissing = this.#dependencies.outside.missing.size > 0;
+    const isMissing = this.#dependencies.outside.router.needsRestart;
     if (isMissing || crash !== undefined || run.outcome.kind !== "pass") await this.close();
     if (isMissing) throw new MissingDatabase();
     const trace = run.trace.slice(start, crash === undefined ? end : undefined);
@@ -130,31 +134,42 @@ export class Bench {
   }
 
   async #start(sim: Sim): Promise<() => Promise<void>> {
-    const { entry, args, env, cwd, workers, steps, schemaHint } = this.#plan;
+    const { steps, schemaHint } = this.#plan;
     const { postgres, redis, outside } = this.#dependencies;
     const world = active.world as SimWorld;
     if (postgres) await sim.attach("db", postgres);
     if (redis) await sim.attach("redis", redis);
     await outside.start(sim, world);
-    const listPorts = (): number[] => [...world.hosts.get("app")!.listeners.keys()];
+    // Every wait here ends in virtual time, so the limit on real time only has to catch a run that makes no progress.
+    const progress = setInterval(() => world.scheduler.restartLimits(), 500);
     outside.absences.isStarting = true;
-    await sim.host("app", entry, { args, env, cwd, ready: () => listPorts().length > 0 || outside.missing.size > 0 });
-    // Some services listen before they finish starting.
-    await sim.setup(() => sim.sleep(5000));
-    for (const [index, file] of workers.entries()) await sim.host(`worker${index + 1}`, file, { env, cwd });
+    const port = await sim.setup(() => startService(sim, world, this.#plan));
     outside.absences.isStarting = false;
-    const client = new Client(listPorts().find((port) => port === Number(env["PORT"])) ?? listPorts()[0] ?? 0);
-    const cookieSetters: Step[] = [];
+    const secrets = listProcesses(world).flatMap(({ proc }) => Object.values(proc.env).map(String));
+    const client = new Client(port, secrets);
     await sim.setup(async () => {
       for (const step of this.#earlier) {
-        const response = await client.send(step);
+        let response = await client.send(step);
+        if (isDenied(response) && client.hasCredentials(step) && !isContinued(step, steps))
+          response = await client.signIn(step).then(() => client.send(step));
         if (!isSuccess(response) && !(Number(response.status) < 500 && isContinued(step, steps)))
-          throw abandon(new NoVerdictError(describeRejection(step, response, sim.logs("app"), schemaHint)));
+          throw abandon(
+            new NoVerdictError(
+              describeRejection(
+                step,
+                response,
+                listProcesses(world)
+                  .map(({ host }) => host.log)
+                  .join(""),
+                schemaHint,
+              ),
+            ),
+          );
         client.remember(step, response);
-        if (response.headers?.["set-cookie"]) cookieSetters.push(step);
         await sim.sleep(8000);
       }
     });
+    clearInterval(progress);
     let restore: (() => void) | undefined;
     let initial: Row[] | undefined;
     return async () => {
@@ -162,33 +177,27 @@ export class Bench {
       restore?.();
       initial = await this.#read();
       this.#marks.start = world.trace.length;
-      await this.#script(this.#createTools(sim, client, cookieSetters, initial));
+      await this.#script(this.#createTools(sim, client, initial));
     };
   }
 
-  #createTools(sim: Sim, client: Client, cookieSetters: readonly Step[], initial: readonly Row[]): Tools {
-    const [world, marks, { postgres }] = [active.world as SimWorld, this.#marks, this.#dependencies];
+  #createTools(sim: Sim, client: Client, initial: readonly Row[]): Tools {
+    const [world, marks, { postgres, outside }] = [active.world as SimWorld, this.#marks, this.#dependencies];
     let baseline = initial;
     return {
       sleep: (ms) => sim.sleep(ms),
       send: (step) => client.send(step),
       hasCredentials: (step) => client.hasCredentials(step),
-      signIn: async ({ headers }) => {
-        const names = listReferences(headers);
-        const sources = this.#earlier.filter(
-          (step) => names.includes(step.name ?? "") || step === cookieSetters.at(-1),
-        );
+      signIn: async (step) => {
         const before = await this.#read();
-        for (const source of sources) {
-          const response = await sim.setup(() => client.send(source));
-          if (isSuccess(response)) client.remember(source, response);
-        }
+        await sim.setup(() => client.signIn(step));
         await sim.sleep(1000);
         const after = await this.#read();
         baseline = [...subtractRows(baseline, subtractRows(before, after)), ...subtractRows(after, before)];
       },
       watch: (injection, onFault = () => {}) =>
-        watchCalls(world, injection, () => {
+        watchCalls(world, this.#statements, injection, (call) => {
+          if ("isRejected" in injection!) outside.rejected = call!.text.split(" ", 2).join(" ");
           marks.wasInjected = true;
           world.scheduler.after(0, undefined, onFault);
         }),
@@ -200,7 +209,11 @@ export class Bench {
         const rows = await this.#read();
         return { added: subtractRows(rows, baseline), removed: subtractRows(baseline, rows) };
       },
-      countHeld: async () => (postgres ? countHeld(postgres) : 0),
+      async countHeld() {
+        const count = postgres ? await countHeld(postgres) : 0;
+        // A background job may be in the middle of a transaction.
+        return count > 0 ? sim.sleep(1700).then(async () => Math.min(count, await countHeld(postgres!))) : 0;
+      },
       async vary() {
         for (const [name, { proc }] of world.services) proc.random = world.createGenerator(`${name}/varied`);
         if (postgres) await skipIds(postgres);

@@ -1,10 +1,11 @@
 // Lists the faults and overlaps to try for one request.
+import { NoVerdictError } from "../errors.ts";
 import type { FaultEffect } from "../model.ts";
 import type { Script, Tools } from "./bench.ts";
 import type { Call, Injection } from "./calls.ts";
 import { judgeFault, judgeRace } from "./checks.ts";
 import type { Alarm, FaultRun, Race, RaceRun } from "./checks.ts";
-import { isAcknowledged, isSuccess } from "./client.ts";
+import { isAcknowledged, isDenied, isSuccess } from "./client.ts";
 import { shorten } from "./describe-changes.ts";
 import { differ, listTables, subtract } from "./effects.ts";
 import type { Effect } from "./effects.ts";
@@ -12,13 +13,16 @@ import type { Reference, References } from "./references.ts";
 import { listReferences } from "./requests-file.ts";
 import type { Response, Step } from "./types.ts";
 
+/** @param isWarm Whether earlier cases ran on this service. If so, no verdict leads to a rerun on a fresh one. */
+export type Judge = (isWarm: boolean) => Alarm[];
+
 export interface Case {
   readonly step: Step;
   readonly when: string;
   readonly isWrite: boolean;
   readonly hasFault: boolean;
   /** Returns a function that checks the run, so that a check without a verdict doesn't end the simulation. */
-  readonly script: Script<() => Alarm[]>;
+  readonly script: Script<Judge>;
 }
 
 /** More than the 10 connections in common pools. */
@@ -40,7 +44,7 @@ async function retryAsClient(
 ): Promise<Response> {
   const send = async (): Promise<Response> => {
     const response = await tools.send(step);
-    if (response.status !== 401 && response.status !== 403) return response;
+    if (!isDenied(response)) return response;
     await tools.signIn(step);
     return tools.send(step);
   };
@@ -87,15 +91,26 @@ async function runFault(
   const run = { response, effect, held, wasResent: wasResent() };
   const changes = normalizer.apply(effect);
   const isDone = changes.length > 0 && differ(changes, normalizer.apply(good.effect)).length === 0;
-  if (isOk(response) || isDone || response.status === "hung") return run;
-  for (let left = drains && changes.length === 0 ? drainCount : 0; left > 0; left--) {
-    tools.watch(injection);
-    const repeated = await tools.send(step);
-    if (isOk(repeated)) return tools.settle().then(() => run);
-    if (repeated.status === "hung" || repeated.status === 429) break;
-    await tools.sleep(1000);
+  if (response.status === "hung") return run;
+  const isFinished = isOk(response) || isDone;
+  let wasAccepted = isFinished;
+  if (drains && (isFinished || changes.length === 0)) {
+    for (let left = drainCount; left > 0; left--) {
+      tools.watch(injection);
+      const repeated = await tools.send(step);
+      wasAccepted ||= isOk(repeated);
+      if (repeated.status === "hung" || repeated.status === 429) break;
+      await (isDenied(repeated) ? references.renewCredentials(tools) : tools.sleep(1000));
+    }
+    tools.watch();
+    if (wasAccepted) {
+      // The data can't be compared after several successes, but the service still has to respond.
+      const { status } = await tools.send(step);
+      await tools.settle();
+      return { ...run, isDrained: status === "hung" };
+    }
   }
-  tools.watch();
+  if (isFinished) return run;
   const retried = await retryAsClient(tools, step, isOk, changes.length === 0);
   const repaired = await tools.settle();
   const last = isLost(retried, repaired) ? await tools.settle(redeliveryMs) : repaired;
@@ -131,6 +146,9 @@ export function listFaultCases(subject: Subject): Case[] {
       .filter((call) => call.isHttp || call === writes.at(-1))
       .map((call) => create(`the reply to ${quote(call)} takes 35 s`, { call, fault: delay(35_000), onReply: true })),
     ...[...lastCalls.keys()].map((downHost) => create(`${downHost} is down for 5 s`, { downHost, fault: lose })),
+    ...writes
+      .filter(({ isHttp, text }) => isHttp && /^[A-Z]+ \//.test(text))
+      .map((call) => create(`${quote(call)} gets a 503`, { call, fault: delay(0), isRejected: true })),
   ];
 }
 
@@ -148,8 +166,18 @@ function listOverlaps(references: References, race: Race): Case[] {
       if (injection) await Promise.race([held, pending.then(() => tools.sleep(40_000))]);
       if (isStalled) await tools.sleep(35_000);
       const responses = await Promise.all([pending, tools.send(second)]);
-      const run = { responses, effect: await tools.settle() };
-      return () => judgeRace(references.normalizer, race, run, isStalled);
+      const run = { responses, effect: await tools.settle(), held: await tools.countHeld() };
+      return (isWarm) => {
+        const usual = race.orders.flatMap((order) => order.responses.map(({ status }) => status));
+        const turnedAway = responses.find(
+          (response) => (isDenied(response) || response.status === 429) && !usual.includes(response.status),
+        );
+        if (isWarm ? turnedAway || !responses.some(isSuccess) : isStalled && turnedAway?.status === 401)
+          throw new NoVerdictError(
+            "a request was rejected before it could race. Use --env to make sessions last longer.",
+          );
+        return judgeRace(references.normalizer, race, run, isStalled);
+      };
     },
   });
   const writes = references.listOwnCalls(race.alone[0]).filter(({ isWrite }) => isWrite);
@@ -161,6 +189,14 @@ function listOverlaps(references: References, race: Race): Case[] {
         create(`the second request overtakes ${quote(call)}, which is 40 s late`, { call, fault: delay(40_000) }, true),
       ),
     create("both requests start at once"),
+    ...writes.flatMap((call) =>
+      Array.from({ length: call.commits }, (_item, index) =>
+        create(`the second request runs before ${quote(call)} commits`, {
+          call,
+          fault: { kind: "slow-commit", index, durationMs: 500 },
+        }),
+      ),
+    ),
   ];
 }
 
@@ -179,7 +215,7 @@ export async function listRaceCases({ references, step, good }: Subject, next: S
   if (!isSuccess(other.responses[0]!) || !tablesOf(other).some((table) => tablesOf(good).includes(table))) return cases;
   await references.repeat([next], other);
   const [forward, backward] = [await inOrder(step, next), await inOrder(next, step)];
-  const flip = ({ responses, effect }: RaceRun): RaceRun => ({ effect, responses: responses.toReversed() });
+  const flip = (run: RaceRun): RaceRun => ({ ...run, responses: run.responses.toReversed() });
   return [
     ...cases,
     ...listOverlaps(references, { pair: [step, next], alone: [good, other], orders: [forward, flip(backward)] }),

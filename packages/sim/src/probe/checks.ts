@@ -2,7 +2,7 @@
 import { NoVerdictError } from "../errors.ts";
 import { hangMs, isAcknowledged } from "./client.ts";
 import { describeRuns } from "./describe-changes.ts";
-import { differ, listTables, subtract } from "./effects.ts";
+import { differ, forgiveRetries, listTables, subtract } from "./effects.ts";
 import type { Change, Effect, Normalizer } from "./effects.ts";
 import type { Reference } from "./references.ts";
 import type { Check, Response, State, Step } from "./types.ts";
@@ -21,10 +21,12 @@ export interface FaultRun {
   readonly held: number;
   /** Whether the service sent the faulted call more often than it does without a fault. */
   readonly wasResent: boolean;
+  /** Whether a request hung after the fault was repeated. */
+  readonly isDrained?: boolean;
   readonly retry?: { readonly response: Response; readonly effect: Effect; readonly hasCredentials: boolean };
 }
 
-export type RaceRun = Pick<Reference, "responses" | "effect">;
+export type RaceRun = Pick<Reference, "responses" | "effect" | "held">;
 
 export interface Race {
   readonly pair: readonly [Step, Step];
@@ -36,13 +38,20 @@ export interface Race {
 
 const nameTables = (changes: readonly Change[]): string => `(${listTables(changes).join(", ")})`;
 const hang: Alarm = { check: "hang", summary: `gets no response within ${hangMs / 1000} s`, detail: "", states: [] };
+const leak: Alarm = {
+  check: "stuck",
+  summary: "leaves a transaction or an advisory lock open",
+  detail: "(open transaction)",
+  states: [],
+};
 
 export function judgeFault(normalizer: Normalizer, good: Reference, run: FaultRun): Alarm[] {
   const { response, retry } = run;
   if (response.status === "hung") return [hang];
   const isOk = (given: Response): boolean => isAcknowledged(given, good.responses[0]!);
-  const [expected, actual] = [normalizer.apply(good.effect), normalizer.apply(run.effect)];
-  const retried = retry && normalizer.apply(retry.effect);
+  const expected = normalizer.apply(good.effect);
+  const actual = forgiveRetries(expected, normalizer.apply(run.effect));
+  const retried = retry && forgiveRetries(expected, normalizer.apply(retry.effect));
   const states = describeRuns([
     ["Without the fault", expected],
     [`With the fault (${response.status})`, actual],
@@ -76,7 +85,8 @@ export function judgeFault(normalizer: Normalizer, good: Reference, run: FaultRu
     else if (actual.length > 0 && difference.length > 0 && alarms.length === 0)
       add("partial", "fails halfway, and a retry doesn't repair it", nameTables(difference));
   }
-  if (run.held > good.held) add("stuck", "leaves a transaction or an advisory lock open", "(open transaction)");
+  if (run.isDrained) add("stuck", "stops responding after the fault is repeated", "(no recovery)");
+  if (run.held > good.held) alarms.push({ ...leak, states });
   return alarms;
 }
 
@@ -95,9 +105,12 @@ export function judgeRace(
   const allowed = [...orders, ...alone.filter((_run, index) => !oks[1 - index])].map(({ effect }) => normalize(effect));
   if (!oks.includes(true)) allowed.push([]);
   const [closest] = allowed
-    .map((changes) => differ(changes, normalize(run.effect)))
+    .map((changes) =>
+      differ(changes, isStalled ? forgiveRetries(changes, normalize(run.effect)) : normalize(run.effect)),
+    )
     .sort((a, b) => a.length - b.length);
-  if (closest!.length === 0) return [];
+  const leaks = run.held > Math.max(...alone.map(({ held }) => held)) ? [leak] : [];
+  if (closest!.length === 0) return leaks;
   const describe = (label: string, { responses, effect }: RaceRun) =>
     [`${label} (${responses.map(({ status }) => status).join(", ")})`, normalizer.apply(effect)] as const;
   const states = describeRuns([
@@ -105,5 +118,8 @@ export function judgeRace(
     describe("Overlapping", run),
   ]);
   const rival = pair[0].route === pair[1].route ? "itself" : pair[1].route;
-  return [{ check: "race", summary: `races with ${rival}`, detail: `with ${rival} ${nameTables(closest!)}`, states }];
+  return [
+    { check: "race", summary: `races with ${rival}`, detail: `with ${rival} ${nameTables(closest!)}`, states },
+    ...leaks,
+  ];
 }

@@ -2,6 +2,7 @@
 import { request } from "node:http";
 import { NoVerdictError } from "../errors.ts";
 import { listReferences, responseReference } from "./requests-file.ts";
+import { extendTokens } from "./tokens.ts";
 import type { Response, Step } from "./types.ts";
 
 export const hangMs = 120_000;
@@ -15,6 +16,8 @@ export function parseBody(text: string): unknown {
 }
 
 export const isSuccess = ({ status }: Response): boolean => typeof status === "number" && status < 400;
+
+export const isDenied = ({ status }: Response): boolean => status === 401 || status === 403;
 
 /** Some APIs report errors with a 200, so an acknowledgment also needs the fault-free response's flags. */
 export function isAcknowledged(response: Response, good: Response): boolean {
@@ -36,16 +39,47 @@ export class Client {
   readonly #port: number;
   readonly #responses = new Map<string, Response>();
   readonly #cookies = new Map<string, string>();
+  readonly #cookieSetters = new Map<string, Step>();
+  readonly #sent = new Set<Step>();
+  readonly #secrets: readonly string[];
 
-  constructor(port: number) {
+  /** @param secrets The values of the service's variables, one of which may sign its tokens. */
+  constructor(port: number, secrets: readonly string[]) {
+    this.#secrets = secrets;
     this.#port = port;
   }
 
-  remember({ name }: Step, response: Response): void {
-    if (name !== undefined) this.#responses.set(name, response);
+  remember(step: Step, response: Response): void {
+    if (step.name !== undefined) this.#responses.set(step.name, response);
+    this.#sent.add(step);
     for (const cookie of [response.headers?.["set-cookie"] ?? []].flat()) {
       const [pair = ""] = cookie.split(";");
-      this.#cookies.set(pair.split("=")[0]!, pair);
+      const name = pair.split("=")[0]!;
+      // Many services send the session cookie again with every response.
+      if (
+        !this.#cookies.has(name) ||
+        (step.role === "setup" && this.#cookies.get(name) !== pair) ||
+        /login|sign.?in|session|auth/i.test(step.path)
+      )
+        this.#cookieSetters.set(name, step);
+      this.#cookies.set(name, pair);
+    }
+  }
+
+  /** Repeats the requests that gave this one its credentials, including the earlier steps of a sign-in. */
+  async signIn({ headers, path, body }: Step): Promise<void> {
+    const tokens = (path + body).match(responseReference)?.filter((text) => /token|jwt|session/i.test(text));
+    const names = listReferences([headers, tokens]);
+    const sources: Step[] = [];
+    for (const step of [...this.#sent].toReversed()) {
+      if (!names.includes(step.name ?? "") && ![...this.#cookieSetters.values()].includes(step)) continue;
+      sources.unshift(step);
+      names.push(...listReferences(step));
+    }
+    for (const source of sources) {
+      const response = await this.send(source);
+      if (isSuccess(response) || response.status === this.#responses.get(source.name ?? "")?.status)
+        this.remember(source, response);
     }
   }
 
@@ -59,7 +93,12 @@ export class Client {
     const [path, body] = [this.#fill(step.path).replaceAll(/[^!-~]+/g, encodeURI), this.#fill(step.body)];
     const headers = Object.fromEntries([
       ["host", `localhost:${this.#port}`],
-      ...(this.#cookies.size > 0 ? [["cookie", [...this.#cookies.values()].join("; ")] as const] : []),
+      // Every real client sends these, and some services rely on that.
+      ["user-agent", "fieldbook-probe"],
+      ["accept", "*/*"],
+      ...(this.#cookies.size > 0
+        ? [["cookie", extendTokens([...this.#cookies.values()].join("; "), this.#secrets)] as const]
+        : []),
       // A pasted length may not fit the filled-in body, and a compressed response couldn't be read.
       ...step.headers.flatMap(([name, value]) =>
         /^(content-length|accept-encoding)$/.test(name) ? [] : [[name, this.#fill(value)] as const],
@@ -106,7 +145,8 @@ export class Client {
         .split(/[.[\]]/)
         .filter((key) => !/^[$*]?$/.test(key));
       const value = keys.reduce<unknown>((parent, key) => Reflect.get(Object(parent) as object, key), response);
-      if (value !== undefined) return typeof value === "string" ? value : JSON.stringify(value);
+      if (value !== undefined)
+        return typeof value === "string" ? extendTokens(value, this.#secrets) : JSON.stringify(value);
       const body = JSON.stringify(response?.body ?? null).slice(0, 300);
       throw new NoVerdictError(`${reference} has no value. Check it against the response: ${body}`);
     });

@@ -38,6 +38,24 @@ export function subtractRows(left: readonly Row[], right: readonly Row[]): Row[]
   return subtract(toText(left), toText(right)).map((text) => JSON.parse(text) as Row);
 }
 
+const retryField = /^(num_?)?(attempts?|retry|retries|tries|failures?)(_?(count|made))?$|^last_?(error|failure)/i;
+
+/** Replaces each row that only differs from an expected one by recording more attempts, which a fault should cause. */
+export function forgiveRetries(expected: readonly Change[], actual: readonly Change[]): Change[] {
+  const missing = subtract(expected, actual);
+  return actual.map((change) => {
+    const [sign, table, fields] = readChange(change);
+    if (sign === "-" || expected.includes(change)) return change;
+    const isRetryOf = (other: Change): boolean => {
+      const raised = Object.entries(readChange(other)[2]).filter(
+        ([name, value]) => retryField.test(name) && (value === null || Number(fields[name]) > Number(value)),
+      );
+      return JSON.stringify([sign, table, { ...fields, ...Object.fromEntries(raised) }]) === other;
+    };
+    return missing.find(isRetryOf) ?? change;
+  });
+}
+
 function mapLeaves(value: unknown, path: string, change: (path: string, leaf: unknown) => unknown): unknown {
   if (typeof value !== "object" || value === null) return change(path, value);
   if (Array.isArray(value)) return value.map((item) => mapLeaves(item, `${path}[]`, change));
@@ -56,6 +74,8 @@ function listLeaves({ added }: Effect): string[] {
 export class Normalizer {
   readonly ignoredTables: Set<string>;
   readonly #maskedPaths = new Set<string>();
+  /** Whether each value was the same in both runs. One column may hold both a time and a counter. */
+  readonly #isStable = new Map<string, boolean>();
   readonly #issuedIds: ReadonlySet<string>;
 
   /** @param issuedIds Values to mask in any field. The set may still grow. */
@@ -65,13 +85,16 @@ export class Normalizer {
   }
 
   learn(first: Effect, second: Effect): void {
-    for (const leaf of subtract(listLeaves(first), listLeaves(second)))
-      this.#maskedPaths.add((JSON.parse(leaf) as [string])[0]);
+    const [one, other] = [listLeaves(first), listLeaves(second)];
+    for (const leaf of subtract(one, other)) this.#maskedPaths.add((JSON.parse(leaf) as [string])[0]);
+    for (const leaf of differ(one, other)) this.#isStable.set(leaf, false);
+    // Two arrays of random numbers can share some by chance.
+    for (const leaf of one) if (!this.#isStable.has(leaf)) this.#isStable.set(leaf, !/\[\]",\d/.test(leaf));
   }
 
   apply({ added, removed }: Effect): Change[] {
     const mask = (path: string, leaf: unknown): unknown => {
-      if (leaf !== null && this.#maskedPaths.has(path)) return "*";
+      if (leaf !== null && this.#maskedPaths.has(path) && !this.#isStable.get(JSON.stringify([path, leaf]))) return "*";
       if (typeof leaf !== "string") return leaf;
       return leaf.replaceAll(generated, "*").replaceAll(/[\w-]+/g, (word) => (this.#issuedIds.has(word) ? "*" : word));
     };

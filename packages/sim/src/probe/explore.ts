@@ -4,7 +4,7 @@ import { drawDiagram } from "../report/diagram.ts";
 import { Bench } from "./bench.ts";
 import type { Attempt, Dependencies } from "./bench.ts";
 import { listFaultCases, listRaceCases } from "./cases.ts";
-import type { Case } from "./cases.ts";
+import type { Case, Judge } from "./cases.ts";
 import type { Alarm } from "./checks.ts";
 import { listTables } from "./effects.ts";
 import { readValue, References } from "./references.ts";
@@ -37,12 +37,12 @@ function draw(run: RunResult): string {
   return drawDiagram({ ...run, trace, logs: new Map([...hosts].map((name) => [name, ""])) });
 }
 
-function judge({ hasFault }: Case, attempt: Attempt<() => Alarm[]>): Alarm[] {
+function judge({ hasFault }: Case, attempt: Attempt<Judge>): Alarm[] {
   if (attempt.crash !== undefined && (attempt.wasInjected || !hasFault))
     return [{ check: "crash", summary: "kills the process", detail: "", states: [] }];
   const check = readValue(attempt);
   if (hasFault && !attempt.wasInjected) throw new NoVerdictError("the call didn't happen again, so it got no fault.");
-  return check();
+  return check(attempt.run.isWarm);
 }
 
 /** Tries each request with faults and with a rival. */
@@ -71,7 +71,7 @@ export class Explorer {
       else if (!(await this.#explore(index, counts))) blocker = route;
     }
     const { outside, postgres, redis } = this.#dependencies;
-    const unknown = [...outside.unsupported].map(
+    const unknown = [...outside.router.unsupported].map(
       (name) => `the service uses ${name}, which can't be simulated. Disable it with --env.`,
     );
     unknown.push(...outside.absences.listUnknown(this.#plan.ignore));
@@ -165,8 +165,8 @@ export class Explorer {
       const [warmAlarm] = alarms ?? [];
       attempt = await references.attempt(item.script, true);
       alarms = judge(item, attempt);
-      if (warmAlarm?.check === "crash" && alarms.length === 0)
-        throw new NoVerdictError("the service crashed after several faults, but not after this one alone.");
+      if ((warmAlarm?.check === "crash" || warmAlarm?.check === "hang") && alarms.length === 0)
+        throw new NoVerdictError(`there was a ${warmAlarm.check} after several faults, but not after this one alone.`);
     }
     if (alarms.some(({ check }) => check === "stuck" || check === "hang")) await bench.close();
     for (const alarm of alarms) {

@@ -64,7 +64,12 @@ it.each([
   ["tsx watch other.js", "other.js"],
   ["node --watch -r ./app.js other.js", "other.js"],
   ["nodemon unbuilt.js", undefined],
-  ["nodemon --exec 'node other.js'", undefined],
+  ["nodemon --exec 'node other.js'", "other.js"],
+  ["dotenv -e .env -- cross-env A=1 node other | pino-pretty", "other.js"],
+  ["pm2-runtime start other.js", "other.js"],
+  ["sh run.sh", "other.js"],
+  ["./serve", "serve"],
+  ["npm start", undefined],
   ["node unbuilt.js other.js", undefined],
   ["cd server && node app.js", undefined],
 ])("follows the start script %j, or rejects it", (start, entry) => {
@@ -74,6 +79,8 @@ it.each([
     "package.json": JSON.stringify({ main: "app.js", scripts: { start } }),
     "app.js": "",
     "other.js": "",
+    "run.sh": '# Don\'t edit.\nexport A=1\nexec node other.js "$@"',
+    serve: "#!/usr/bin/env node",
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
   const infer = () => inferProject({ cwd, args: [] }).project;

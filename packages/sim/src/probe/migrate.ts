@@ -3,41 +3,20 @@ import {
   accessSync,
   constants,
   copyFileSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
-import { delimiter, dirname, join } from "node:path";
+import { delimiter, dirname, join, resolve } from "node:path";
 import { Supervisor } from "@fieldbook/harness";
+import pg from "pg";
 import { blockAddresses, isEnvFile, redirectDatabases } from "./environment.ts";
+import { createGuard } from "./migration-guard.ts";
+import type { Sockets } from "./migration-guard.ts";
 import type { Plan, Variables } from "./types.ts";
-
-/** Loaded into every Node process of the command. It allows one destination, and swaps any `.env` file for ours. */
-const createGuard = (port: string, envFile: string): string => `
-const [net, fs, path] = ["net", "fs", "path"].map((name) => require("node:" + name));
-const { connect } = net.Socket.prototype;
-net.Socket.prototype.connect = function (...args) {
-  const [options, callback] = Array.isArray(args[0]) ? args[0] : net._normalizeArgs(args);
-  // Tools such as tsx talk to their own child processes through a pipe.
-  if (options.path && /\\.pipe$/.test(options.path)) return connect.apply(this, args);
-  if (!options.path && [${port}, 5432].includes(Number(options.port)))
-    return connect.call(this, { host: "127.0.0.1", port: ${port} }, callback ?? (() => {}));
-  const target = options.path ?? (options.host ?? "localhost") + ":" + options.port;
-  this.connecting = true;
-  // With this code, a client that only checks whether a server is there carries on without it.
-  const error = Object.assign(new Error("fieldbook probe blocked a connection to " + target), { code: "ECONNREFUSED" });
-  process.nextTick(() => this.destroy(error));
-  return this;
-};
-for (const [owner, key] of [[fs, "readFileSync"], [fs, "readFile"], [fs.promises, "readFile"]]) {
-  const read = owner[key];
-  const isEnv = (file) => /^\\.env($|\\.(?![cm]?[jt]s))|\\.env$/.test(path.basename(String(file)));
-  owner[key] = (file, ...rest) => read(isEnv(file) && fs.existsSync(file) ? ${JSON.stringify(envFile)} : file, ...rest);
-}
-require("node:module").syncBuiltinESMExports();
-`;
 
 const commonNames = [
   ..."DATABASE_URL PGHOST PGPORT PGUSER PGPASSWORD PGDATABASE".split(" "),
@@ -73,6 +52,30 @@ function linkProject(from: string, to: string, envFile: string, depth = 0): void
   }
 }
 
+async function findPostgres(url: string): Promise<Sockets> {
+  const client = new pg.Client({ connectionString: url, ssl: false });
+  await client.connect();
+  const sql = "select current_setting('unix_socket_directories') as dir";
+  const { rows } = await client.query<{ dir: string }>(sql).finally(() => client.end());
+  const socket = join(rows[0]!.dir, `.s.PGSQL.${client.port}`);
+  return { 5432: socket, [client.port]: socket };
+}
+
+/** A migration often loads the whole service, which then waits for Redis. This server's data is discarded. */
+async function startScratchRedis(supervisor: Supervisor): Promise<Sockets> {
+  const program = process.env["PATH"]
+    ?.split(delimiter)
+    .map((dir) => resolve(dir, "redis-server"))
+    .find(existsSync);
+  if (program === undefined) return {};
+  const socket = join(supervisor.dir, "redis.sock");
+  const server = supervisor.start(program, ["--port", "0", "--unixsocket", socket, "--save", ""], {
+    cwd: supervisor.dir,
+  });
+  await server.waitUntil("Redis is ready", () => statSync(socket));
+  return { 6379: socket };
+}
+
 /** Runs the command in a directory of links to the project's files, in which each `.env` file is replaced. */
 export async function runMigration(
   command: string,
@@ -97,7 +100,10 @@ export async function runMigration(
     // The rest are already in the environment, and no quoting suits both shells and dotenv.
     const lines = Object.entries(env).filter(([name, value]) => /^\w+$/.test(name) && !/['\n]/.test(value));
     writeFileSync(envFile, lines.map(([name, value]) => `${name}='${value}'\n`).join(""));
-    writeFileSync(guard, createGuard(new URL(url).port, envFile));
+    writeFileSync(
+      guard,
+      createGuard({ ...(await findPostgres(url)), ...(await startScratchRedis(supervisor)) }, new URL(url), envFile),
+    );
     linkProject(plan.cwd, cwd, envFile);
     const PATH = [join(plan.cwd, "node_modules", ".bin"), dirname(process.execPath), process.env["PATH"]].join(
       delimiter,

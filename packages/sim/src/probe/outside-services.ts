@@ -1,35 +1,26 @@
 import { createServer } from "node:http";
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Sim } from "../api.ts";
-import type { Host } from "../model.ts";
 import type { SimWorld } from "../world/sim-world.ts";
 import { Absences } from "./absences.ts";
 import { parseBody } from "./client.ts";
 import type { Row } from "./effects.ts";
+import { Router } from "./router.ts";
+import { createMailServer, smtpHost } from "./smtp.ts";
 
 export type Fakes = ReadonlyMap<string, () => Server>;
 
-const databaseHosts: Readonly<Record<number, string>> = { 5432: "db", 6379: "redis" };
-const otherProtocols: Readonly<Record<string, readonly number[]>> = {
-  SMTP: [25, 465, 587, 1025, 2525],
-  MySQL: [3306],
-  MongoDB: [27_017],
-  RabbitMQ: [5671, 5672],
-  Kafka: [9092],
-  NATS: [4222],
-  Memcached: [11_211],
-};
+const unavailable = JSON.stringify({ error: { message: "Service unavailable" } });
 
-/** Stands in for everything that the service connects to, and records the writes that HTTP services accept. */
+/** Stands in for everything that the service connects to, and records the writes that HTTP and mail servers accept. */
 export class OutsideServices {
-  /** Databases that the service tried to reach, but that aren't running. */
-  readonly missing = new Set<string>();
+  readonly router = new Router();
   readonly stubbed = new Set<string>();
   readonly absences = new Absences();
   /** The IDs that fakes gave to new objects, such as `pi_1`. Those from earlier requests are ordinary data. */
   readonly issuedIds = new Set<string>();
-  /** Protocols that have no stand-in. Their connections are refused. */
-  readonly unsupported = new Set<string>();
+  /** The method and URL of a call that gets a 503, once. */
+  rejected: string | undefined;
   readonly #fakes: Fakes;
   readonly #running = new Map<string, Server>();
   #writes = new Map<string | number, Row>();
@@ -58,29 +49,23 @@ export class OutsideServices {
     this.#running.clear();
     this.#writes.clear();
     this.#isSetUp = false;
+    this.rejected = undefined;
     await sim.host("stubs", () => createServer((...call) => this.#handle(...call)).listen(80), { stable: true });
     const listener = world.hosts.get("stubs")!.listeners.get(80)!;
-    const databases = new Set(world.hosts.keys());
     world.isAbsent = (name) => this.absences.allow(name);
-    world.route = (from, to, port): Host => {
-      if (from.name === "test" || to.usedPorts.has(port)) return to;
-      const database = databaseHosts[port];
-      if (database !== undefined && !databases.has(database)) this.missing.add(database);
-      if (database !== undefined) return world.resolve(from, database);
-      const app = world.hosts.get("app")!;
-      if (to === from && app.usedPorts.has(port)) return app;
-      const host = to === from ? world.resolve(from, `localhost-${port}`) : to;
-      const protocol = Object.keys(otherProtocols).find((name) => otherProtocols[name]!.includes(port));
-      if (protocol === undefined) host.listeners.set(port, listener);
-      else this.unsupported.add(protocol);
-      return host;
-    };
+    const mail = createMailServer((fields) => this.#writes.set(this.#writes.size, [smtpHost, fields]));
+    this.router.attach(world, listener, mail);
   }
 
   #handle(request: IncomingMessage, response: ServerResponse): void {
     const { method = "", headers, url = "" } = request;
     const [authority = "", path = ""] = [headers.host, url.split("?")[0]];
     const host = this.#fakes.has(authority) ? authority : authority.replace(/:\d+$/, "");
+    if (this.rejected === `${method} ${url}`) {
+      this.rejected = undefined;
+      const reject = () => response.writeHead(503, { "content-type": "application/json" }).end(unavailable);
+      return void request.resume().on("end", reject);
+    }
     const chunks: Buffer[] = [];
     request.on("data", (chunk: Buffer | string) => chunks.push(Buffer.from(chunk)));
     const record = (): void => {

@@ -12,6 +12,8 @@ import { messageOf, NoVerdictError } from "../errors.ts";
 import { interceptExit } from "../internals/process.ts";
 import { watchForStalls } from "../internals/stall-watchdog.ts";
 import { MissingDatabase } from "./bench.ts";
+import { installChildren } from "./children.ts";
+import { dropDatagrams } from "./datagrams.ts";
 import { Explorer, readReason } from "./explore.ts";
 import { runMigration } from "./migrate.ts";
 import { OutsideServices } from "./outside-services.ts";
@@ -38,8 +40,13 @@ async function probe(plan: Plan): Promise<Result> {
   assertUsable();
   interceptExit();
   const { schema, migrate, cwd } = plan;
-  const fakes = await loadFakes(plan);
-  const wanted = new Set([plan.postgres && "db", plan.redis && "redis"]);
+  const services = new OutsideServices(await loadFakes(plan));
+  const { wanted } = services.router;
+  if (plan.postgres) wanted.add("db");
+  if (plan.redis) wanted.add("redis");
+  const notes = new Set<string>();
+  installChildren();
+  dropDatagrams(() => notes.add("Dropped: UDP packets"));
   let postgres: PostgresDatabase | undefined;
   let redis: Database | undefined;
   try {
@@ -48,21 +55,19 @@ async function probe(plan: Plan): Promise<Result> {
       const runCommand = migrate === undefined ? undefined : (url: string) => runMigration(migrate, url, plan);
       if (wanted.has("db")) postgres ??= await startPostgres({ schema, cwd, migrate: runCommand });
       if (wanted.has("redis")) redis ??= await startRedis();
-      const services = new OutsideServices(fakes);
       const explorer = new Explorer(
         plan,
         { postgres, redis, outside: services },
         (progress) => void report({ progress }),
       );
-      const stopWatching = watchForStalls(20_000);
+      const stopWatching = watchForStalls(60_000);
       try {
         const result = await explorer.run();
         const names = [postgres && "PostgreSQL", redis && "Redis"].filter((name) => name !== undefined);
         const note = `Private servers: ${names.join(", ")}${isPortable() ? " (portable mode)" : ""}`;
-        return { ...result, notes: [...(names.length > 0 ? [note] : []), ...result.notes] };
+        return { ...result, notes: [...(names.length > 0 ? [note] : []), ...result.notes, ...notes] };
       } catch (error) {
         if (!(error instanceof MissingDatabase)) throw error;
-        for (const name of services.missing) wanted.add(name);
       } finally {
         stopWatching();
       }

@@ -1,18 +1,11 @@
-// Works out how to start a service from its project's files.
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+// Works out a service's settings from its project's files.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
 import * as util from "node:util";
-import { UserError } from "@fieldbook/kernel";
 import { isEnvFile, redirectDatabases, simulatedPostgres } from "./environment.ts";
-import { splitCommands } from "./shell-words.ts";
+import { findStart, isFile, readManifest } from "./start-script.ts";
+import type { Manifest, Start } from "./start-script.ts";
 import type { Plan, Variables } from "./types.ts";
-
-interface Manifest {
-  readonly main?: string;
-  readonly nodemonConfig?: unknown;
-  readonly scripts?: Variables;
-  readonly dependencies?: Variables;
-}
 
 export interface ProjectFlags {
   readonly cwd: string;
@@ -25,126 +18,91 @@ export interface ProjectFlags {
   readonly postgres?: boolean | undefined;
 }
 
-type Start = Pick<Plan, "entry" | "args" | "env">;
 type Project = Start & Pick<Plan, "cwd" | "localEnv" | "postgres" | "schema" | "migrate" | "schemaHint">;
 
-const exampleFiles = [".env.example", ".env.sample", ".env.template", ".env.dist", ".example.env", "env.example"];
-const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+const exampleFiles = ["example", "sample", "template", "dist", "defaults", "default"].flatMap((word) =>
+  [".env.*", ".*.env", "env.*", "*.env", ".env-*", ".env_*", "env-*", ".env.local.*"].map((form) =>
+    form.replace("*", word),
+  ),
+);
+/** A secret that the service makes up for itself. One for an outside service would turn on that integration. */
+const ownSecret =
+  /(^|_)(JWT|SESSION|COOKIE|TOKEN|REFRESH|ENCRYPTION|CSRF)_(SECRET|KEY|SECRET_KEY)$|^(APP|(NEXT|BETTER_)?AUTH)_(SECRET|KEY)$|^SECRET(_KEY(_BASE)?)?$/;
+const drivers = /^(pg|pg-promise|postgres|slonik|@prisma\/adapter-pg)$/;
 const parseEnv = (text: string): Variables => util.parseEnv(text) as Variables;
+const readEnv = (path: string): Variables => parseEnv(readFileSync(path, "utf8"));
+const filterEnv = (env: Variables, keep: (name: string, value: string) => boolean): Variables =>
+  Object.fromEntries(Object.entries(env).filter((entry) => keep(...entry)));
 
-function readManifest(cwd: string): Manifest {
-  const path = join(cwd, "package.json");
-  try {
-    return isFile(path) ? { ...(JSON.parse(readFileSync(path, "utf8")) as Manifest) } : {};
-  } catch (error) {
-    throw new UserError(`Can't read ${path}: ${(error as Error).message}. Fix its JSON.`);
-  }
-}
-
-const findEntry = (cwd: string, path: string): string | undefined =>
-  ["", ".js", ".ts", "/index.js", "/index.ts"].map((end) => path + end).find((file) => isFile(resolve(cwd, file)));
-
-const runners = /^(node|nodemon|tsx|ts-node(-dev)?|babel-node|npm|yarn|pnpm)$/;
-const takesValue =
-  /^(-[rwiexdPC]|--(require|import|(experimental-)?loader|env-file(-if-exists)?|conditions|max[-_]old[-_]space[-_]size|title|ignore|ext|exec|delay|config|signal|project|tsconfig|presets|extensions))$/;
-
-function hasNodemonCommand(cwd: string, { nodemonConfig }: Manifest, args: readonly string[]): boolean {
-  const file = join(cwd, "nodemon.json");
-  const config = isFile(file) ? readFileSync(file, "utf8") : JSON.stringify(nodemonConfig ?? {});
-  return /"(exec|script)"/.test(config) || args.some((word) => /^(-x$|--exec|--config)/.test(word));
-}
-
-/** Follows a script to the file that its last command runs. */
-function readScript(cwd: string, manifest: Manifest, name: string, depth = 0): Start | undefined {
-  const commands = splitCommands(manifest.scripts?.[name] ?? "") ?? [];
-  const words = commands.at(-1) ?? [];
-  const runner = words.findIndex((word) => runners.test(word));
-  // After a cd, the same path could name another file.
-  if (runner < 0 || depth > 5 || commands.some(([first]) => first === "cd")) return undefined;
-  const env = parseEnv(
-    words
-      .slice(0, runner)
-      .filter((word) => word.includes("="))
-      .join("\n"),
+/** Fills in `${NAME}` and `${NAME:-default}`, as Docker Compose and dotenv-expand do. */
+const expand = (text: string, env: Variables): string =>
+  text.replaceAll(
+    /\$\{(\w+)(?::?-([^}]*))?\}|^\$([A-Z_]+)$/g,
+    (whole, braced?: string, fallback?: string, bare?: string) => {
+      const { [braced ?? bare!]: value, ...others } = env;
+      return value === undefined ? (fallback ?? whole) : expand(value, others);
+    },
   );
-  const rest = words.slice(runner + 1);
-  if (/npm|yarn/.test(words[runner]!)) {
-    const inner = readScript(cwd, manifest, rest.find((word) => word !== "run") ?? "", depth + 1);
-    return inner && { ...inner, env: { ...env, ...inner.env } };
-  }
-  // Node's --watch is a flag, but nodemon's takes a directory.
-  const isValue = (option = ""): boolean =>
-    takesValue.test(option) || (option === "--watch" && words[runner] === "nodemon");
-  const index = rest.findIndex((word, at) => !word.startsWith("-") && word !== "watch" && !isValue(rest[at - 1]));
-  // Without a file, nodemon runs the package's main file, unless its config names a command.
-  const isBare = index < 0 && words[runner] === "nodemon" && !hasNodemonCommand(cwd, manifest, rest);
-  const path = isBare ? "." : rest[index];
-  const entry = path && findEntry(cwd, path === "." ? (manifest.main ?? "index") : path);
-  return entry ? { entry, env, args: isBare ? [] : rest.slice(index + 1) } : undefined;
-}
 
-function findStart({ cwd, entry, args }: ProjectFlags, manifest: Manifest): Start {
-  if (entry !== undefined) {
-    if (isFile(resolve(cwd, entry))) return { entry, args, env: {} };
-    throw new UserError(`Can't find the entry file ${entry}. Check the path, or build the project first.`);
-  }
-  const start = readScript(cwd, manifest, "start");
-  if (start !== undefined) return { ...start, args: [...start.args, ...args] };
-  const script = manifest.scripts?.["start"];
-  const problem = script === undefined ? "There's no start script here" : `Can't find the file that "${script}" runs`;
-  throw new UserError(`${problem}. Build the project, or name the entry file: fieldbook probe server.js requests.http`);
+function suggestMigration({ scripts = {} }: Manifest): string {
+  const isMigration = (text: string): boolean =>
+    /migrat/.test(text) && !/make|create|gen|down|undo|roll|revert|reset|new|test|status/.test(text);
+  const name = Object.keys(scripts).find(isMigration);
+  const inStart = `${scripts["prestart"]}&&${scripts["start"]}`.split("&&").find(isMigration)?.trim();
+  return `If its tables are missing, add --migrate "${inStart ?? `npm run ${name ?? "migrate"}`}" or --schema FILE.`;
 }
 
 /** Returns the project's settings, and a line for each one that was inferred. */
 export function inferProject(flags: ProjectFlags): { project: Project; inferred: string[] } {
   const { cwd, migrate } = flags;
-  const manifest = readManifest(cwd);
-  const start = findStart(flags, manifest);
-  const read = (name: string): Variables => parseEnv(readFileSync(join(cwd, name), "utf8"));
-  const example = exampleFiles.find((name) => isFile(join(cwd, name)));
-  const localFiles = readdirSync(cwd).filter((name) => isEnvFile(name) && isFile(join(cwd, name)));
-  const localEnv = Object.fromEntries(localFiles.flatMap((name) => Object.entries(read(name))));
-  const exampleEnv = Object.entries(example === undefined ? {} : read(example));
-  const isSecret = ([name, value]: [string, string]): boolean =>
-    value === "" && /(^|_)(JWT|SESSION|COOKIE|APP|TOKEN)_(SECRET|KEY)$|^SECRET(_KEY)?$/.test(name);
-  const secrets = exampleEnv.filter(isSecret).map(([name]) => name);
-  const prisma = "prisma/migrations";
+  const [start, source] = findStart(cwd, flags.entry, flags.args);
+  const dirs = [...new Set([start.serviceDir, cwd])];
+  const example = dirs.flatMap((dir) => exampleFiles.map((name) => join(dir, name))).find(isFile);
+  const localFiles = dirs.flatMap((dir) =>
+    readdirSync(dir).flatMap((name) => (isEnvFile(name) ? join(dir, name) : [])),
+  );
+  const localEnv = Object.fromEntries(localFiles.filter(isFile).flatMap((path) => Object.entries(readEnv(path))));
+  const exampleEnv = example === undefined ? {} : readEnv(example);
+  const userEnv = parseEnv(flags.envText ?? "");
+  const secrets = Object.keys(exampleEnv).filter(
+    (name) => exampleEnv[name] === "" && ownSecret.test(name) && !(name in userEnv),
+  );
+  const prisma = relative(cwd, join(start.serviceDir, "prisma/migrations"));
   const usesPrisma = flags.schema === undefined && migrate === undefined && existsSync(join(cwd, prisma));
   const schema = usesPrisma ? prisma : flags.schema;
   const postgres = flags.postgres === true || schema !== undefined || migrate !== undefined;
-  const hasDriver = Object.keys(manifest.dependencies ?? {}).some((name) => /^(pg|pg-promise|postgres)$/.test(name));
-  const given: Variables = {
+  const hasDriver = Object.keys(readManifest(start.serviceDir).dependencies ?? {}).some((name) => drivers.test(name));
+  // An empty Redis setting often means that the service does without it.
+  const isPostgresSetting = (name: string): boolean =>
+    !/REDIS/i.test(name) && name in redirectDatabases({ [name]: "" }, simulatedPostgres);
+  const written: Variables = {
     PORT: "3000",
     ...((postgres || hasDriver) && { DATABASE_URL: "" }),
-    ...Object.fromEntries(
-      exampleEnv.filter(
-        ([name, value]) =>
-          value !== "" ||
-          (/^(?!.*REDIS).*(HOST|PORT|URL)$/.test(name) &&
-            name in redirectDatabases({ [name]: value }, simulatedPostgres)),
-      ),
-    ),
+    ...filterEnv(exampleEnv, (name, value) => value !== "" || isPostgresSetting(name)),
     ...Object.fromEntries(secrets.map((name) => [name, "0123456789abcdef".repeat(4)])),
     ...start.env,
-    ...parseEnv(flags.envText ?? ""),
+    ...userEnv,
   };
-  const usedLocalEnv = Object.fromEntries(Object.entries(localEnv).filter(([, value]) => value !== ""));
+  const given = Object.fromEntries(Object.entries(written).map(([name, value]) => [name, expand(value, written)]));
+  const usedLocalEnv = filterEnv(localEnv, (name, value) => value !== "" && !(name in userEnv));
+  // An empty value in --env turns off Redis.
+  const enabled = filterEnv(given, (name, value) => value !== "" || isPostgresSetting(name));
   const redirected = {
     ...redirectDatabases(usedLocalEnv, simulatedPostgres),
-    ...redirectDatabases(given, simulatedPostgres),
+    ...redirectDatabases(enabled, simulatedPostgres),
   };
+  const env = { ...given, ...redirected };
+  const args = start.args.map((word) => (flags.args.includes(word) ? word : expand(word, env)));
   const names = Object.keys(redirected);
-  const script = Object.keys(manifest.scripts ?? {}).find((name) =>
-    /migrat(?!.*(make|create|gen|down|undo|roll))/.test(name),
-  );
-  const schemaHint = `If its tables are missing, add --migrate "npm run ${script ?? "migrate"}" or --schema FILE.`;
+  const command = [relative(cwd, resolve(start.serviceDir, start.entry)), ...args].join(" ");
   const inferred = [
-    flags.entry === undefined && `Entry file: ${[start.entry, ...start.args].join(" ")}, from the start script`,
-    example !== undefined && `Environment: ${example}`,
+    source !== undefined && `Entry file: ${command}, from ${source}`,
+    start.preloads.length > 0 && `Preloads: ${start.preloads.join(", ")}`,
+    example !== undefined && `Environment: ${relative(cwd, example)}`,
     secrets.length > 0 && `Placeholder secrets: ${secrets.join(", ")}`,
     usesPrisma && `Schema: ${prisma}`,
     names.length > 0 && `Pointed at private servers: ${names.join(", ")}`,
   ].filter((line) => line !== false);
-  const env = { ...given, ...redirected };
-  return { project: { ...start, cwd, env, localEnv, postgres, schema, migrate, schemaHint }, inferred };
+  const schemaHint = suggestMigration(readManifest(cwd));
+  return { project: { ...start, args, cwd, env, localEnv, postgres, schema, migrate, schemaHint }, inferred };
 }

@@ -1,9 +1,9 @@
 // Fault-free runs, which every other run is compared with.
 import { NoVerdictError } from "../errors.ts";
 import { describeRejection } from "./bench.ts";
-import type { Attempt, Bench, Script } from "./bench.ts";
+import type { Attempt, Bench, Script, Tools } from "./bench.ts";
 import type { Call } from "./calls.ts";
-import { isSuccess } from "./client.ts";
+import { isDenied, isSuccess } from "./client.ts";
 import { describeChanges } from "./describe-changes.ts";
 import { differ, Normalizer } from "./effects.ts";
 import type { Effect } from "./effects.ts";
@@ -50,9 +50,13 @@ export class References {
     this.normalizer = new Normalizer(plan.ignore, issuedIds);
   }
 
+  async renewCredentials(tools: Tools): Promise<void> {
+    if (this.#expiring) await tools.signIn(this.#expiring);
+  }
+
   attempt<Value>(script: Script<Value>, isFresh = false): Promise<Attempt<Value>> {
     return this.#bench.attempt(async (tools) => {
-      if (this.#expiring) await tools.signIn(this.#expiring);
+      await this.renewCredentials(tools);
       return script(tools);
     }, isFresh);
   }
@@ -60,14 +64,16 @@ export class References {
   /** Runs the request on a fresh service, and then watches that service while it's idle. */
   async begin(step: Step): Promise<Reference> {
     let attempt = await this.#send([step], true);
-    if ([401, 403].includes(Number(readValue(attempt).responses[0]!.status))) {
+    if (isDenied(readValue(attempt).responses[0]!)) {
       this.#expiring = step;
       attempt = await this.#send([step], true);
     }
     const first = readValue(attempt);
     const [response] = first.responses;
     if (!isSuccess(response!))
-      throw new NoVerdictError(describeRejection(step, response!, attempt.run.logs.get("app")!, this.#plan.schemaHint));
+      throw new NoVerdictError(
+        describeRejection(step, response!, [...attempt.run.logs.values()].join(""), this.#plan.schemaHint),
+      );
     this.wasAccepted = true;
     const idle = readValue(
       await this.attempt(async (tools) => ({ calls: tools.watch(), effect: await tools.settle(idleMs) })),
@@ -110,11 +116,11 @@ export class References {
     );
   }
 
-  /** Lists a run's calls, without background polls or the rest of a loop after its third turn. */
+  /** Lists a run's calls, without background polls. Of a loop, it keeps the first three turns and the last. */
   listOwnCalls({ calls, foregroundCalls }: Reference): Call[] {
-    return calls.filter(
-      ({ label, nth }, index) => nth < 3 && (index < foregroundCalls || !this.#backgroundCalls.has(label)),
-    );
+    const own = calls.filter(({ label }, index) => index < foregroundCalls || !this.#backgroundCalls.has(label));
+    const lastTurns = new Map(own.slice(0, foregroundCalls).map(({ label, nth }) => [label, nth]));
+    return own.filter(({ label, nth }) => nth < 3 || nth === lastTurns.get(label));
   }
 
   #send(steps: readonly Step[], isFresh: boolean, isVaried = false): Promise<Attempt<Reference>> {

@@ -49,7 +49,8 @@ function toStep(request: Request, tags: ReadonlyMap<string, string>): Step {
     .replaceAll(/(?<=\/)(\d+|[\da-f-]{24,})(?=\/|$)/gi, ":id");
   const isRead = tags.has("read") || /^(GET|HEAD|OPTIONS)$/.test(request.method);
   const role = tags.has("setup") ? "setup" : isRead ? "read" : "write";
-  return { ...request, path, role, name: tags.get("name"), route: `${request.method} ${shape}` };
+  const port = Number(/^(?:\w+:\/\/)?[^/?]*:(\d+)/.exec(request.path)?.[1]) || undefined;
+  return { ...request, path, port, role, name: tags.get("name"), route: `${request.method} ${shape}` };
 }
 
 /** Reads requests in REST Client's `.http` format, curl commands, or both. */

@@ -32,7 +32,7 @@ export async function countHeld(database: PostgresDatabase): Promise<number> {
 
 /** Makes the next serial IDs differ from those of other runs. */
 export async function skipIds(database: PostgresDatabase): Promise<void> {
-  await database.query("select count(nextval(oid)) from pg_class, generate_series(1, 50) where relkind = 'S'");
+  await database.query("select count(nextval(oid)) from pg_class, generate_series(1, 500) where relkind = 'S'");
 }
 
 const readKeys = `local keys = {}

@@ -4,6 +4,8 @@ export type Variables = Readonly<Record<string, string>>;
 export interface Step {
   readonly method: string;
   readonly path: string;
+  /** The port in its URL, which picks the server if the service has several. */
+  readonly port: number | undefined;
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
   readonly name: string | undefined;
@@ -22,6 +24,10 @@ export interface Response {
 /** Everything that the probing process needs. */
 export interface Plan {
   readonly cwd: string;
+  /** The service's working directory, which `entry` is relative to. */
+  readonly serviceDir: string;
+  /** Modules to load before the entry file. */
+  readonly preloads: readonly string[];
   readonly entry: string;
   readonly args: readonly string[];
   /** Entry files of background workers. */

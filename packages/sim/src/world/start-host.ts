@@ -23,7 +23,7 @@ function findPath(given: string | URL, kind: "file" | "directory", base = ""): s
   throw new NoVerdictError(`sim.host() can't find the ${kind} ${path}. Check the path.`);
 }
 
-function createProgram(start: Start, options: HostOptions): Program {
+export function createProgram(start: Start, options: HostOptions): Program {
   assertKnownOptions("sim.host()", options, ["env", "args", "cwd", "ready", "stable", "restart", "optional"]);
   assertBooleans(options, ["restart", "optional"]);
   const cwd = findPath(options.cwd ?? ".", "directory");

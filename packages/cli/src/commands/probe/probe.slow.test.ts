@@ -12,9 +12,12 @@ import { useTempDir } from "../../fieldbook.fixture.ts";
 const { dir, writeTempFile } = useTempDir();
 const service = join(import.meta.dirname, "testdata/service.mjs");
 const quirky = join(import.meta.dirname, "testdata/quirky.mjs");
+const subtle = join(import.meta.dirname, "testdata/subtle.mjs");
+const family = join(import.meta.dirname, "testdata/family.mjs");
 const shop = join(import.meta.dirname, "../../../../../docs/examples/sim");
 const schema = `create table notes (id serial, text text, at timestamptz default now()); create table ticks (id serial);
-  create table stock (count int); insert into stock values (0)`;
+  create table stock (count int); insert into stock values (0); create table jobs (attempts int);
+  create table settings (key text primary key, value bigint); insert into settings values ('seen', 0), ('visits', 0)`;
 
 async function probe(name: string, files: Record<string, string>, ...args: string[]) {
   for (const [file, text] of Object.entries({ "schema.sql": schema, ...files })) writeTempFile(`${name}/${file}`, text);
@@ -45,7 +48,7 @@ describe("without a database", { timeout: 290_000 }, () => {
 
   it("passes a service that retries with an idempotency key", async () => {
     const { exitCode, stdout } = await probe("fixed", files, join(shop, "fixed.mjs"));
-    expect(stdout).toMatch(/Tried 8 of 8 cases.*isn't proof/s);
+    expect(stdout).toMatch(/Tried 9 of 9 cases.*isn't proof/s);
     expect(exitCode).toBe(0);
   });
 
@@ -87,6 +90,11 @@ describe("without a database", { timeout: 290_000 }, () => {
     expect(failed, stdout).toEqual([`failed ${key}`]);
   });
 
+  it("runs cluster workers, forked processes, and threads", async () => {
+    const { keys, stdout } = await probe("family", { "requests.http": "POST http://localhost:8080/a" }, family);
+    expect(keys, stdout).toEqual(["failed crash POST /a"]);
+  });
+
   it("shows the error of a service that can't start", async () => {
     const { exitCode, stdout } = await probe("broken", { ...files, ".env.example": "BROKEN=1" }, service);
     expect(stdout).toMatch(/JWT_SECRET is required.*--env FILE/s);
@@ -120,6 +128,25 @@ describe.skipIf(spawnSync("postgres", ["--version"]).status !== 0)(
         ].toSorted(),
       );
       expect([exitCode, stdout.includes("No verdict")]).toEqual([1, false]);
+    });
+
+    it("finds bugs that are easy to miss, and passes their fixes", async () => {
+      const writes = post("sign-up", "private", "one-statement", "status", "prepared", "masked", "early-return", "job");
+      const run = (env: string) => {
+        const files = { "requests.http": `# @setup\n${writes}curl localhost/quiet-leak`, ".env.example": env };
+        return probe("subtle", files, "--schema", "schema.sql", subtle);
+      };
+      const [buggy, fixed] = [await run("JWT_SECRET="), await run("JWT_SECRET=\nFIXED=1")];
+      expect(buggy.keys, buggy.stdout).toEqual([
+        "failed lost POST /private (notes)",
+        "failed race POST /one-statement with itself (notes)",
+        "failed lost POST /status (ship.example)",
+        "failed lost POST /prepared (stock)",
+        "failed race POST /masked with itself (settings)",
+        "failed stuck POST /early-return (open transaction)",
+        "failed stuck GET /quiet-leak (no recovery)",
+      ]);
+      expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([0, []]);
     });
 
     it("handles a slow scheduler, an expiring session, a rate limit, and an accepted finding", async () => {

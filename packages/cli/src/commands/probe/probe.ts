@@ -54,7 +54,7 @@ export function addProbe(program: Command, terminal: Terminal, exitStatus: ExitS
     .option("--worker <file>", "a queue worker's entry file (repeatable)", collect)
     .option("--fake <host=file>", "a fake for an outside service (repeatable; default: 200 {})", collect)
     .option("--ignore <table>", "a table, outside host, or startup command to leave out (repeatable)", collect)
-    .option("--budget <seconds>", "CPU time for each request (default: 120)")
+    .option("--budget <seconds>", "CPU time for each request (default: 600)")
     .option("--case <id>", "rerun one case, and print its sequence diagram")
     .option("--accepted <file>", `findings that don't fail the command (default: ${acceptedFile})`)
     .option("--json [file]", "print the report as JSON, or write it to a .json file")
@@ -119,7 +119,7 @@ async function run(
     workers: options.worker ?? [],
     fakes: Object.fromEntries((options.fake ?? []).map(parseFake)),
     ignore: options.ignore ?? [],
-    budgetMs: parseInteger("--budget", options.budget ?? "120", 1, 86_400) * 1000,
+    budgetMs: parseInteger("--budget", options.budget ?? "600", 1, 86_400) * 1000,
     only: options.case,
   };
   if (inferred.length > 0) terminal.err(`${inferred.join("\n")}\n\n`);

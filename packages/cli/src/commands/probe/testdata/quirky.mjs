@@ -16,7 +16,8 @@ for (let left = process.env.CALIBRATE ? 4_100_000 : 0; left > 0; left--) Date.no
 const { emit } = process;
 process.emit = (...args) => (args[0] === "uncaughtException" ? process.exit(1) : emit.apply(process, args));
 
-const post = (url, body) => fetch(url, { method: "POST", body, headers: { "idempotency-key": "1" } });
+const send = (url, options) => fetch(url, { method: "POST", ...options }).then((response) => (response.ok ? response : Promise.reject(new Error("503"))));
+const post = (url, body) => send(url, { body, headers: { "idempotency-key": "1" } });
 const routes = {
   "/login": (response) => response.writeHead(403).write('{"next":"terms"}'),
   "/terms": () => {},
@@ -24,7 +25,7 @@ const routes = {
   // Like a queue that redelivers a stalled job.
   "/late": () => void post("http://mail.example/").catch(() => setTimeout(routes["/late"], 90_000)),
   // Like a job with a long backoff.
-  "/again": () => void fetch("http://sms.example/", { method: "POST" }).catch(() => setTimeout(routes["/again"], 90_000)),
+  "/again": () => void send("http://sms.example/").catch(() => setTimeout(routes["/again"], 90_000)),
   async "/customer"(response) {
     response.write(await (await fetch("http://pay.example/", { method: "POST" })).text());
   },
@@ -33,7 +34,7 @@ const routes = {
     await post("http://ledger.example/", await fetch("http://crm.example/").then(() => right, () => wrong));
   },
   async "/pay"() {
-    const charge = () => fetch("http://pay.example/", { method: "POST" }).then((response) => response.json());
+    const charge = () => send("http://pay.example/").then((response) => response.json());
     const { id } = await charge().catch(charge);
     await post("http://ledger.example/", id);
   },
