@@ -1,3 +1,5 @@
+import { types } from "node:util";
+
 /** The test failed, and failed again when it was rerun. */
 export class SimulationFailure extends Error {
   override readonly name = "SimulationFailure";
@@ -19,9 +21,12 @@ export class NoVerdictError extends Error {
   }
 }
 
+/** Also recognizes errors from Jest's sandbox, which has its own `Error` class. */
+const isError = (value: unknown): value is Error => value instanceof Error || types.isNativeError(value);
+
 export function messageOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  return error.cause instanceof Error ? `${error.message} (${error.cause.message})` : error.message;
+  if (!isError(error)) return String(error);
+  return isError(error.cause) ? `${error.message} (${error.cause.message})` : error.message;
 }
 
 /** Wraps an unexpected error from the simulator's own code. */

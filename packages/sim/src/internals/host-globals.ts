@@ -9,7 +9,7 @@ const { defineProperty } = Reflect;
 const describe = (scope: object, key: Key): PropertyDescriptor => Object.getOwnPropertyDescriptor(scope, key)!;
 const isTest = ({ host }: SimProcess): boolean => host.name === "test";
 /** The objects that hold globals, each with the keys that it had before the test file's other imports. */
-const scopes = new Map<object, ReadonlySet<Key>>();
+const scopes = new Map<object, Pick<ReadonlySet<Key>, "has">>();
 /** Built-in globals that each process may replace for itself. Next.js wraps `fetch` in a cache. */
 const replaceable: readonly Key[] = ["fetch"];
 
@@ -32,7 +32,9 @@ export class HostGlobals {
   constructor(scope: object) {
     this.#scope = scope;
     this.#shared = new Set(Reflect.ownKeys(scope));
-    this.#importedKeys = [...this.#shared].filter((key) => replaceable.includes(key) || !scopes.get(scope)!.has(key));
+    this.#importedKeys = [...this.#shared].filter(
+      (key) => (scope === globalThis && replaceable.includes(key)) || !scopes.get(scope)!.has(key),
+    );
   }
 
   switchTo(proc: SimProcess | undefined): void {
@@ -161,6 +163,12 @@ export class HostGlobals {
 }
 
 export const createHostGlobals = (): HostGlobals[] => [...scopes.keys()].map((scope) => new HostGlobals(scope));
+
+/** Watches a test runner's sandbox for new globals until the returned function is called. Entry files never see it. */
+export function watchSandbox(sandbox: object): () => void {
+  scopes.set(sandbox, { has: () => true });
+  return () => scopes.delete(sandbox);
+}
 
 const isPrivateScope = (object: object): boolean =>
   (object === globalThis || object === process) && currentProcess()?.isIsolated === true;

@@ -1,6 +1,8 @@
 // Jest runs tests in a sandbox with its own globals and modules. The simulator has to load outside it.
 import vm from "node:vm";
+import { currentProcess } from "../context.ts";
 import * as sim from "../index.ts";
+import { watchSandbox } from "../internals/host-globals.ts";
 import { jestTest } from "../internals/test-runner.ts";
 
 /** The part of jest-environment-node's class that's used here. */
@@ -9,6 +11,7 @@ export type NodeEnvironment = new (...args: never[]) => {
   getVmContext(): vm.Context | null;
   exportConditions(): string[];
   setup(): Promise<void>;
+  teardown(): Promise<void>;
 };
 
 interface TestEvent {
@@ -18,8 +21,22 @@ interface TestEvent {
 
 const emit = Reflect.get(process, "emit");
 
+/** Gives function hosts the real global, which the simulator virtualizes. The test keeps Jest's copy. */
+function bypassSandbox(sandbox: typeof globalThis, key: "process" | "console"): void {
+  let copy: unknown = sandbox[key];
+  Object.defineProperty(sandbox, key, {
+    configurable: true,
+    get: () => ((currentProcess()?.host.name ?? "test") === "test" ? copy : globalThis[key]),
+    set(value: unknown) {
+      copy = value;
+    },
+  });
+}
+
 export function extendEnvironment(Base: NodeEnvironment) {
   return class extends Base {
+    #stopWatching: (() => void) | undefined;
+
     /** This condition resolves `fieldbook/sim` to a CommonJS file that returns the global below. */
     override exportConditions(): string[] {
       return ["fieldbook-jest", ...super.exportConditions()];
@@ -29,6 +46,9 @@ export function extendEnvironment(Base: NodeEnvironment) {
       await super.setup();
       const { global } = this;
       global.Date = Date;
+      bypassSandbox(global, "process");
+      bypassSandbox(global, "console");
+      this.#stopWatching = watchSandbox(global);
       (vm.runInContext("Math", this.getVmContext()!) as Math).random = () => Math.random();
       const simulate: typeof sim.simulate = async (...args) => {
         if ("clock" in global.setTimeout || "_isMockFunction" in global.setTimeout) {
@@ -41,6 +61,11 @@ export function extendEnvironment(Base: NodeEnvironment) {
         return sim.simulate(...args);
       };
       Reflect.set(global, Symbol.for("fieldbook.sim"), { ...sim, simulate });
+    }
+
+    override async teardown(): Promise<void> {
+      this.#stopWatching?.();
+      await super.teardown();
     }
 
     handleTestEvent({ name, test }: TestEvent, state: { readonly testTimeout: number }): void {
