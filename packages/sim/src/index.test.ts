@@ -245,6 +245,16 @@ describe("an entry file", () => {
     });
   });
 
+  it("rejects a name that two star exports declare, but not one that they share", async () => {
+    const { start } = createProject({
+      "main.mjs": 'import { shared, twice } from "./all.mjs"',
+      "all.mjs": 'export * from "./a.mjs"; export * from "./b.mjs"',
+      "a.mjs": "export const shared = 1, twice = 1",
+      "b.mjs": 'import { shared } from "./a.mjs"; export { shared }; export const twice = 2',
+    });
+    await expect(check(start)).rejects.toThrow("conflicting star exports for name 'twice'");
+  });
+
   it.each([
     ['console.error("No PORT"); process.exit(2)', /exited with code 2 during startup[^]*No PORT/],
     ["process.abort()", /exited with code 134/],

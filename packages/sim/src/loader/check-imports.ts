@@ -38,6 +38,17 @@ function hasExport(file: string, name: string, isLenient: boolean, seen = new Se
   return script === undefined || script.exports.includes(name) || isInAny(script.reexports);
 }
 
+/** Counts the ES modules that declare a name which `file` exports. With `export *`, there may be several. */
+function countDeclarations(file: string, name: string, seen = new Set<string>()): number {
+  const compiled = compile(file);
+  if (seen.has(file) || compiled.format !== "module") return 0;
+  seen.add(file);
+  if (compiled.exportedNames.has(name)) return Number(compiled.declaredNames.has(name));
+  return compiled.starExports
+    .map((index) => resolveRequest(compiled.requests[index]!, file, "import"))
+    .reduce((count, next) => count + countDeclarations(next, name, seen), 0);
+}
+
 /** Returns Node's message for the first name that an ES module imports but its source doesn't export. */
 export const findMissingImport = memoize((file: string): string | undefined => {
   const compiled = compile(file);
@@ -47,8 +58,11 @@ export const findMissingImport = memoize((file: string): string | undefined => {
     const specifier = compiled.requests[request]!;
     // TypeScript may re-export a type.
     if (isLenient && (isReexport || compiled.exportedNames.has(name))) continue;
-    if (hasExport(resolveRequest(specifier, file, "import"), name, isLenient)) continue;
-    return `The requested module '${specifier}' does not provide an export named '${name}' (imported by ${file})`;
+    const source = resolveRequest(specifier, file, "import");
+    const isMissing = !hasExport(source, name, isLenient);
+    if (!isMissing && (isLenient || countDeclarations(source, name) <= 1)) continue;
+    const problem = isMissing ? "does not provide an export named" : "contains conflicting star exports for name";
+    return `The requested module '${specifier}' ${problem} '${name}' (imported by ${file})`;
   }
   return undefined;
 });

@@ -21,6 +21,8 @@ export interface RewrittenModule {
   /** Each name that it imports or re-exports, with the index of its request. */
   readonly importedNames: readonly ImportedName[];
   readonly exportedNames: ReadonlySet<string>;
+  /** The exported names whose bindings it declares itself. */
+  readonly declaredNames: ReadonlySet<string>;
   readonly hasTopLevelAwait: boolean;
 }
 
@@ -157,5 +159,15 @@ export function rewriteModule(source: string): RewrittenModule {
   const link = `const [${requests.map((_, index) => `__sim${index}`).join()}] = __sim.link({ __proto__: null, ${getters.join()} });`;
   const code = `"use strict"; ${link} yield; ${applyEdits(source, edits)}`;
   const exportedNames = new Set([...exports.keys()].map((name) => JSON.parse(name) as string));
-  return { code, requests, starExports, importedNames, exportedNames, hasTopLevelAwait: awaits.length > 0 };
+  const declared = [...exports].filter(([, local]) => moduleScope.set.has(local) && !imports.has(local));
+  const declaredNames = new Set(declared.map(([name]) => JSON.parse(name) as string));
+  return {
+    code,
+    requests,
+    starExports,
+    importedNames,
+    exportedNames,
+    declaredNames,
+    hasTopLevelAwait: awaits.length > 0,
+  };
 }
