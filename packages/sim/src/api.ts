@@ -16,7 +16,7 @@ export interface SimulateOptions {
   readonly partial?: boolean;
   /** Set it to `false` to inject faults into every repeat of a poll or loop. */
   readonly skipRepeats?: boolean;
-  /** Allows a fault-free run in which every HTTP request fails, for a test of rejections. */
+  /** Allows a fault-free run in which every request fails, for a test of rejections. */
   readonly expectErrors?: boolean;
   /** Virtual time after which a run fails as hung, not counting injected faults. Defaults to 900,000. */
   readonly timeLimit?: number;
@@ -43,7 +43,7 @@ export interface HostOptions {
   readonly stable?: boolean;
   /** Restarts the host after an uncaught error, as a process manager would, instead of failing the test. */
   readonly restart?: boolean;
-  /** Allows a search in which nothing ever connects to this host. */
+  /** Allows a search in which no other host ever talks to this one, or it reopens only some ports after a crash. */
   readonly optional?: boolean;
 }
 

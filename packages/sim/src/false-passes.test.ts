@@ -164,6 +164,19 @@ describe("a test that proves nothing", () => {
     await expect(check(test, { faults })).rejects.toThrow("No verdict: nothing connected to pay");
   });
 
+  it.each<[string, SimTest]>([
+    ["the test", () => get("http://pay/seed")],
+    ["a wrong port", (sim) => sim.host("job", () => setTimeout(() => void get("http://pay:81/").catch(String), 100))],
+  ])("has no verdict if a dependency is only reached by %s", async (_how, reach) => {
+    const test: SimTest = async (sim) => {
+      await serve(sim, "pay", () => "ok");
+      await reach(sim);
+      await withShop((_request, response) => response.end(), post)(sim);
+      await sim.settle();
+    };
+    await expect(check(test, { faults })).rejects.toThrow("No verdict: nothing connected to pay");
+  });
+
   it("has no verdict if its faults can't hit any host", async () => {
     const test: SimTest = async (sim) => {
       const options = { stable: true };
@@ -211,6 +224,19 @@ describe("a crashed host", () => {
       await sim.settle(100);
     };
     await expect(check(test)).rejects.toThrow("app crashed and couldn't restart");
+  });
+
+  it("has no verdict if only its metrics port comes back, unless it's optional", async () => {
+    const test =
+      (optional: boolean): SimTest =>
+      async (sim) => {
+        let starts = 0;
+        const main = () => (starts++ === 0 ? [9090, 80] : [9090]).map((port) => http.createServer().listen(port));
+        await sim.host("app", main, { optional });
+        sim.crash("app");
+      };
+    await expect(check(test(false))).rejects.toThrow(/^No verdict: app .* never reopened port 80/);
+    await check(test(true));
   });
 
   it("may take a few attempts to restart", () => check(restarting(() => process.exit(1), 3)));

@@ -12,6 +12,7 @@ import { installSubscriptionCleanup } from "./globals.ts";
 import { installGuards } from "./guards.ts";
 import { installRemovableGlobals } from "./host-globals.ts";
 import { hasHttpMocks, installHttpPools } from "./http-pools.ts";
+import { installHttp2Exchanges } from "./http2-exchanges.ts";
 import { installOutput } from "./output.ts";
 import { installPasswordHashes } from "./password-hashes.ts";
 import { installProcess } from "./process.ts";
@@ -74,6 +75,7 @@ function install(): string | undefined {
     installSockets();
     installDns();
     installHttpPools();
+    installHttp2Exchanges();
     installGuards();
     installProcess();
     installRequire();

@@ -1,71 +1,43 @@
 // Rejects passes that prove nothing, because the test never exercised the service.
 import { NoVerdictError } from "../errors.ts";
-import type { Message, RunResult } from "../model.ts";
-import { describeMessage } from "../report/describe-message.ts";
+import type { RunResult } from "../model.ts";
 import { formatEvidence } from "../report/text.ts";
-import { connectionOf } from "./message-shapes.ts";
+import { isSignInOrUp, isWriteRequest, listRequestOutcomes } from "./request-outcomes.ts";
+import type { RequestOutcome } from "./request-outcomes.ts";
 
-const startOf = ({ segment }: Message): string =>
-  typeof segment === "string" ? "" : segment.toString("latin1", 0, 4000);
-/** GraphQL and many JSON APIs report an error inside a 200. */
-const errorResponse =
-  /^(?:[45]\d\d\b|2\d\d \[?\{ ?(?:"data": ?null, ?)?(?:"errors?": ?(?![ 0]|null|false|\[\]|"")|"(?:ok|success)": ?false))/;
-
-/** A request and its response. */
-interface Exchange {
-  readonly client: string;
-  /** It's missing if the connection was refused, or the protocol isn't HTTP. */
-  readonly method: string | undefined;
-  /** An HTTP request without a response counts as an error. */
-  isError: boolean;
-  status?: string;
-}
-
-/** Lists the requests before `settle`, except to databases. A response in a protocol other than HTTP is a success. */
-function listExchanges({ trace }: RunResult): Exchange[] {
-  const exchanges: Exchange[] = [];
-  /** The latest request on each connection that speaks HTTP. */
-  const latest = new Map<string, Exchange>();
-  for (const message of trace) {
-    if ("note" in message || message.protocol !== undefined || message.from === message.to) continue;
-    const { isRequest, segment, phase } = message;
-    const [connection, start] = [connectionOf(message), startOf(message)];
-    const [, method] = /^([A-Z]+) \S+ HTTP\/1\./.exec(start) ?? [];
-    const [, status] = /^HTTP\/1\.[01] (\d+)/.exec(start) ?? [];
-    const request = latest.get(connection);
-    if (isRequest && method !== undefined) {
-      latest.set(connection, { client: message.from, method, isError: true });
-      if (phase === "open") exchanges.push(latest.get(connection)!);
-    } else if (isRequest) continue;
-    else if (request && status !== undefined && status !== "100") {
-      Object.assign(request, { status, isError: errorResponse.test(describeMessage(message) ?? "") });
-      if (status === "101") latest.delete(connection);
-    } else if (!request && phase === "open" && segment !== "fin") {
-      exchanges.push({ client: message.to, method: undefined, isError: typeof segment === "string" });
-    }
-  }
-  return exchanges;
-}
+/** A fake may decline a card or be down on purpose. These errors mean that the URL, key, or format is wrong. */
+const isMisdirected = ({ response }: RequestOutcome): boolean =>
+  [400, 401, 403, 404, 405].includes(response?.status ?? 0) ||
+  ["3", "7", "12", "16"].includes(response?.headers["grpc-status"] ?? "");
 
 /** Returns a warning if only some of the test's requests got a server error without faults. */
 export function assertRequestsSucceed(baseline: RunResult): string[] {
-  const all = listExchanges(baseline);
-  const own = all.filter(({ client }) => client === "test");
-  const groups: Record<string, Exchange[]> = {
+  const all = listRequestOutcomes(baseline);
+  const own = all.filter(({ client, phase }) => client === "test" && phase === "open");
+  const signedIn = own.filter((outcome) => !isSignInOrUp(outcome));
+  const calls = all.filter(({ client, phase, request }) => client !== "test" && phase !== "startup" && request);
+  const groups: Record<string, RequestOutcome[]> = {
     "request from the test": own,
-    // A health check or a read that works says nothing about them.
-    "write request from the test": own.filter(({ method = "" }) => /^(POST|PUT|PATCH|DELETE)$/.test(method)),
-    "HTTP request between hosts": own.length > 0 ? [] : all.filter(({ method }) => method !== undefined),
+    // A health check, a read, or a sign-in that works says nothing about the others.
+    "write request from the test": own.filter(isWriteRequest),
+    "request after signing in": signedIn,
+    "write request after signing in": signedIn.filter(isWriteRequest),
+    "HTTP request between hosts": own.length > 0 ? [] : calls,
   };
+  for (const [name, group] of Map.groupBy(calls, ({ server }) => server)) {
+    if (group.every(isMisdirected)) groups[`request to ${name}`] = group;
+  }
   for (const [name, group] of Object.entries(groups)) {
-    if (group.length === 0 || !group.every(({ isError }) => isError)) continue;
+    if (group.length === 0 || group.some(({ error }) => error === undefined)) continue;
+    const { request, error } = group[0]!;
+    const example = request ? `${request.method} ${request.path}` : "The first";
     throw new NoVerdictError(
-      `every ${name} failed, even without faults. Fix the requests or the service, ` +
-        `or pass "expectErrors: true" if they should fail.\n\n${formatEvidence(baseline)}`,
+      `every ${name} failed, even without faults. ${example} got ${error}. Fix the requests or the service, ` +
+        `or pass "expectErrors: true" if that's intended.\n\n${formatEvidence(baseline)}`,
     );
   }
-  const failed = own.find(({ status }) => status?.startsWith("5"));
-  return failed === undefined ? [] : [`A request got a ${failed.status} response without faults.`];
+  const failed = own.map(({ response }) => response?.status ?? 0).find((status) => status >= 500);
+  return failed === undefined ? [] : [`A request got a ${failed} response without faults.`];
 }
 
 /** Rejects a search whose enabled faults had nothing to hit. */
@@ -93,7 +65,7 @@ export function assertHostsReached(baseline: RunResult, others: readonly (readon
   const idle = baseline.idleHosts.find((name) => others.every((names) => names.includes(name)));
   if (idle === undefined || baseline.logs.size <= 2) return;
   throw new NoVerdictError(
-    `nothing connected to ${idle} in any run, not counting startup or the test's requests after sim.settle(). ` +
+    `nothing connected to ${idle} in any run, not counting startup or the test's own requests. ` +
       `Check the responses below and the service's config. If the test isn't about ${idle}, remove it or start it ` +
       `with "optional: true".\n\n${formatEvidence(baseline)}`,
   );

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { NoVerdictError } from "../errors.ts";
 import type { SimWorld } from "./sim-world.ts";
 
 /** Services often finish their work after they respond, so `settle` leaves that work exposed to every fault. */
@@ -33,6 +34,13 @@ export async function assertHostsRecover(world: SimWorld, maxFaultMs: number): P
     const message = `${host.name} crashed and couldn't restart: ${restartProblem}`;
     return scheduler.end({ kind: "fail", message });
   }
+  // A metrics port can come back without the API. But a former leader may also keep a port closed on purpose.
+  const partial = services.find(({ missingPorts, isOptional }) => missingPorts.length > 0 && !isOptional);
+  if (partial === undefined) return;
+  throw new NoVerdictError(
+    `${partial.host.name} restarted after a crash, but never reopened port ${partial.missingPorts[0]}. ` +
+      'Call sim.crash() to debug its restart. If the port may stay closed, start the host with "optional: true".',
+  );
 }
 
 /** Lets leftover work finish and idle connections close, and returns the connections between hosts that stay open. */

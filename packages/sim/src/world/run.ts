@@ -127,6 +127,7 @@ export function describeRun(world: SimWorld, seed: number, outcome: Outcome): Ru
     seed,
     trace,
     outcome,
+    http2Exchanges: [...world.http2Exchanges],
     sites: [...world.sites],
     faults: world.faults.injected,
     logs: new Map([...world.hosts].map(([name, { log }]) => [name, log])),

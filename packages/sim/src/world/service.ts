@@ -45,7 +45,8 @@ export class Service {
   readonly #program: Program;
   #restarts = 0;
   #startedAtMicros = 0;
-  #wasListening = false;
+  /** The most ports that it had open at any crash. */
+  #portsAtCrash: readonly number[] = [];
   #isRestartDue = false;
   /** The error that ended its latest restart. */
   #restartError: string | undefined;
@@ -91,10 +92,21 @@ export class Service {
     });
   }
 
+  get #wasListening(): boolean {
+    return this.#portsAtCrash.length > 0;
+  }
+
+  /** The ports that it hasn't reopened since a crash. A random port may have come back under another number. */
+  get missingPorts(): number[] {
+    const { listeners } = this.host;
+    if (!this.proc.alive || listeners.size >= this.#portsAtCrash.length) return [];
+    return this.#portsAtCrash.filter((port) => !listeners.has(port));
+  }
+
   /** Whether it has crashed, and hasn't yet been serving again for a while. */
   get isRecovering(): boolean {
     if (!this.proc.alive) return this.#isRestartDue;
-    const isServing = this.#wasListening ? this.host.listeners.size > 0 : true;
+    const isServing = this.missingPorts.length === 0;
     const uptimeMicros = this.#world.scheduler.nowMicros - this.#startedAtMicros;
     return this.#restarts > 0 && (!isServing || uptimeMicros < minUptimeMicros);
   }
@@ -115,7 +127,7 @@ export class Service {
 
   crash(downMs = restartMs, error?: string): void {
     if (!this.proc.alive) return;
-    this.#wasListening ||= this.host.listeners.size > 0;
+    if (this.missingPorts.length === 0) this.#portsAtCrash = [...this.host.listeners.keys()];
     this.#isRestartDue = true;
     this.#restartError = this.#restarts > 0 ? error : undefined;
     this.kill();

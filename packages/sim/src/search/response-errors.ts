@@ -1,0 +1,52 @@
+// Recognizes error responses, including those that GraphQL, JSON-RPC, and gRPC send inside a 200.
+import zlib from "node:zlib";
+import type { ExchangeResponse } from "../model.ts";
+
+const decoders = new Map<string | undefined, (bytes: Buffer) => Buffer>([
+  ["gzip", zlib.unzipSync],
+  ["deflate", zlib.unzipSync],
+  ["br", zlib.brotliDecompressSync],
+  ["zstd", zlib.zstdDecompressSync],
+]);
+
+function parseJson({ headers, chunks }: ExchangeResponse): unknown {
+  const bytes = Buffer.concat(chunks);
+  try {
+    return JSON.parse(String(decoders.get(headers["content-encoding"])?.(bytes) ?? bytes));
+  } catch {
+    // The body is in another format, or it's a stream that never ended.
+    return undefined;
+  }
+}
+
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null;
+const hasContent = (value: unknown): boolean => (isObject(value) ? Object.keys(value).length > 0 : Boolean(value));
+
+/** A batch, or a GraphQL response with several fields, is only an error if no part of it succeeded. */
+function isErrorBody(body: unknown): boolean {
+  if (Array.isArray(body)) return body.length > 0 && body.every(isErrorBody);
+  if (!isObject(body)) return false;
+  const { ok, success, status, error, errors, userErrors, data } = body;
+  if (ok === false || success === false || status === "error" || status === "fail" || hasContent(error)) return true;
+  const results = Object.values(isObject(data) ? data : {}).filter((value) => value !== null);
+  if (hasContent(errors) || hasContent(userErrors)) return results.filter(isObject).every(isErrorBody);
+  return isErrorBody(results);
+}
+
+function findGrpcError({ headers, chunks }: ExchangeResponse): string | undefined {
+  // gRPC-Web puts its trailers in the body.
+  const status = headers["grpc-status"] ?? /grpc-status: *(\d+)/.exec(Buffer.concat(chunks).toString("latin1"))?.[1];
+  // A stream that's still open, or that the client canceled, has no status.
+  if (status === undefined) return chunks.length === 0 ? "no gRPC response" : undefined;
+  return status === "0" ? undefined : `gRPC status ${status}`;
+}
+
+/** Describes the error in a response, if it has one. The result completes "The request got …". */
+export function findResponseError(response: ExchangeResponse | undefined): string | undefined {
+  if (response === undefined) return "no response";
+  const { status = 0, headers } = response;
+  if (status >= 400) return `a ${status}`;
+  if (headers["content-type"]?.startsWith("application/grpc")) return findGrpcError(response);
+  const body = parseJson(response);
+  return isErrorBody(body) ? JSON.stringify(body).slice(0, 200) : undefined;
+}
