@@ -164,10 +164,13 @@ export class HostGlobals {
 
 export const createHostGlobals = (): HostGlobals[] => [...scopes.keys()].map((scope) => new HostGlobals(scope));
 
-/** Watches a test runner's sandbox for new globals until the returned function is called. Entry files never see it. */
-export function watchSandbox(sandbox: object): () => void {
+/** Watches a test runner's sandbox for new globals. Entry files never see it. */
+export function watchSandbox(sandbox: object): void {
   scopes.set(sandbox, { has: () => true });
-  return () => scopes.delete(sandbox);
+}
+
+export function unwatchSandbox(sandbox: object): void {
+  scopes.delete(sandbox);
 }
 
 const isPrivateScope = (object: object): boolean =>

@@ -2,7 +2,7 @@
 import vm from "node:vm";
 import { currentProcess } from "../context.ts";
 import * as sim from "../index.ts";
-import { watchSandbox } from "../internals/host-globals.ts";
+import { unwatchSandbox, watchSandbox } from "../internals/host-globals.ts";
 import { jestTest } from "../internals/test-runner.ts";
 
 /** The part of jest-environment-node's class that's used here. */
@@ -35,8 +35,6 @@ function bypassSandbox(sandbox: typeof globalThis, key: "process" | "console"): 
 
 export function extendEnvironment(Base: NodeEnvironment) {
   return class extends Base {
-    #stopWatching: (() => void) | undefined;
-
     /** This condition resolves `fieldbook/sim` to a CommonJS file that returns the global below. */
     override exportConditions(): string[] {
       return ["fieldbook-jest", ...super.exportConditions()];
@@ -48,7 +46,7 @@ export function extendEnvironment(Base: NodeEnvironment) {
       global.Date = Date;
       bypassSandbox(global, "process");
       bypassSandbox(global, "console");
-      this.#stopWatching = watchSandbox(global);
+      watchSandbox(global);
       (vm.runInContext("Math", this.getVmContext()!) as Math).random = () => Math.random();
       const simulate: typeof sim.simulate = async (...args) => {
         if ("clock" in global.setTimeout || "_isMockFunction" in global.setTimeout) {
@@ -64,7 +62,7 @@ export function extendEnvironment(Base: NodeEnvironment) {
     }
 
     override async teardown(): Promise<void> {
-      this.#stopWatching?.();
+      unwatchSandbox(this.global);
       await super.teardown();
     }
 
