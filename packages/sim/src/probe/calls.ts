@@ -5,6 +5,7 @@ import { describeMessage } from "../report/describe-message.ts";
 import type { SimWorld } from "../world/sim-world.ts";
 import { smtpHost } from "./smtp.ts";
 import type { Statements } from "./statements.ts";
+import { isTelemetry } from "./telemetry.ts";
 
 export interface Call {
   /** The destination and the command, without its values. */
@@ -30,6 +31,12 @@ const redisReads = /^(get|mget|hget\w*|hmget|exists|p?ttl|ping|select|smembers|s
 function isWrite({ protocol }: Message, text: string): boolean {
   if (protocol === "postgres") return mayWrite(text) || /^(commit|\(prepared)|\bfor update\b/i.test(text);
   return !(protocol === "redis" ? redisReads : /^(GET|HEAD|OPTIONS) /).test(text);
+}
+
+/** Lists the words that may name a table or key that a call writes to. A table that it only reads doesn't count. */
+export function listTargets({ to, text }: Call): string[] {
+  const targets = to === "db" ? text.match(/\b(into|update|delete from) (only )?[\w."-]+/gi) : null;
+  return (targets?.join() ?? text).split(/[^\w-]+/);
 }
 
 function labelCall({ to, protocol }: Message, text: string): string {
@@ -58,6 +65,7 @@ export function watchCalls(
   const calls: Call[] = [];
   const counts = new Map<string, number>();
   const lastLabels = new Map<string | undefined, string>();
+  const telemetry = new Set<string | undefined>();
   let awaitedConnection: string | undefined;
   const inject = (): FaultEffect => {
     awaitedConnection = undefined;
@@ -69,7 +77,8 @@ export function watchCalls(
     if (!message.isRequest) return connection === awaitedConnection ? inject() : undefined;
     const text = describeCall(message, statements);
     if (injection && "downHost" in injection) return message.to === injection.downHost ? inject() : undefined;
-    if (!text) return undefined;
+    if (!message.protocol && text && isTelemetry(text, message.segment.toString())) telemetry.add(connection);
+    if (!text || telemetry.has(connection)) return undefined;
     // Otherwise, the commits of different transactions would look like a loop.
     const label = labelCall(message, text) + (/^commit\b/i.test(text) ? ` after ${lastLabels.get(connection)}` : "");
     lastLabels.set(connection, label);

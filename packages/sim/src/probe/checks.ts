@@ -106,7 +106,7 @@ export function judgeRace(
   if (!oks.includes(true)) allowed.push([]);
   const [closest] = allowed
     .map((changes) =>
-      differ(changes, isStalled ? forgiveRetries(changes, normalize(run.effect)) : normalize(run.effect)),
+      differ(changes, isStalled ? [...new Set(forgiveRetries(changes, normalize(run.effect)))] : normalize(run.effect)),
     )
     .sort((a, b) => a.length - b.length);
   const leaks = run.held > Math.max(...alone.map(({ held }) => held)) ? [leak] : [];

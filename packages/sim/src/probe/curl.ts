@@ -20,11 +20,23 @@ export function parseHeader(line: string, where: string): [string, string] {
   throw new UserError(`${where}: "${line}" isn't a header. Write "Name: value", with a blank line before a body.`);
 }
 
+const boundary = "fieldbook-boundary";
+
+function toFormPart(field: string, where: string): string {
+  const [, name, value = ""] = /^([^=]+)=(?![@<])(.*)$/s.exec(field) ?? [];
+  if (name === undefined)
+    throw new UserError(
+      `${where}: -F takes NAME=TEXT; got "${field}". For a text file, write the multipart body in .http form.`,
+    );
+  return `--${boundary}\r\ncontent-disposition: form-data; name="${name}"\r\n\r\n${value.replace(/^"(.*)"$/s, "$1")}\r\n`;
+}
+
 /** Reads the words after `curl`. Its `path` is still the whole URL. */
 export function parseCurl(given: readonly string[], where: string): Request {
   const words = [...given];
   const headers: [string, string][] = [];
   const data: string[] = [];
+  const parts: string[] = [];
   let [method, path, type] = ["", "", "application/x-www-form-urlencoded"];
   for (let word = words.shift(); word !== undefined && word !== "|"; word = words.shift()) {
     if (ignoredFlags.test(word)) continue;
@@ -34,7 +46,7 @@ export function parseCurl(given: readonly string[], where: string): Request {
       path = word;
       continue;
     }
-    const [, letter, attached] = /^-[sSivkLf]*([XHdbu])(.*)$/s.exec(word) ?? [];
+    const [, letter, attached] = /^-[sSivkLf]*([XHdbuF])(.*)$/s.exec(word) ?? [];
     const option = letter === undefined ? word : `-${letter}`;
     const value = attached || (words.shift() ?? "");
     if (/^(-X|--request)$/.test(option)) method = value.toUpperCase();
@@ -47,6 +59,7 @@ export function parseCurl(given: readonly string[], where: string): Request {
       // Without "=", it names a cookie file. Cookies carry over anyway.
       if (value.includes("=")) headers.push(["cookie", value]);
     } else if (option === "--data-urlencode") data.push(value.replace(/(?<=^[^=]*=).*|^[^=]*$/s, encodeURIComponent));
+    else if (/^(-F|--form)$/.test(option)) parts.push(toFormPart(value, where));
     else if (/^(-d|--json|--data(-raw|-binary)?)$/.test(option)) {
       if (value.startsWith("@") && option !== "--data-raw")
         throw new UserError(`${where}: "${value}" reads a file. Paste the body instead.`);
@@ -56,6 +69,10 @@ export function parseCurl(given: readonly string[], where: string): Request {
       throw new UserError(`${where}: curl's ${option} isn't supported. Remove it, or write the request in .http form.`);
   }
   if (path === "") throw new UserError(`${where}: This curl command has no URL. Add one.`);
+  if (parts.length > 0) {
+    type = `multipart/form-data; boundary=${boundary}`;
+    data.push(`${parts.join("")}--${boundary}--\r\n`);
+  }
   if (data.length > 0) headers.unshift(["content-type", type]);
   return { method: method || (data.length > 0 ? "POST" : "GET"), path, headers, body: data.join("&") };
 }

@@ -42,7 +42,6 @@ const retryField = /^(num_?)?(attempts?|retry|retries|tries|failures?)(_?(count|
 
 /** Replaces each row that only differs from an expected one by recording more attempts, which a fault should cause. */
 export function forgiveRetries(expected: readonly Change[], actual: readonly Change[]): Change[] {
-  const missing = subtract(expected, actual);
   return actual.map((change) => {
     const [sign, table, fields] = readChange(change);
     if (sign === "-" || expected.includes(change)) return change;
@@ -52,7 +51,7 @@ export function forgiveRetries(expected: readonly Change[], actual: readonly Cha
       );
       return JSON.stringify([sign, table, { ...fields, ...Object.fromEntries(raised) }]) === other;
     };
-    return missing.find(isRetryOf) ?? change;
+    return expected.find(isRetryOf) ?? change;
   });
 }
 

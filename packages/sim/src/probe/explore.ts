@@ -3,6 +3,7 @@ import type { RunResult } from "../model.ts";
 import { drawDiagram } from "../report/diagram.ts";
 import { Bench } from "./bench.ts";
 import type { Attempt, Dependencies } from "./bench.ts";
+import { listTargets } from "./calls.ts";
 import { listFaultCases, listRaceCases } from "./cases.ts";
 import type { Case, Judge } from "./cases.ts";
 import type { Alarm } from "./checks.ts";
@@ -18,9 +19,16 @@ const keyOf = ({ route }: Step, { check, detail }: Alarm): string => `${check} $
 export function readReason(error: unknown, { schemaHint }: Plan): string {
   if (!(error instanceof NoVerdictError)) throw error;
   const advice = `Set missing variables with --env FILE, and pass arguments after --. ${schemaHint}`;
+  const frames =
+    error.cause instanceof Error
+      ? (error.cause.stack?.match(/^ +at (?!.*(node:|\/(sim\/src|fieldbook\/lib)\/)).*\n/gm) ?? [])
+      : [];
   return error.message
     .replace(/^No verdict: /, "")
-    .replace('Check its "env", "args", and "cwd", and start its dependencies first.', () => advice)
+    .replace(
+      'Check its "env", "args", and "cwd", and start its dependencies first.',
+      () => frames.slice(0, 3).join("") + advice,
+    )
     .replace(", or start the child's entry file with sim.host()", ". If the child is the server, pass its entry file")
     .replace('the "schema" option', "--schema")
     .replace('the "migrate" option', "--migrate");
@@ -142,7 +150,7 @@ export class Explorer {
     for (const table of references.backgroundTables) {
       this.#backgroundTables.add(table);
       const name = table.split(/[.:]/).at(-1)!;
-      if (writes.some(({ to, text }) => to === table || text.split(/[^\w-]+/).includes(name)))
+      if (writes.some((call) => call.to === table || listTargets(call).includes(name)))
         counts.unknown.push(
           `it writes to ${table}, which also changes with no request. Disable that job, or add --ignore ${table}.`,
         );

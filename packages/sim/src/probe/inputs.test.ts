@@ -22,12 +22,19 @@ curl localhost:3000/orders | jq`;
   ]);
 });
 
+it("builds a multipart form", async () => {
+  const { body, headers } = parseRequests("curl -F name=Ann -F note=a=b /a", "r.http")[0]!;
+  const form = await new Response(body, { headers: Object.fromEntries(headers) }).formData();
+  expect(Object.fromEntries(form)).toEqual({ name: "Ann", note: "a=b" });
+});
+
 it.each([
   ["\nPOTS /a", "r.http:2: Expected a request"],
   ["POST /a\n\nPOST /b", "Put a ### line"],
   ["POST /{{id}}", "{{id}} has no value"],
   ["POST /{{a.response.body.id}}", 'No earlier request is named "a"'],
-  ["curl -F a=b /a", "-F isn't supported"],
+  ["curl -T a /a", "-T isn't supported"],
+  ["curl -F a=@b /a", "-F takes NAME=TEXT"],
   ["curl '/a", "unclosed quote"],
   ["# @setup\nPOST /a", "no request to probe"],
 ])("rejects %j", (text, message) => {

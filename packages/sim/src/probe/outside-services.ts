@@ -7,6 +7,7 @@ import { parseBody } from "./client.ts";
 import type { Row } from "./effects.ts";
 import { Router } from "./router.ts";
 import { createMailServer, smtpHost } from "./smtp.ts";
+import { isTelemetry } from "./telemetry.ts";
 
 export type Fakes = ReadonlyMap<string, () => Server>;
 
@@ -50,7 +51,12 @@ export class OutsideServices {
     this.#writes.clear();
     this.#isSetUp = false;
     this.rejected = undefined;
-    await sim.host("stubs", () => createServer((...call) => this.#handle(...call)).listen(80), { stable: true });
+    const listen = (): Server => {
+      const server = createServer((...call) => this.#handle(...call));
+      // Tracers replace the prototype's method.
+      return Object.assign(server, { emit: server.emit.bind(server) }).listen(80);
+    };
+    await sim.host("stubs", listen, { stable: true });
     const listener = world.hosts.get("stubs")!.listeners.get(80)!;
     world.isAbsent = (name) => this.absences.allow(name);
     const mail = createMailServer((fields) => this.#writes.set(this.#writes.size, [smtpHost, fields]));
@@ -69,7 +75,8 @@ export class OutsideServices {
     const chunks: Buffer[] = [];
     request.on("data", (chunk: Buffer | string) => chunks.push(Buffer.from(chunk)));
     const record = (): void => {
-      if (/^(GET|HEAD|OPTIONS)$/.test(method) || response.statusCode >= 400) return;
+      if (/^(GET|HEAD|OPTIONS)$/.test(method) || response.statusCode >= 400 || isTelemetry(url, headers["user-agent"]))
+        return;
       const text = Buffer.concat(chunks).toString();
       const isForm = headers["content-type"]?.includes("urlencoded") === true;
       const body = isForm ? Object.fromEntries(new URLSearchParams(text)) : parseBody(text);

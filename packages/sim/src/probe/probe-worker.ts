@@ -18,6 +18,7 @@ import { Explorer, readReason } from "./explore.ts";
 import { runMigration } from "./migrate.ts";
 import { OutsideServices } from "./outside-services.ts";
 import type { Fakes } from "./outside-services.ts";
+import { isolateTracers } from "./telemetry.ts";
 import type { Plan, Result, WorkerMessage } from "./types.ts";
 
 const report = (message: WorkerMessage): Promise<unknown> => new Promise((done) => process.send!(message, done));
@@ -46,6 +47,7 @@ async function probe(plan: Plan): Promise<Result> {
   if (plan.redis) wanted.add("redis");
   const notes = new Set<string>();
   installChildren();
+  isolateTracers();
   dropDatagrams(() => notes.add("Dropped: UDP packets"));
   let postgres: PostgresDatabase | undefined;
   let redis: Database | undefined;

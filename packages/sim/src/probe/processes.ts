@@ -36,8 +36,11 @@ export function startProcess(world: SimWorld, name: string, entry: string, launc
   const main = async (proc: SimProcess): Promise<void> => {
     const registry = new ModuleRegistry(proc);
     const require = proc.require!;
-    proc.require = (request, parent) =>
-      request === "thread-stream" && parent.filename.includes("/pino/") ? LogStream : require(request, parent);
+    proc.require = (request, parent) => {
+      if (parent.filename === program.argv[1]) Reflect.set(process, "mainModule", parent);
+      if (request === "thread-stream" && parent.filename.includes("/pino/")) return LogStream;
+      return require(request, parent);
+    };
     const project = join(program.cwd, "package.json");
     for (const preload of preloads) await registry.run(resolveRequest(preload, project, "require"));
     await registry.run(program.argv[1]!);

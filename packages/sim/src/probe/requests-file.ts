@@ -21,10 +21,14 @@ function takeHttp(lines: string[], where: string): Request {
     throw new UserError(`${where}: Expected a request, such as "POST /orders", or a curl command.`);
   const blank = [...rest, ""].findIndex((line) => line.trim() === "");
   const headers = rest.slice(0, blank).flatMap((line) => (isComment(line) ? [] : [parseHeader(line.trim(), where)]));
-  const body = rest.slice(blank).join("\n").trim();
+  const isMultipart = headers.some(([name, value]) => name === "content-type" && value.startsWith("multipart/"));
+  const body = rest
+    .slice(blank)
+    .join(isMultipart ? "\r\n" : "\n")
+    .trim();
   if (/^(GET|POST|PUT|PATCH|DELETE) (\/|http)|^curl /m.test(body))
     throw new UserError(`${where}: This request's body contains another request. Put a ### line between them.`);
-  if (/^<@? /.test(body)) throw new UserError(`${where}: The body reads a file. Paste its contents instead.`);
+  if (/^<@? /m.test(body)) throw new UserError(`${where}: The body reads a file. Paste its contents instead.`);
   if (/^[[{]/.test(body)) headers.unshift(["content-type", "application/json"]);
   return { method, path, headers, body };
 }
