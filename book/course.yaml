@@ -188,6 +188,8 @@ units:
       - exercise: cancelled-trip
       - lab: snapshot-isolation
       - exercise: one-shift
+      - lab: three-bugs
+        needs: [physics/transactions-and-sagas, robust/timeouts-retries-idempotency]
       - chapter: physics/logs-and-queues
         blurb: "Offsets, poison messages, and “exactly once.”"
         needs: [physics/transactions-and-sagas, physics/replication]

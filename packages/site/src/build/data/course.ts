@@ -13,6 +13,7 @@ import { systems } from "@fieldbook/lab";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { listDrills } from "./drill-files.ts";
+import { probeLab } from "./probe-lab.ts";
 
 export interface Step {
   readonly kind: StepKind;
@@ -97,6 +98,7 @@ function buildCatalog(chapters: ReadonlyMap<string, Chapter>, editionDirs: reado
       url: `/lab/${id}/`,
       minutes: pace.minutesPerLab,
     })),
+    probeLab,
     ...exercises.map(({ id, title, chapter, minutes }) => ({
       kind: "exercise" as const,
       id,

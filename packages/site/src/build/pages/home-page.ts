@@ -17,6 +17,7 @@ import {
   drawTerminalPreview,
 } from "../sections/previews.ts";
 import { getBookTitle } from "../data/site-book.ts";
+import { probeLab } from "../data/probe-lab.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { renderResumePanel, renderStepAttributes } from "../sections/step-html.ts";
 import { renderFrontStage } from "../sections/front-stage.ts";
@@ -38,7 +39,7 @@ interface Tile {
 
 function renderTiles(book: SiteBook): string {
   const count = (kind: StepKind, noun: string): string =>
-    pluralize(book.course.steps.filter((step) => step.kind === kind).length, noun);
+    pluralize(book.course.steps.filter((step) => step.kind === kind && step.url !== probeLab.url).length, noun);
   const drills = [readFirstDrill(book)]
     .filter((drill) => drill !== undefined)
     .map((drill): Tile => ({

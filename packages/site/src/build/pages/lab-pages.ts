@@ -19,6 +19,7 @@ import type { SystemData } from "../../features/workbench/system-data.ts";
 import { escapeHtml } from "../html.ts";
 import { renderLessonSection } from "../sections/lesson-section.ts";
 import type { Page } from "./page.ts";
+import { buildProbeLabPage } from "./probe-lab-page.ts";
 
 /** Operations per client in the example run, which is short and fault-free so that it's easy to follow. */
 const exampleOperations = 3;
@@ -36,6 +37,7 @@ export type ChapterTitles = ReadonlyMap<string, string>;
 export const buildLabPages = (code: string, chapters: ChapterTitles): readonly Page[] => [
   listPage(),
   buildAnyLanguagePage(),
+  buildProbeLabPage(),
   ...systems.map((system) => buildSystemPage(system, code, chapters)),
 ];
 
@@ -53,7 +55,7 @@ export function listPage(): Page {
     id: "lab",
     title: "The lab",
     description: "Protocols to watch, break, compare, and test.",
-    html: `<p>${systems.length} protocols. Watch one work, then break it and see how its clients are affected. You can test <a href="/lab/any-language/">your own nodes</a> the same way, in any language.</p>\n${groups.join("\n")}`,
+    html: `<p>${systems.length} protocols. Watch one work, then break it and see how its clients are affected. You can test <a href="/lab/any-language/">your own nodes</a> the same way, in any language, or <a href="/lab/three-bugs/">find three bugs in an Express service</a>.</p>\n${groups.join("\n")}`,
     headings: systemGroups.map(({ id, title }) => ({ depth: 2, slug: id, text: title })),
     hasToc: false,
   };
