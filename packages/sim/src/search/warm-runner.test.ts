@@ -32,6 +32,24 @@ it("starts the hosts once for a whole search", async () => {
   expect(counts.runs - counts.starts).toBe(17);
 });
 
+it("reuses a host whose pool rotates its connections", async () => {
+  const echo = createProject({ "main.cjs": `require("net").createServer((socket) => socket.pipe(socket)).listen(7);` });
+  const shop = createProject({
+    "main.cjs": `const pool = [1, 2, 3].map(() => require("net").connect(7, "echo"));
+      require("http").createServer((_, response) => {
+        pool.push(pool.shift());
+        pool[0].once("data", () => response.end()).write("hello");
+      }).listen(80);`,
+  });
+  const test: SimTest = async (sim) => {
+    await echo.start(sim, "echo");
+    await shop.start(sim, "shop");
+    return () => get("http://shop/");
+  };
+  const summary = await check(test, { faults: ["delay", "partition"] });
+  expect(summary).toMatchObject({ singleFaults: { tried: 4, total: 4 }, warmRuns: 3, warnings: [] });
+});
+
 it("reports a failure from fresh hosts, so that it replays", async () => {
   const { test } = createShop("await pay().catch(pay)", 1);
   const failure = (await check(test).catch((error: unknown) => error)) as SimulationFailure;
