@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { pause } from "@fieldbook/harness/internal";
 import type { ProcessClock } from "@fieldbook/harness/internal";
 import type { Delivery } from "../model.ts";
-import { readIdleMark, signalBackend } from "./backend-process.ts";
+import { BackendMonitor, signalBackend } from "./backend-process.ts";
 import { takeClock } from "./lockstep.ts";
 import type { Link } from "./lockstep.ts";
 import { PostgresServer } from "./postgres.ts";
@@ -11,6 +11,7 @@ import { endsRequest, frameType, splitFrames } from "./postgres-wire.ts";
 /** The server process behind one connection. */
 interface Backend {
   readonly pid: number;
+  readonly monitor: BackendMonitor;
   clock?: ProcessClock;
   state: "idle" | "busy" | "in-transaction";
   /** The number of pipelined requests that have no ReadyForQuery yet. */
@@ -43,19 +44,31 @@ function countResponse(backend: Backend, ready: Buffer): void {
   backend.state = ready.includes("I", 5) ? "idle" : "in-transaction";
 }
 
+function release({ monitor, clock }: Backend): void {
+  monitor.close();
+  clock?.close();
+}
+
 /** Sets each backend's real clock, and watches `/proc` to see when it's idle. */
 export class NativePostgres extends PostgresServer<Backend> {
   readonly mode = "native";
 
   protected async addBackend(link: Link, pid: number): Promise<void> {
-    const backend: Backend = { pid, state: "idle", unanswered: 0, isMidRequest: false, input: Buffer.alloc(0) };
+    const backend: Backend = {
+      pid,
+      monitor: new BackendMonitor(pid),
+      state: "idle",
+      unanswered: 0,
+      isMidRequest: false,
+      input: Buffer.alloc(0),
+    };
     this.backends.set(link, backend);
     await this.#waitUntilIdle();
     backend.clock = await takeClock(pid, this.nowMicros);
   }
 
   protected releaseBackends(): void {
-    for (const { clock } of this.backends.values()) clock?.close();
+    for (const backend of this.backends.values()) release(backend);
   }
 
   protected async cancel(backend: Backend | undefined): Promise<void> {
@@ -68,7 +81,7 @@ export class NativePostgres extends PostgresServer<Backend> {
     await this.tick(backend.state === "idle" ? waiting : [...waiting, backend]);
     // Backends that wait for a lock would race with the one that releases it, so they resume one at a time.
     for (const { pid } of waiting) signalBackend(pid, "SIGSTOP");
-    for (const { pid } of waiting) while (!["stopped", "gone"].includes(readIdleMark(pid) ?? "")) pause(0.05);
+    for (const { monitor } of waiting) while (!["stopped", "gone"].includes(monitor.readIdleMark() ?? "")) pause(0.05);
     backend.clock?.set(this.nowMicros);
     backend.state = "busy";
     if (typeof delivery !== "string") countRequests(backend, delivery);
@@ -84,16 +97,17 @@ export class NativePostgres extends PostgresServer<Backend> {
   async #waitUntilIdle(): Promise<void> {
     let quietChecks = 0;
     for (let previous: string | undefined; this.attachment !== undefined;) {
-      const marks = [...this.backends].map(([link, { pid, clock }]) => {
-        const mark = readIdleMark(pid);
-        if (mark === "gone" && this.backends.delete(link)) clock?.close();
+      const marks = [...this.backends].map(([link, backend]) => {
+        const mark = backend.monitor.readIdleMark();
+        if (mark === "gone" && this.backends.delete(link)) release(backend);
         return mark;
       });
       const current = marks.includes(undefined) ? undefined : marks.join();
       if (current === undefined) await Promise.race([this.nextRead(), sleep(1)]);
+      else if (current === previous) return;
       // A backend may only be waiting because its output didn't fit in the socket.
       else if (await this.drain()) quietChecks = 0;
-      else if (current === previous || ++quietChecks === maxQuietChecks) return;
+      else if (++quietChecks === maxQuietChecks) return;
       previous = current;
     }
   }

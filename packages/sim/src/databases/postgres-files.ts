@@ -17,7 +17,15 @@ function copyChanged(snapshot: string, names: ReadonlySet<string>, live: string)
   for (const name of names) {
     const path = join(live, name);
     if (fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs === 0) continue;
-    fs.copyFileSync(join(snapshot, name), path);
+    // Overwriting in place keeps the file's blocks. ext4 would flush a file that was emptied and written again.
+    const bytes = fs.readFileSync(join(snapshot, name));
+    const file = fs.openSync(path, fs.constants.O_WRONLY | fs.constants.O_CREAT, 0o600);
+    try {
+      fs.writeFileSync(file, bytes);
+      fs.ftruncateSync(file, bytes.length);
+    } finally {
+      fs.closeSync(file);
+    }
     fs.chownSync(path, uid, gid);
     fs.utimesSync(path, 0, 0);
   }

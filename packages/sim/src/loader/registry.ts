@@ -7,6 +7,7 @@ import type { SimProcess } from "../model.ts";
 import { findMissingImport } from "./check-imports.ts";
 import { compile, resolveRequest } from "./compile.ts";
 import type { CompiledEsModule } from "./compile.ts";
+import { memoize } from "./memoize.ts";
 
 type Namespace = Record<string, unknown>;
 
@@ -24,7 +25,7 @@ interface Linked {
 
 const nativeRequire = Module.createRequire(import.meta.url);
 const unbound = (value: unknown): unknown => value;
-const toUrl = (file: string): string => (isAbsolute(file) ? pathToFileURL(file).href : file);
+const toUrl = memoize((file: string): string => (isAbsolute(file) ? pathToFileURL(file).href : file));
 
 function forwardExports(target: Namespace, source: Namespace, keys = Object.keys(source)): void {
   for (const key of keys) {
@@ -148,13 +149,15 @@ export class ModuleRegistry {
       }
       return module.dependencies.map((dependency) => dependency.namespace);
     };
-    const location = { url: toUrl(file), filename: file, dirname: dirname(file), main: file === this.#entry };
+    const url = toUrl(file);
     const meta = {
-      ...location,
-      resolve: (request: string) =>
-        request.startsWith(".") ? new URL(request, location.url).href : toUrl(resolve(request)),
+      url,
+      filename: file,
+      dirname: dirname(file),
+      main: file === this.#entry,
+      resolve: (request: string) => (request.startsWith(".") ? new URL(request, url).href : toUrl(resolve(request))),
     };
-    const generator = instantiate({ ...this.#runtime(file), meta, link });
+    const generator = instantiate(Object.assign(this.#runtime(file), { meta, link }));
     void generator.next();
     module.body = () => {
       // The names from CommonJS modules and from cycles weren't known at link time.
