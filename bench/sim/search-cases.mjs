@@ -28,6 +28,7 @@ const postToAuth = (path) =>
 /** Each has the options for `postgres()` or a `redis` flag, and the two halves of a test. `warmUp` only runs with --warm. */
 export const cases = {
   checkout: {
+    isShop: true,
     start: (sim) => sim.host("shop", shop, { env: { PORT: 80, PAYMENTS_URL: "http://payments" } }),
     async test(sim) {
       await sim.host("payments", () => fakePayments([]).listen(80));
@@ -36,6 +37,7 @@ export const cases = {
     },
   },
   stock: {
+    isShop: true,
     postgres: { schema },
     start: (sim) => sim.host("shop", shop, { env: { PORT: 80, DATABASE_URL } }),
     async test(sim, db) {
@@ -45,6 +47,7 @@ export const cases = {
     },
   },
   lease: {
+    isShop: true,
     postgres: { schema },
     async start(sim) {
       const env = { PORT: 80, DATABASE_URL, STORAGE_URL: "http://storage" };
@@ -87,6 +90,7 @@ export const cases = {
   "better-auth": {
     postgres: { migrate: "node migrate.mjs" },
     start: (sim) => sim.host("auth", "server.mjs", { env: { DATABASE_URL, BETTER_AUTH_SECRET: secret } }),
+    warmUp: () => postToAuth("sign-in"),
     async test(sim) {
       const first = await postToAuth("sign-up");
       await sim.settle();
