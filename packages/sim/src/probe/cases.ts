@@ -3,7 +3,7 @@ import { NoVerdictError } from "../errors.ts";
 import type { FaultEffect } from "../model.ts";
 import type { Script, Tools } from "./bench.ts";
 import type { Call, Injection } from "./calls.ts";
-import { judgeFault, judgeRace } from "./checks.ts";
+import { judgeFault, judgeRace, sortByRoute } from "./checks.ts";
 import type { Alarm, FaultRun, Race, RaceRun } from "./checks.ts";
 import { isAcknowledged, isDenied, isSuccess } from "./client.ts";
 import { shorten } from "./describe-changes.ts";
@@ -155,8 +155,9 @@ export function listFaultCases(subject: Subject): Case[] {
 /** Holds back each write of the first request while the second request runs. */
 function listOverlaps(references: References, race: Race): Case[] {
   const [first, second] = race.pair;
+  const rival = first.route === second.route ? "the second request" : second.route;
   const create = (when: string, injection?: Injection, isStalled = false): Case => ({
-    step: first,
+    step: sortByRoute(race.pair)[0],
     when,
     isWrite: true,
     hasFault: injection !== undefined,
@@ -182,16 +183,16 @@ function listOverlaps(references: References, race: Race): Case[] {
   });
   const writes = references.listOwnCalls(race.alone[0]).filter(({ isWrite }) => isWrite);
   return [
-    ...writes.map((call) => create(`the second request runs just before ${quote(call)}`, { call, fault: delay(500) })),
+    ...writes.map((call) => create(`${rival} runs just before ${quote(call)}`, { call, fault: delay(500) })),
     ...writes
       .filter(({ isHttp }) => isHttp)
       .map((call) =>
-        create(`the second request overtakes ${quote(call)}, which is 40 s late`, { call, fault: delay(40_000) }, true),
+        create(`${rival} overtakes ${quote(call)}, which is 40 s late`, { call, fault: delay(40_000) }, true),
       ),
     create("both requests start at once"),
     ...writes.flatMap((call) =>
       Array.from({ length: call.commits }, (_item, index) =>
-        create(`the second request runs before ${quote(call)} commits`, {
+        create(`${rival} runs before ${quote(call)} commits`, {
           call,
           fault: { kind: "slow-commit", index, durationMs: 500 },
         }),

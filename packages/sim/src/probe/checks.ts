@@ -36,6 +36,9 @@ export interface Race {
   readonly orders: readonly RaceRun[];
 }
 
+/** A race is one finding, whichever of its requests was held back. */
+export const sortByRoute = ([a, b]: Race["pair"]): Race["pair"] => (a.route <= b.route ? [a, b] : [b, a]);
+
 const nameTables = (changes: readonly Change[]): string => `(${listTables(changes).join(", ")})`;
 const hang: Alarm = { check: "hang", summary: `gets no response within ${hangMs / 1000} s`, detail: "", states: [] };
 const leak: Alarm = {
@@ -117,7 +120,7 @@ export function judgeRace(
     ...orders.map((order, index) => describe(index === 0 ? "One after the other" : "In the other order", order)),
     describe("Overlapping", run),
   ]);
-  const rival = pair[0].route === pair[1].route ? "itself" : pair[1].route;
+  const rival = pair[0].route === pair[1].route ? "itself" : sortByRoute(pair)[1].route;
   return [
     { check: "race", summary: `races with ${rival}`, detail: `with ${rival} ${nameTables(closest!)}`, states },
     ...leaks,

@@ -54,7 +54,7 @@ describe("without a database", { timeout: 290_000 }, () => {
 
   it("gets through a quirky startup and sign-in, and waits for late work", async () => {
     const signIn = `# @setup\n# @name login\n${post("login")}# @setup\n${post("{{login.response.body.$.next}}")}`;
-    const given = { "requests.http": signIn + post("late"), ".env.example": "CALIBRATE=1" };
+    const given = { "requests.http": signIn + post("late"), ".env.example": "CALIBRATE=1\nTRACE=1" };
     const { exitCode, stdout } = await probe("quirky", given, quirky);
     expect(stdout).toContain("Not available at startup: git rev-parse HEAD, git describe, .pm2/interactor.sock");
     expect(exitCode, stdout).toBe(0);
@@ -62,6 +62,7 @@ describe("without a database", { timeout: 290_000 }, () => {
 
   it.each([
     ["command", { ".env.example": "COMMAND=ffmpeg -version" }, "add --ignore ffmpeg"],
+    ["protocol", { ".env.example": "BINARY=1" }, "a protocol other than HTTP/1 on port 7000"],
     ["rejected", { "requests.http": `# @setup\n${post("login", "late")}` }, 'POST /login got "403"'],
   ])("has no verdict if the setup is incomplete: %s", async (name, given, reason) => {
     const { exitCode, stdout } = await probe(name, { "requests.http": post("late"), ...given }, quirky);
@@ -76,6 +77,7 @@ describe("without a database", { timeout: 290_000 }, () => {
 
   it.each([
     ["a crash despite source-map-support", post("crash"), "crash POST /crash"],
+    ["a lost email", post("mail"), "lost POST /mail (smtp)"],
     ["a double charge without a false loss", post("pay"), "duplicate POST /pay (pay.example)"],
     ["a duplicate after a long backoff", post("again"), "duplicate POST /again (sms.example)"],
     [
@@ -175,6 +177,9 @@ describe.skipIf(spawnSync("postgres", ["--version"]).status !== 0)(
         "migrate.cjs": `const { parseEnv } = require("node:util");
         const env = parseEnv(require("node:fs").readFileSync(__dirname + "/.env", "utf8"));
         require("node:assert").equal(env.DATABASE_URL, process.env.DATABASE_URL);
+        const { Client } = require("node:module").createRequire(${JSON.stringify(service)})("pg");
+        const client = new Client({ host: "127.0.0.1", port: 5432, user: "shop", password: "shop", database: "shop" });
+        client.connect().then(() => client.end());
         require("node:net").connect(${port}, "127.0.0.1").on("connect", () => process.exit(1))
           .on("error", ({ code }) => require("node:assert").equal(code, "ECONNREFUSED"));`,
       };

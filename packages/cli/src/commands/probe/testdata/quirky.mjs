@@ -1,5 +1,6 @@
 // Does what real services and their dependencies do at startup, and has no database.
 import { exec, execSync } from "node:child_process";
+import channels from "node:diagnostics_channel";
 import { createServer } from "node:http";
 import { connect } from "node:net";
 import { promisify } from "node:util";
@@ -10,16 +11,21 @@ const expectMissing = (error) => {
 await (async () => execSync("git rev-parse HEAD"))().catch(expectMissing);
 await promisify(exec)(process.env.COMMAND ?? "git describe").catch(expectMissing);
 await new Promise((_resolve, reject) => connect(".pm2/interactor.sock").on("error", reject)).catch(expectMissing);
+if (process.env.BINARY) connect(7000, "cache.example").on("error", console.error).write("\u0001\u0002");
 // Like jsdom 19.
 for (let left = process.env.CALIBRATE ? 4_100_000 : 0; left > 0; left--) Date.now();
 // Like source-map-support.
 const { emit } = process;
 process.emit = (...args) => (args[0] === "uncaughtException" ? process.exit(1) : emit.apply(process, args));
+// Like Sentry.
+if (process.env.TRACE)
+  channels.subscribe("http.server.request.start", () => fetch("http://sentry.example/api/1/envelope/", { method: "POST" }).catch(console.error));
 
 const send = (url, options) => fetch(url, { method: "POST", ...options }).then((response) => (response.ok ? response : Promise.reject(new Error("503"))));
 const post = (url, body) => send(url, { body, headers: { "idempotency-key": "1" } });
 const routes = {
   "/login": (response) => response.writeHead(403).write('{"next":"terms"}'),
+  "/mail": () => void connect(587, "mail.example").on("error", console.error).resume().write("RCPT TO:<a@b>\r\nDATA\r\nSubject: Hi\r\n.\r\n"),
   "/terms": () => {},
   "/crash": () => void post("http://mail.example/").catch((error) => process.nextTick(() => { throw error; })),
   // Like a queue that redelivers a stalled job.
