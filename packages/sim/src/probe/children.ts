@@ -38,7 +38,9 @@ function virtualize(target: object, keys: readonly string[]): void {
       configurable: true,
       enumerable: true,
       get: () => (key in current() ? current() : real)[key],
-      set: (value: unknown) => void (current()[key] = value),
+      set(value: unknown) {
+        current()[key] = value;
+      },
     });
   }
 }
@@ -151,8 +153,8 @@ export function installChildren(): void {
   patch(cluster, "fork", forkClusterWorker);
   // In a worker, Node asks the primary process for its listening socket.
   type Address = { readonly address: string | null; readonly port: number; readonly addressType: number };
-  Reflect.set(cluster, "_getServer", (server: { _listen2: Callable }, { address, port, addressType }: Address) =>
-    server._listen2(address, port, addressType),
+  Reflect.set(cluster, "_getServer", (server: object, { address, port, addressType }: Address) =>
+    (Reflect.get(server, "_listen2") as Callable).call(server, address, port, addressType),
   );
   for (const key of ["setupPrimary", "setupMaster"])
     patch(cluster, key, (proc, [settings]) => void Object.assign(viewOf(proc)["settings"] as View, settings));

@@ -56,7 +56,8 @@ async function findPostgres(url: string): Promise<Sockets> {
   const client = new pg.Client({ connectionString: url, ssl: false });
   await client.connect();
   const sql = "select current_setting('unix_socket_directories') as dir";
-  const { rows } = await client.query<{ dir: string }>(sql).finally(() => client.end());
+  const { rows } = await client.query<{ dir: string }>(sql);
+  await client.end();
   const socket = join(rows[0]!.dir, `.s.PGSQL.${client.port}`);
   return { 5432: socket, [client.port]: socket };
 }

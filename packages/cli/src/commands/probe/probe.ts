@@ -25,6 +25,8 @@ interface ProbeOptions {
 }
 
 const acceptedFile = "probe-accepted.txt";
+/** How often to print progress to a log, such as CI's. */
+const logIntervalMs = 30_000;
 const collect = (value: string, previous: readonly string[] = []): string[] => [...previous, value];
 
 const help = `
@@ -124,7 +126,14 @@ async function run(
   };
   if (inferred.length > 0) terminal.err(`${inferred.join("\n")}\n\n`);
   const line = createProgressLine(terminal);
-  const result = await probe.runProbe(plan, (text) => line.show(text.slice(0, 79))).finally(() => line.clear());
+  let loggedAt = Date.now();
+  const showProgress = (text: string): void => {
+    line.show(text.slice(0, 79));
+    if (terminal.interactive || Date.now() - loggedAt < logIntervalMs) return;
+    loggedAt = Date.now();
+    terminal.err(`${text}\n`);
+  };
+  const result = await probe.runProbe(plan, showProgress).finally(() => line.clear());
   const report = probe.buildReport(result, accepted, inferred);
   const [json, junit] = [`${JSON.stringify(report, null, 2)}\n`, probe.formatJunit(report)];
   if (typeof options.json === "string") writeFile(options.json, json, true);
