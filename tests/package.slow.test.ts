@@ -1,4 +1,4 @@
-/** Tests the `runFieldbook` package as users get it: packed, then installed into an empty directory. */
+/** Tests the `fieldbook` package as users get it: packed, then installed into an empty directory. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -196,8 +196,7 @@ it("tests a PostgreSQL database with the project's own client", async () => {
 
 describe("the first example", () => {
   const project = join(dir, "guides");
-  const cloneOnly = new Set(["edition", "publish"]);
-  const passing = new Set(["database", "delivery", "docs", "drill", "import"]);
+  const passing = new Set(["database", "delivery", "docs", "drill", "edition", "import"]);
   // The installed command and the pinned Node stand in for npx, which could download either.
   const PATH = [join(dir, "node_modules", ".bin"), dirname(pinnedNode), process.env["PATH"]].join(delimiter);
   const runScript = (script: string) =>
@@ -211,7 +210,7 @@ describe("the first example", () => {
     expect(copy.exitCode, copy.stderr).toBe(0);
   });
 
-  it.concurrent.each(firstExamples.filter(({ guide }) => !cloneOnly.has(guide)))(
+  it.concurrent.each(firstExamples.filter(({ guide }) => guide !== "publish"))(
     "of the $guide guide prints what the guide shows",
     async ({ guide, script, prints }) => {
       const { exitCode, stdout, stderr } = await runScript(script);
@@ -220,6 +219,18 @@ describe("the first example", () => {
     },
     300_000,
   );
+
+  it("of the publish guide needs a clone, and the printed command publishes an edition from the project", async () => {
+    // This clone stands in for the one that the first steps install, and `html` for `site`, which takes minutes.
+    symlinkSync(repoPath(), join(dir, `fieldbook-${version}`));
+    const { exitCode, stderr } = await runScript(
+      `npx fieldbook edition new mine/ours --title "Harbor Handbook"; npx fieldbook publish html -o "Ann's book.html"`,
+    );
+    expect(exitCode).toBe(2);
+    const published = await runScript(`FIELDBOOK_EDITION=mine/ours ${stderr.trim().split("\n").at(-1)}`);
+    expect(published.exitCode, published.stderr).toBe(0);
+    expect(readFileSync(join(project, "Ann's book.html"), "utf8")).toMatch(/<title>[^<]*Harbor Handbook/);
+  }, 300_000);
 });
 
 it("exports a run for another program", () => {
@@ -236,6 +247,12 @@ it.each([
   ["new", "Use a clone of the repository.\n"],
 ])("says where to run `%s`, which the package doesn't include", (name, hint) => {
   expect(runFieldbook(name)).toMatchObject({ code: 2, err: expect.stringContaining(hint) as string });
+});
+
+it("keeps an edition command's arguments in the steps, but checks the arguments of `edition new`", () => {
+  expect(runFieldbook("edition", "build", "-o", "out", "ours").err).toMatch(/fieldbook edition build -o out ours\n$/);
+  expect(runFieldbook("edition", "new", "ours", "--titel", "A").err).toContain("unknown option");
+  expect(runFieldbook("edition", "new", "our", "handbook").err).toContain("too many arguments");
 });
 
 it("serves built pages from a directory", async () => {

@@ -10,6 +10,8 @@ import { runProgram } from "./run-program.mjs";
 /** The packages that are sub-paths of `fieldbook`. */
 const libraries = ["kernel", "check", "engine", "load", "systems", "lab", "exercises", "sim"];
 
+const repository = process.env["FIELDBOOK_REPOSITORY_URL"] ?? "";
+
 const sourcePath = (/** @type {string[]} */ ...parts) => repoPath("packages", ...parts);
 const nodeDirectory = sourcePath("lab", "src", "node");
 
@@ -84,6 +86,7 @@ const optionalPeers = () =>
 /** Modules that the package replaces. @param {Sources} sources @returns {Record<string, string>} */
 const replacements = ({ version, release, identities, claims, readiness }) => ({
   [path.join(nodeDirectory, "release.ts")]: `export const version = "${version}", release = "${release}";`,
+  [sourcePath("cli", "src", "packed", "repository.ts")]: `export const repositoryUrl = ${JSON.stringify(repository)};`,
   // `list` names the claims; only a clone has the code to verify them.
   [repoPath("book", "index.ts")]: `import "./experiments.ts";\nexport const claims = ${JSON.stringify(claims)};`,
   // The checklists, read from the chapters; each item already includes its claim.
@@ -293,7 +296,6 @@ async function pack() {
   const { name, version, description, license, type, engines } = manifest;
   // The root export only works in a clone.
   const { ".": _, ...exports } = /** @type {Record<string, unknown>} */ (manifest["exports"]);
-  const repository = process.env["FIELDBOOK_REPOSITORY_URL"];
   const packageManifest = {
     name,
     version,

@@ -1,7 +1,22 @@
+import type { Command } from "commander";
 import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { writeFile } from "../../files.ts";
+import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
+
+/** Adds `fieldbook edition new`. It doesn't read the handbook, so the package has it too. */
+export function addEditionNew(edition: Command, terminal: Terminal): void {
+  edition
+    .command("new")
+    .argument("<dir>", "the directory to create; its name becomes the edition's ID")
+    .description("Create an edition")
+    .option("--title <title>", "the edition's title")
+    .option("--owner <owner>", "the edition's owner")
+    .action((dir: string, options: { readonly title?: string; readonly owner?: string }) => {
+      terminal.out(createEdition(dir, options));
+    });
+}
 
 /**
  * Creates an edition with no changes yet and an example of each kind of customization.
@@ -9,7 +24,7 @@ import { UserError } from "../../terminal.ts";
  * @returns A message with the next steps.
  * @throws UserError if the directory isn't empty or its name isn't a valid edition ID.
  */
-export function createEdition(dir: string, options: { readonly title?: string; readonly owner?: string }): string {
+function createEdition(dir: string, options: { readonly title?: string; readonly owner?: string }): string {
   const path = resolve(dir);
   const name = basename(path);
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {

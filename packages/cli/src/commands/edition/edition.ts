@@ -10,21 +10,13 @@ import type { ExitStatus } from "../../command-line.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { buildPages } from "./build-pages.ts";
-import { createEdition } from "./edition-new.ts";
+import { addEditionNew } from "./edition-new.ts";
 import { storeEvidence, proveAll } from "../verify.ts";
 
 /** `fieldbook edition …`: manages an organization's edition, a directory of overrides to the handbook. */
 export function addEdition(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
   const edition = program.command("edition");
-  edition
-    .command("new")
-    .argument("<dir>", "the directory to create; its name becomes the edition's ID")
-    .description("Create an edition")
-    .option("--title <title>", "the edition's title")
-    .option("--owner <owner>", "the edition's owner")
-    .action((dir: string, options: { readonly title?: string; readonly owner?: string }) => {
-      terminal.out(createEdition(dir, options));
-    });
+  addEditionNew(edition, terminal);
   edition
     .command("pin")
     .argument("<dir>", "the edition's directory")
