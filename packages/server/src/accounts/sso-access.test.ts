@@ -116,6 +116,14 @@ describeEachStore(({ open, newSettings }) => {
     expect((await identifyByToken(store, token, true)) !== undefined).toBe(keepsAccess);
   });
 
+  it("sends invitees to single sign-on when passwords are limited to owners", async () => {
+    const store = await open();
+    const readPage = async (passwords?: "owners") =>
+      (await createSsoTeam(store, {}, passwords).routes.request(`${origin}/invitation/`)).text();
+    expect(await readPage("owners")).toContain('href="/sign-in/oidc/"');
+    expect(await readPage()).not.toContain("only for new owners");
+  });
+
   it("ends only non-owners' password sessions when passwords are limited to owners", async () => {
     const store = await open();
     const before = createSsoTeam(store);

@@ -80,8 +80,13 @@ const renderSecretField = (label: string, name: string, value: string | undefine
     <input name="${name}" autocomplete="off" required maxlength="100" value="${value}" />
     <span class="threads-muted">The part after # in the link you received.</span></label>`;
 
-export const renderInvitationPage = ({ invitation, name, email }: SubmittedFields, errorMessage?: string): Html =>
+export const renderInvitationPage = (
+  { invitation, name, email }: SubmittedFields,
+  limitsPasswords: boolean,
+  errorMessage?: string,
+): Html =>
   markup`<h1>Join the handbook</h1>${renderErrorNotice(errorMessage)}
+    ${limitsPasswords && markup`<p>To join, <a href="/sign-in/oidc/">sign in with your organization</a>. The form below is only for new owners.</p>`}
     <form class="threads-form" method="post" action="/invitation/">
       ${renderSecretField("Invitation", "invitation", invitation)}
       <label>Name <input name="name" autocomplete="name" required maxlength="80" value="${name}" /></label>

@@ -35,6 +35,7 @@ const newPasswordForm = v.object({ secret: text(100), email, password });
 export function signInPages(pages: Hono, options: AccountPageOptions): void {
   scriptRoute(pages);
   signInRoutes(pages, options);
+  invitationRoutes(pages, options);
   newPasswordRoutes(pages, options);
   if (options.mailer.sendsMail) forgotPasswordRoutes(pages, options);
   singleSignOnRoutes(pages, options);
@@ -74,8 +75,6 @@ function signInRoutes(pages: Hono, options: AccountPageOptions): void {
       renderSignInPage({ ...signInOptions, to: getReturnUrl(context), submitted: fields, errorMessage }),
       status,
     );
-  const showJoinError = async (context: Context, errorMessage: string): Promise<Response> =>
-    renderPage(context, options, "Join", renderInvitationPage(await readSubmittedFields(context), errorMessage), 400);
   pages.get("/sign-in/", (context) => {
     const error = context.req.query("error");
     const problem =
@@ -103,7 +102,21 @@ function signInRoutes(pages: Hono, options: AccountPageOptions): void {
     context.header("Clear-Site-Data", '"cache", "storage"');
     return redirectWithCookies(context, await accounts.signOut(context.req.raw.headers), "/sign-in/");
   });
-  pages.get("/invitation/", (context) => renderPage(context, options, "Join", renderInvitationPage({})));
+}
+
+function invitationRoutes(pages: Hono, options: AccountPageOptions): void {
+  const { accounts } = options;
+  const showJoinError = async (context: Context, errorMessage: string): Promise<Response> =>
+    renderPage(
+      context,
+      options,
+      "Join",
+      renderInvitationPage(await readSubmittedFields(context), accounts.limitsPasswords, errorMessage),
+      400,
+    );
+  pages.get("/invitation/", (context) =>
+    renderPage(context, options, "Join", renderInvitationPage({}, accounts.limitsPasswords)),
+  );
   pages.post("/invitation/", async (context) =>
     withAttemptLimits(context, options, await readSubmittedEmail(context), async () => {
       const parsed = await readForm(context, invitationForm);
