@@ -42,6 +42,24 @@ it("only blames a retry's 401 on credentials if the request has any", () => {
   expect(() => signUp(true)).toThrow("the retry got 401");
 });
 
+it("only calls a failed request's second row a duplicate if the service retried", () => {
+  const entry: Row = ["audit", { event: "created" }];
+  const response = { status: 400 };
+  const retry = { response, effect: { added: [entry, entry], removed: [] }, hasCredentials: false };
+  const check = (wasResent: boolean) => judge([entry, ["teams", {}]], [entry, entry], { response, retry, wasResent });
+  expect([check(false), check(true)]).toMatchObject([[{ check: "partial" }], [{ check: "duplicate" }]]);
+});
+
+it("allows a higher retry counter, but not a lower one or another change", () => {
+  const count = (fields: Row[1]) => judge([["jobs", { attempts: 1, state: "done" }]], [["jobs", fields]]).length;
+  const rows = [
+    { attempts: 2, state: "done" },
+    { attempts: 0, state: "done" },
+    { attempts: 2, state: "failed" },
+  ];
+  expect(rows.map(count)).toEqual([0, 1, 1]);
+});
+
 it("shows a difference among many rows, in a null field, or at the end of a long value", () => {
   const same = Array.from({ length: 300 }, (_item, id): Row => ["tags", { id }]);
   const job = (processed: unknown, end: string): Row => ["jobs", { about: "x", processed, text: "a".repeat(99) + end }];

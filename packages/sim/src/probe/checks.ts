@@ -70,7 +70,8 @@ export function judgeFault(normalizer: Normalizer, good: Reference, run: FaultRu
   );
   // A repeated increment leaves a different value in the same row, rather than a second row.
   const isReapplied = run.wasResent && missing.length > 0 && nameTables(missing) === nameTables(extra);
-  if (copies.length > 0 || isReapplied)
+  // A request that fails without retrying may only have logged its error in a table that it writes to anyway.
+  if ((copies.length > 0 && (isOk(response) || run.wasResent)) || isReapplied)
     add("duplicate", "does its work twice", nameTables(isReapplied ? extra : copies));
   if (isOk(response)) {
     if (missing.length > 0 && !isReapplied) add("lost", "succeeds, but its work isn't done", nameTables(missing));
@@ -86,7 +87,11 @@ export function judgeFault(normalizer: Normalizer, good: Reference, run: FaultRu
     else if (actual.length === 0 && unfinished.length > 0)
       add("lost", "succeeds on a retry, but its work isn't done", nameTables(unfinished));
     else if (actual.length > 0 && difference.length > 0 && alarms.length === 0)
-      add("partial", "fails halfway, and a retry doesn't repair it", nameTables(difference));
+      add(
+        "partial",
+        `fails halfway, and a retry ${unfinished.length > 0 ? "doesn't repair it" : "leaves extra data"}`,
+        nameTables(difference),
+      );
   }
   if (run.isDrained) add("stuck", "stops responding after the fault is repeated", "(no recovery)");
   if (run.held > good.held) alarms.push({ ...leak, states });

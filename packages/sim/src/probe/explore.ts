@@ -170,11 +170,13 @@ export class Explorer {
       alarms === undefined ||
       (attempt.run.isWarm && alarms.some((alarm) => !this.#findings.has(keyOf(item.step, alarm))))
     ) {
-      const [warmAlarm] = alarms ?? [];
+      const [[warmAlarm], error] = [alarms ?? [], attempt.crash ?? "The request got no response."];
       attempt = await references.attempt(item.script, true);
       alarms = judge(item, attempt);
       if ((warmAlarm?.check === "crash" || warmAlarm?.check === "hang") && alarms.length === 0)
-        throw new NoVerdictError(`there was a ${warmAlarm.check} after several faults, but not after this one alone.`);
+        throw new NoVerdictError(
+          `there was a ${warmAlarm.check} when ${item.when}, but only after the earlier cases.\n  ${error}\n  Look for a connection or state that an earlier fault left behind.`,
+        );
     }
     if (alarms.some(({ check }) => check === "stuck" || check === "hang")) await bench.close();
     for (const alarm of alarms) {

@@ -75,7 +75,7 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
     `  ${prefix} ${when}`,
     ...(error !== undefined && isNew ? error.split("\n").map((line) => `    ${line}`) : []),
   ];
-  const shown = others.slice(0, 2);
+  const shown = others.filter((cause) => causes.find(({ when }) => when === cause.when) === cause).slice(0, 2);
   return [
     `${check.toUpperCase()}  ${route} ${summary}${status === "review" ? " (for review)" : ""}`,
     ...describe("When", first!, true),
