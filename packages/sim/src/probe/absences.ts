@@ -18,10 +18,10 @@ export class Absences {
   /** Lists the reasons for no verdict. The service may have turned off a feature or a database without them. */
   listUnknown(ignored: readonly string[]): string[] {
     return [...this.names].flatMap((name) => {
-      const file = basename(name.trim().split(" ")[0]!);
+      const file = basename(/[^\s("'{]+/.exec(name)?.[0] ?? name);
       if (harmless.test(name) || ignored.includes(file)) return [];
       const advice = `Use --env to disable or replace it, or add --ignore ${file} if your requests don't need it.`;
-      return [`the service started without "${name}", because commands and Unix sockets can't be simulated. ${advice}`];
+      return [`"${name}" failed at startup, because commands and Unix sockets can't be simulated. ${advice}`];
     });
   }
 }

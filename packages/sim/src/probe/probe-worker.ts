@@ -15,6 +15,7 @@ import { MissingDatabase } from "./bench.ts";
 import { installChildren } from "./children.ts";
 import { dropDatagrams } from "./datagrams.ts";
 import { Explorer, readReason } from "./explore.ts";
+import { answerLookups } from "./lookups.ts";
 import { runMigration } from "./migrate.ts";
 import { OutsideServices } from "./outside-services.ts";
 import type { Fakes } from "./outside-services.ts";
@@ -47,6 +48,7 @@ async function probe(plan: Plan): Promise<Result> {
   if (plan.redis) wanted.add("redis");
   const notes = new Set<string>();
   installChildren();
+  answerLookups();
   isolateTracers();
   dropDatagrams(() => notes.add("Dropped: UDP packets"));
   let postgres: PostgresDatabase | undefined;

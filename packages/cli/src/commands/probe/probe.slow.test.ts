@@ -56,7 +56,7 @@ describe("without a database", { timeout: 290_000 }, () => {
     const signIn = `# @setup\n# @name login\n${post("login")}# @setup\n${post("{{login.response.body.$.next}}")}`;
     const given = { "requests.http": signIn + post("late"), ".env.example": "CALIBRATE=1\nTRACE=1" };
     const { exitCode, stdout } = await probe("quirky", given, quirky);
-    expect(stdout).toContain("Not available at startup: git rev-parse HEAD, git describe, .pm2/interactor.sock");
+    expect(stdout).toContain("Not available at startup: git log -1, git describe, .pm2/interactor.sock");
     expect(exitCode, stdout).toBe(0);
   });
 

@@ -8,7 +8,9 @@ import { promisify } from "node:util";
 const expectMissing = (error) => {
   if (error.code !== "ENOENT") throw error;
 };
-await (async () => execSync("git rev-parse HEAD"))().catch(expectMissing);
+execSync("( cat /var/lib/dbus/machine-id /etc/machine-id 2> /dev/null || hostname ) | head -n 1 || :");
+await promisify(exec)("git rev-parse HEAD");
+await (async () => execSync("git log -1"))().catch(expectMissing);
 await promisify(exec)(process.env.COMMAND ?? "git describe").catch(expectMissing);
 await new Promise((_resolve, reject) => connect(".pm2/interactor.sock").on("error", reject)).catch(expectMissing);
 if (process.env.BINARY) connect(7000, "cache.example").on("error", console.error).write("\u0001\u0002");
