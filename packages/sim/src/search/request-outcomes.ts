@@ -18,7 +18,7 @@ const errorPage = /\/(error|unauthorized|forbidden|maintenance)\b|[?&]error=[^&]
 const grpcRead = /^\/[\w.]+\/(Get|List|Search|Watch|Check)([A-Z]\w*)?$/;
 const graphqlRead = /"query": ?"(\s|\\n)*(query\b|\{)/;
 
-const pathOf = ({ request }: Exchange): string => request?.path.split("?")[0] ?? "";
+export const pathOf = ({ request }: Exchange): string => request?.path.split("?")[0] ?? "";
 
 export const isSignInOrUp = (exchange: Exchange): boolean =>
   [signInPath, signUpPath].some((pattern) => pattern.test(pathOf(exchange)));

@@ -6,10 +6,10 @@ import { expect, it } from "vitest";
 import { check, get, serve } from "../hosts.fixture.ts";
 import type { SimTest } from "../index.ts";
 
-/** Returns "pass", or the reason for no verdict. */
+/** Returns "pass" and any warnings, or the reason for no verdict. */
 const getVerdict = (test: SimTest): Promise<string> =>
   check(test, { faults: ["partition"] }).then(
-    () => "pass",
+    ({ warnings }) => ["pass", ...warnings].join(" "),
     (error: Error) => error.message.split("\n")[0]!,
   );
 
@@ -78,13 +78,21 @@ it.each([
   expect(await getVerdict(withShop(respond, () => post(path, body).then(() => post())))).toMatch("/orders got a 403");
 });
 
+it("warns about a step that never succeeds", async () => {
+  const respond: http.RequestListener = ({ url }, response) => response.writeHead(url === "/cart" ? 200 : 400).end();
+  const verdict = await getVerdict(withShop(respond, () => post("/cart").then(() => post())));
+  expect(verdict).toBe("pass POST shop/orders never succeeded, even without faults. It got a 400.");
+});
+
 it.each([
-  [404, "every request to pay failed"],
-  [503, /^pass$/],
-])("checks a dependency that always returns %i", async (status, verdict) => {
+  [404, "POST", "every request to pay failed"],
+  [401, "GET", "every request to pay failed"],
+  [404, "GET", /^pass GET pay\/ never succeeded.* 404/],
+  [503, "POST", /^pass POST pay\/ never succeeded.* 503/],
+])("checks a dependency that always returns %i to a %s", async (status, method, verdict) => {
   const test: SimTest = async (sim) => {
     await sim.host("pay", () => http.createServer((_request, response) => response.writeHead(status).end()).listen(80));
-    await serve(sim, "shop", () => get("http://pay/").catch(String));
+    await serve(sim, "shop", () => fetch("http://pay/", { method }).catch(String));
     await post();
   };
   expect(await getVerdict(test)).toMatch(verdict);

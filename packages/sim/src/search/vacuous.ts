@@ -2,15 +2,36 @@
 import { NoVerdictError } from "../errors.ts";
 import type { RunResult } from "../model.ts";
 import { formatEvidence } from "../report/text.ts";
-import { isSignInOrUp, isWriteRequest, listRequestOutcomes } from "./request-outcomes.ts";
+import { isSignInOrUp, isWriteRequest, listRequestOutcomes, pathOf } from "./request-outcomes.ts";
 import type { RequestOutcome } from "./request-outcomes.ts";
 
-/** A fake may decline a card or be down on purpose. These errors mean that the URL, key, or format is wrong. */
-const isMisdirected = ({ response }: RequestOutcome): boolean =>
-  [400, 401, 403, 404, 405].includes(response?.status ?? 0) ||
+const maxRouteWarnings = 3;
+
+/** A fake may decline a card, lack a record, or be down on purpose. These errors mean a wrong URL, key, or format. */
+const isMisdirected = ({ request, response }: RequestOutcome): boolean =>
+  [400, 401, 403, 405].includes(response?.status ?? 0) ||
+  (response?.status === 404 && !/^(GET|HEAD)$/.test(request?.method ?? "")) ||
   ["3", "7", "12", "16"].includes(response?.headers["grpc-status"] ?? "");
 
-/** Returns a warning if only some of the test's requests got a server error without faults. */
+const allFailed = (group: readonly RequestOutcome[]): boolean =>
+  group.length > 0 && group.every(({ error }) => error !== undefined);
+
+const routeOf = (outcome: RequestOutcome): string =>
+  `${outcome.request?.method} ${outcome.server}${pathOf(outcome).replaceAll(/\/\d+\b/g, "/:id")}`;
+
+/** Only the test's author can tell an intended rejection from a mistake, so these routes don't affect the verdict. */
+function warnAboutFailedRoutes(outcomes: readonly RequestOutcome[]): string[] {
+  const routes = Map.groupBy(
+    outcomes.filter(({ request }) => request),
+    routeOf,
+  );
+  return [...routes]
+    .filter(([, group]) => allFailed(group))
+    .slice(0, maxRouteWarnings)
+    .map(([route, group]) => `${route} never succeeded, even without faults. It got ${group[0]!.error}.`);
+}
+
+/** Throws if the fault-free run's requests all failed, and returns warnings if only some did. */
 export function assertRequestsSucceed(baseline: RunResult): string[] {
   const all = listRequestOutcomes(baseline);
   const own = all.filter(({ client, phase }) => client === "test" && phase === "open");
@@ -28,7 +49,7 @@ export function assertRequestsSucceed(baseline: RunResult): string[] {
     if (group.every(isMisdirected)) groups[`request to ${name}`] = group;
   }
   for (const [name, group] of Object.entries(groups)) {
-    if (group.length === 0 || group.some(({ error }) => error === undefined)) continue;
+    if (!allFailed(group)) continue;
     const { request, error } = group[0]!;
     const example = request ? `${request.method} ${request.path}` : "The first";
     throw new NoVerdictError(
@@ -37,7 +58,8 @@ export function assertRequestsSucceed(baseline: RunResult): string[] {
     );
   }
   const failed = own.map(({ response }) => response?.status ?? 0).find((status) => status >= 500);
-  return failed === undefined ? [] : [`A request got a ${failed} response without faults.`];
+  const warnings = warnAboutFailedRoutes([...own, ...calls]);
+  return failed === undefined ? warnings : [`A request got a ${failed} response without faults.`, ...warnings];
 }
 
 /** Rejects a search whose enabled faults had nothing to hit. */
