@@ -179,6 +179,8 @@ async function bundle() {
   const engine = await rolldown({
     input: entries,
     platform: "node",
+    // By default, a missing dependency is only a warning, and the package then fails to start.
+    onLog: (level, log, handle) => handle(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log),
     // The simulator gets its own copy of pg, because the service under test may use another driver.
     external: (id, importer) =>
       /^pg-(native|cloudflare)$/.test(id) ||
