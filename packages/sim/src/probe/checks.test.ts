@@ -42,12 +42,17 @@ it("only blames a retry's 401 on credentials if the request has any", () => {
   expect(() => signUp(true)).toThrow("the retry got 401");
 });
 
-it("only calls a failed request's second row a duplicate if the service retried", () => {
+it("only calls a failed request's second audit row a duplicate if the service retried", () => {
   const entry: Row = ["audit", { event: "created" }];
   const response = { status: 400 };
   const retry = { response, effect: { added: [entry, entry], removed: [] }, hasCredentials: false };
   const check = (wasResent: boolean) => judge([entry, ["teams", {}]], [entry, entry], { response, retry, wasResent });
   expect([check(false), check(true)]).toMatchObject([[{ check: "partial" }], [{ check: "duplicate" }]]);
+});
+
+it.each(["charges", "catalog"])("reports a duplicate in %s when a retry fails before the faulted call", (table) => {
+  const row: Row = [table, { cents: 500 }];
+  expect(judge([row], [row, row], { response: { status: 409 } })).toMatchObject([{ check: "duplicate" }]);
 });
 
 it("allows a higher retry counter, but not a lower one or another change", () => {

@@ -39,6 +39,7 @@ export interface Race {
 /** A race is one finding, whichever of its requests was held back. */
 export const sortByRoute = ([a, b]: Race["pair"]): Race["pair"] => (a.route <= b.route ? [a, b] : [b, a]);
 
+const logTable = /[Aa]udit|(\b|_)logs?$|Logs?$/;
 const nameTables = (changes: readonly Change[]): string => `(${listTables(changes).join(", ")})`;
 const hang: Alarm = { check: "hang", summary: `gets no response within ${hangMs / 1000} s`, detail: "", states: [] };
 const leak: Alarm = {
@@ -70,8 +71,9 @@ export function judgeFault(normalizer: Normalizer, good: Reference, run: FaultRu
   );
   // A repeated increment leaves a different value in the same row, rather than a second row.
   const isReapplied = run.wasResent && missing.length > 0 && nameTables(missing) === nameTables(extra);
-  // A request that fails without retrying may only have logged its error in a table that it writes to anyway.
-  if ((copies.length > 0 && (isOk(response) || run.wasResent)) || isReapplied)
+  // A request that fails without retrying may only have logged its error.
+  const isErrorLog = !isOk(response) && !run.wasResent && listTables(copies).every((table) => logTable.test(table));
+  if ((copies.length > 0 && !isErrorLog) || isReapplied)
     add("duplicate", "does its work twice", nameTables(isReapplied ? extra : copies));
   if (isOk(response)) {
     if (missing.length > 0 && !isReapplied) add("lost", "succeeds, but its work isn't done", nameTables(missing));
