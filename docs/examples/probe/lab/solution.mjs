@@ -9,14 +9,16 @@ const app = express().use(express.json());
 
 app.post("/users", async (request, response) => {
   // One statement is one transaction, so there's never a user without a wallet.
-  const sql = `with created as (insert into users (email) values ($1) on conflict do nothing returning id)
+  const sql = `with created as (
+      insert into users (email) values ($1) on conflict do nothing returning id
+    )
     insert into wallets select id, 0 from created`;
   const { rowCount } = await db.query(sql, [request.body.email]);
   response.sendStatus(rowCount === 1 ? 201 : 409);
 });
 
 app.post("/shows/:id/reservations", async (request, response) => {
-  // The update locks the row, and checks its condition again after waiting for that lock.
+  // The update locks the row, and rechecks its condition once it has the lock.
   const sql = "update shows set seats = seats - 1 where id = $1 and seats > 0";
   const { rowCount } = await db.query(sql, [request.params.id]);
   response.sendStatus(rowCount === 1 ? 201 : 409);
@@ -27,7 +29,12 @@ app.post("/payments", async (request, response) => {
   // Both attempts send the same key, so the provider can recognize the retry.
   const headers = { "idempotency-key": randomUUID() };
   const charge = () =>
-    fetch("https://payments.example/charges", { method: "POST", headers, body, signal: AbortSignal.timeout(2000) });
+    fetch("https://payments.example/charges", {
+      method: "POST",
+      headers,
+      body,
+      signal: AbortSignal.timeout(2000),
+    });
   const { ok } = await charge().catch(charge);
   response.sendStatus(ok ? 201 : 502);
 });

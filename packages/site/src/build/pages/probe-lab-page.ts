@@ -20,7 +20,7 @@ export const buildProbeLabPage = (): Page => ({
   title: probeLab.title,
   description: "Find and fix three bugs in a small Express service with fieldbook probe.",
   html: `<p>This ticket shop has three routes. Each works when you try it by hand, and each has a bug. You’ll find them on your own machine with <code>fieldbook probe</code>, which drops connections, overlaps requests, and shows the rows that end up different.</p>
-<h2 id="predict">Predict</h2>
+<h2 id="read">Read the code</h2>
 <p>For each route, ask what happens if a call fails, if its reply is lost, or if two requests arrive at once. Emails are unique, and the show has one seat left.</p>
 ${renderRoutes("server.mjs")}
 <h2 id="run">Run the probe</h2>
@@ -28,7 +28,8 @@ ${renderRoutes("server.mjs")}
 ${renderCode("sh", `npm run lab --prefix ${dir}`)}
 <p>If you’ve <a href="/docs/reference/package/">installed the package</a> instead, run:</p>
 ${renderCode("sh", `npm run lab --prefix node_modules/fieldbook/${dir}`)}
-<p>Each finding shows the rows from a clean run, then the rows from the run that went wrong. To see the messages behind a finding, add <code>-- --case</code> and its ID.</p>
+<p>Each finding shows the rows from a clean run, then the rows from the run that went wrong.</p>
+<p>Add <code>-- --case</code> and a finding’s ID to see the messages behind it.</p>
 <h2 id="fix">Fix the bugs</h2>
 <p>Edit <code>server.mjs</code> in that directory, and run the command again. You’re done when there are no findings, including the one for review.</p>
 <details><summary>Show the solution</summary>${renderRoutes("solution.mjs")}</details>
