@@ -5,7 +5,7 @@ import type { Attempt, Bench, Script, Tools } from "./bench.ts";
 import type { Call } from "./calls.ts";
 import { isDenied, isSuccess } from "./client.ts";
 import { describeChanges } from "./describe-changes.ts";
-import { differ, Normalizer } from "./effects.ts";
+import { differ, listTables, Normalizer } from "./effects.ts";
 import type { Effect } from "./effects.ts";
 import type { Plan, Response, Step } from "./types.ts";
 
@@ -62,7 +62,7 @@ export class References {
   }
 
   /** Runs the request on a fresh service, and then watches that service while it's idle. */
-  async begin(step: Step): Promise<Reference> {
+  async begin(step: Step, canStartOver = true): Promise<Reference> {
     let attempt = await this.#send([step], true);
     if (isDenied(readValue(attempt).responses[0]!)) {
       this.#expiring = step;
@@ -83,7 +83,14 @@ export class References {
       if (!this.normalizer.ignoredTables.has(table)) this.backgroundTables.add(table);
       this.normalizer.ignoredTables.add(table);
     }
-    return this.repeat([step], first);
+    await this.repeat([step], first);
+    // Findings come from later starts. The very first one may differ, for example by creating a key file.
+    const restarted = readValue(await this.#send([step], true));
+    const changes = differ(this.normalizer.apply(first.effect), this.normalizer.apply(restarted.effect));
+    if (changes.length === 0) return first;
+    if (canStartOver) return this.begin(step, false);
+    const tables = listTables(changes).join(", ");
+    throw new NoVerdictError(`its changes to ${tables} differ with each start. Leave them out with --ignore TABLE.`);
   }
 
   /** Sends requests one after another. */

@@ -54,7 +54,7 @@ describe("without a database", { timeout: 290_000 }, () => {
 
   it("gets through a quirky startup and sign-in, and waits for late work", async () => {
     const signIn = `# @setup\n# @name login\n${post("login")}# @setup\n${post("{{login.response.body.$.next}}")}`;
-    const given = { "requests.http": signIn + post("late"), ".env.example": "CALIBRATE=1\nTRACE=1" };
+    const given = { "requests.http": signIn + post("first", "late"), ".env.example": "CALIBRATE=1\nTRACE=1" };
     const { exitCode, stdout } = await probe("quirky", given, quirky);
     expect(stdout).toContain("Not available at startup: git log -1, git describe, .pm2/interactor.sock");
     expect(exitCode, stdout).toBe(0);
@@ -63,6 +63,7 @@ describe("without a database", { timeout: 290_000 }, () => {
   it.each([
     ["command", { ".env.example": "COMMAND=ffmpeg -version" }, "add --ignore ffmpeg"],
     ["protocol", { ".env.example": "BINARY=1" }, "a protocol other than HTTP/1 on port 7000"],
+    ["starts", { "requests.http": post("starts") }, "differ with each start"],
     ["rejected", { "requests.http": `# @setup\n${post("login", "late")}` }, 'POST /login got "403"'],
   ])("has no verdict if the setup is incomplete: %s", async (name, given, reason) => {
     const { exitCode, stdout } = await probe(name, { "requests.http": post("late"), ...given }, quirky);

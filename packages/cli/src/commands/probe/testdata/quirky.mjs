@@ -1,6 +1,7 @@
 // Does what real services and their dependencies do at startup, and has no database.
 import { exec, execSync } from "node:child_process";
 import channels from "node:diagnostics_channel";
+import { appendFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { connect } from "node:net";
 import { promisify } from "node:util";
@@ -25,7 +26,10 @@ if (process.env.TRACE)
 
 const send = (url, options) => fetch(url, { method: "POST", ...options }).then((response) => (response.ok ? response : Promise.reject(new Error("503"))));
 const post = (url, body) => send(url, { body, headers: { "idempotency-key": "1" } });
+appendFileSync("starts", ".");
 const routes = {
+  "/first": () => post("http://ledger.example/", String(statSync("starts").size === 1)),
+  "/starts": () => post("http://ledger.example/", String(statSync("starts").size)),
   "/login": (response) => response.writeHead(403).write('{"next":"terms"}'),
   "/mail": () => void connect(587, "mail.example").on("error", console.error).resume().write("RCPT TO:<a@b>\r\nDATA\r\nSubject: Hi\r\n.\r\n"),
   "/terms": () => {},
