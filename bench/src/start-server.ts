@@ -28,7 +28,8 @@ export async function startServer(
   const args = [...serverFlags, serverProgram, "--port", port, ...extraArgs];
   const isPinned = oneCore && existsSync(taskset);
   const child = spawn(isPinned ? taskset : process.execPath, isPinned ? ["-c", "0", process.execPath, ...args] : args, {
-    env: { ...serverEnvironment, ...process.env, ...environment },
+    // The server rejects settings that it doesn't know, and this one is for another benchmark.
+    env: { ...serverEnvironment, ...process.env, FIELDBOOK_ELLE: undefined, ...environment },
     stdio: ["ignore", "ignore", "inherit"],
   });
   const url = `http://127.0.0.1:${port}`;
