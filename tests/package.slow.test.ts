@@ -84,6 +84,12 @@ it("is one small package with no dependencies", () => {
   expect(statSync(archive).size).toBeLessThan(2_500_000);
 });
 
+it("has the notices of the libraries that it bundles", () => {
+  const notices = readFileSync(join(dir, "node_modules", "fieldbook", "THIRD-PARTY-LICENSES.txt"), "utf8");
+  expect(notices).toMatch(/^pg [\d.]+ \(MIT\)\n\nMIT License\n\nCopyright/m);
+  expect(notices).toMatch(/^commander \d/m);
+});
+
 it("answers a question offline, and prints the section", () => {
   const search = runFieldbook("docs", "when should a service shed load", "--json");
   const { results } = JSON.parse(search.out) as { results: { id: string }[] };

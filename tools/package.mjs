@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { formatBundledLicenses } from "./bundled-licenses.mjs";
 import { copyLinkedFiles } from "./linked-files.mjs";
 import { binPath, repoPath, pinnedNode } from "./paths.mjs";
 import { runProgram } from "./run-program.mjs";
@@ -205,8 +206,15 @@ async function bundle() {
       },
     ],
   });
-  await engine.write({ ...output, sourcemap: true, sourcemapExcludeSources: true, chunkFileNames: "shared-[name].js" });
+  const written = await engine.write({
+    ...output,
+    sourcemap: true,
+    sourcemapExcludeSources: true,
+    chunkFileNames: "shared-[name].js",
+  });
   await engine.close();
+  const modules = written.output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
+  fs.writeFileSync(repoPath("dist", "THIRD-PARTY-LICENSES.txt"), formatBundledLicenses(modules));
   // Inside Jest's sandbox, `fieldbook/sim` is the copy that the environment loaded outside it.
   const names = ["simulate", "postgres", "redis", "NoVerdictError", "SimulationFailure"];
   const lines = names.map((name) => `exports.${name} = globalThis[Symbol.for("fieldbook.sim")].${name};\n`);
