@@ -12,7 +12,7 @@ const redisRead =
 export const connectionOf = ({ id }: Message): string => id.slice(0, id.lastIndexOf("/"));
 const routeOf = ({ id }: Message): string => id.slice(0, id.lastIndexOf("#"));
 
-/** Guesses whether a request changes something. It only affects the order of the search. */
+/** Guesses whether a request changes something. It orders the search, and tells a form's success from a rejection. */
 export function isWrite(message: Message): boolean {
   const text = describeMessage(message);
   if (text === undefined) return false;
