@@ -39,3 +39,11 @@ it("says which rows come from an earlier run", () => {
     "From version V (commit `one`) on D: a.\n\nFrom version V (commit `two`) on D: b.",
   );
 });
+
+it("drops a missing benchmark or peer once it's been measured", () => {
+  const ours = { median: 1, min: 1, max: 1 };
+  const row = { bench: "check", says: "", unit: "s", ours, peer: { name: "Elle", measured: ours } };
+  const missing = ["check: It crashed.", "Elle, because it isn't installed.", "server: It didn't start."];
+  const merged = mergeResults({ ...results, missing }, { ...results, rows: [row], missing: [] }, []);
+  expect(merged.missing).toEqual(["server: It didn't start."]);
+});

@@ -77,10 +77,13 @@ export function mergeResults(stored: Results, partial: Results, order: readonly 
   const rerun = new Set(partial.rows.map(({ bench }) => bench));
   const retained = stored.rows.filter(({ bench }) => !rerun.has(bench));
   const storedRun = `version ${stored.version} (commit \`${stored.commit}\`) on ${stored.date}`;
+  // A reason starts with the name of the benchmark or peer that wasn't measured.
+  const measured = new Set([...rerun, ...partial.rows.map(({ peer }) => peer?.name)]);
+  const stillMissing = stored.missing.filter((reason) => !measured.has(reason.split(/[:,]/)[0]));
   return {
     ...partial,
     rows: [...partial.rows, ...retained].toSorted((a, b) => order.indexOf(a.bench) - order.indexOf(b.bench)),
-    missing: [...new Set([...partial.missing, ...(retained.length > 0 ? stored.missing : [])])],
+    missing: [...new Set([...partial.missing, ...(retained.length > 0 ? stillMissing : [])])],
     earlier: Object.fromEntries(retained.map(({ bench }) => [bench, stored.earlier?.[bench] ?? storedRun])),
   };
 }
