@@ -170,10 +170,10 @@ function listOverlaps(references: References, race: Race): Case[] {
       const run = { responses, effect: await tools.settle(), held: await tools.countHeld() };
       return (isWarm) => {
         const usual = race.orders.flatMap((order) => order.responses.map(({ status }) => status));
-        const turnedAway = responses.find(
+        const rejected = responses.find(
           (response) => (isDenied(response) || response.status === 429) && !usual.includes(response.status),
         );
-        if (isWarm ? turnedAway || !responses.some(isSuccess) : isStalled && turnedAway?.status === 401)
+        if (isWarm ? rejected || !responses.some(isSuccess) : isStalled && rejected?.status === 401)
           throw new NoVerdictError(
             "a request was rejected before it could race. Use --env to make sessions last longer.",
           );
