@@ -22,9 +22,11 @@ class FieldbookGuess extends HTMLElement {
     const showSlider = (): void => showValues(this, [slider], { [slider.parameter]: input.valueAsNumber });
     const reveal = (): void => {
       if (guessed === undefined || "answered" in this.dataset) return;
-      this.dataset["answered"] = "";
+      const stepsOff = Math.round(Math.abs(guessed - answer) / slider.step);
+      const describeMiss = stepsOff === 1 ? uiText.guess.close : uiText.guess.guessed;
+      this.dataset["answered"] = stepsOff === 0 ? "right" : "wrong";
       details.open = true;
-      status.textContent = guessed === answer ? uiText.guess.exact : uiText.guess.guessed(formatValue(slider, guessed));
+      status.textContent = stepsOff === 0 ? uiText.guess.exact : describeMiss(formatValue(slider, guessed));
       this.querySelector(`[data-value="${guessed}"]`)?.toggleAttribute("data-guessed", true);
     };
     showSlider();

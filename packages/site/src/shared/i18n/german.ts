@@ -165,14 +165,20 @@ export const german: UiText = {
     failed: (reason) =>
       `Die Karte lässt sich nicht zeichnen. Beginnen Sie neu oder laden Sie die Seite neu. (${reason})`,
   },
+  challenge: {
+    button: "Jemanden herausfordern",
+    copied: "Ergebnis und Link wurden kopiert.",
+    copyManually: "Zum Kopieren:",
+  },
   guess: {
     label: "Ihre Schätzung",
     check: "Schätzung prüfen",
     run: "Schätzung ausprobieren",
     running: "Die Antwort erscheint, wenn Ihr Lauf zu Ende ist.",
     showAnswer: "Die Antwort",
-    exact: "Das war Ihre Schätzung.",
-    guessed: (value) => `Sie haben ${value} geschätzt.`,
+    exact: "✓ Richtig.",
+    close: (value) => `Knapp daneben. Sie haben ${value} geschätzt.`,
+    guessed: (value) => `Leider nicht. Sie haben ${value} geschätzt.`,
     basis: (runs) => (runs === 1 ? "Ein Lauf pro Balken." : `${runs} Läufe pro Balken.`),
   },
   myService: "Mein Dienst",
