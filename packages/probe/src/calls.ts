@@ -25,7 +25,7 @@ export interface Call extends Outgoing {
 }
 
 function readHead({ decoded, text }: Outgoing): [verb: string, head: string] {
-  if (decoded.kind === "postgres")
+  if ("statements" in decoded)
     return [decoded.statements[0]!.verb, decoded.statements.map(({ sql }) => sql).join("; ")];
   if (decoded.kind === "http") return [decoded.method, `${decoded.method} ${decoded.url}`];
   // Opaque bytes have nothing but their summary to go by.
@@ -48,7 +48,7 @@ export class CallLog {
     const context = verb === "commit" ? ` after ${this.findLast(connection)?.label}` : "";
     const label = `${to}: ${head.replaceAll(/'[^']*'|[\w-]+/g, (word) => (/['\d]/.test(word) ? "?" : word))}${context}`;
     const nth = this.#counts.get(label) ?? 0;
-    const mayLock = decoded.kind === "postgres" && decoded.statements.some(({ sql, locksRows }) => locksRows || !sql);
+    const mayLock = "statements" in decoded && decoded.statements.some(({ sql, locksRows }) => locksRows || !sql);
     const call = { ...outgoing, label, nth, verb, isWrite: decoded.isWrite || mayLock };
     this.#counts.set(label, nth + 1);
     this.#lastCalls.set(connection, call);
@@ -65,14 +65,12 @@ export const isHttp = ({ decoded }: Call): boolean => decoded.kind === "http" ||
 
 /** Whether the call makes a change that survives the service's death. A write inside a transaction doesn't. */
 export const isDurable = ({ decoded, commits }: Call): boolean =>
-  decoded.kind === "postgres"
-    ? commits > 0 || decoded.statements.some(({ verb }) => verb === "commit")
-    : decoded.isWrite;
+  "statements" in decoded ? commits > 0 || decoded.statements.some(({ verb }) => verb === "commit") : decoded.isWrite;
 
 /** Whether the call names a table, a Redis key prefix, or an outside host as the target of a write. */
 export function writesTo({ to, decoded }: Call, table: string): boolean {
   const name = table.split(/[.:]/).at(-1)!;
-  if (decoded.kind === "postgres") return decoded.statements.some(({ targets }) => targets.includes(name));
+  if ("statements" in decoded) return decoded.statements.some(({ targets }) => targets.includes(name));
   if (decoded.kind !== "redis") return decoded.isWrite && to === table;
   return decoded.commands.some(({ isWrite, args }) => isWrite && args.some((arg) => arg.split(":").includes(name)));
 }
@@ -80,7 +78,7 @@ export function writesTo({ to, decoded }: Call, table: string): boolean {
 /** Whether the call may read or write a table, a Redis key, or an outside host. */
 export function mayTouch({ to, decoded }: Call, table: string): boolean {
   if (decoded.kind === "redis") return table.startsWith("redis:");
-  if (decoded.kind !== "postgres") return to === table;
+  if (!("statements" in decoded)) return to === table;
   const name = table.split(".").at(-1)!.toLowerCase();
   return decoded.statements.some(({ sql }) => sql === "" || sql.toLowerCase().includes(name));
 }

@@ -5,9 +5,18 @@ import type { Response, Step } from "./types.ts";
 /** The time after which a request counts as hung. */
 export const hangMs = 120_000;
 
+export function parseBody(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}
+
 export const isSuccess = ({ status }: Response): boolean => typeof status === "number" && status < 400;
 
-export const isDenied = ({ status }: Response): boolean => status === 401 || status === 403;
+/** Laravel responds to a stale CSRF token with a 419. */
+export const isDenied = ({ status }: Response): boolean => status === 401 || status === 403 || status === 419;
 
 /** Whether the service failed instead of rejecting the request. A 503 asks the client to try again, so it's a rejection. */
 export const isServerError = ({ status }: Response): boolean =>
@@ -45,12 +54,11 @@ export function describeRejection(
   log: string,
   hint: string,
 ): string {
-  const advice =
-    status === 401 || status === 403
-      ? "Add a sign-in request before it, and use its token or cookie."
-      : Number(status) < 500
-        ? "Fix the request, or add the ones it depends on."
-        : `${hint} Set missing variables with --env FILE, and replace a stub with --fake.`;
+  const advice = isDenied({ status })
+    ? "Add a sign-in request before it, and use its token or cookie. A form may also need {{NAME.response.form.FIELD}}."
+    : Number(status) < 500
+      ? "Fix the request, or add the ones it depends on."
+      : `${hint} Set missing variables with --env FILE, and replace a stub with --fake.`;
   const output = log.trim() === "" || Number(status) < 500 ? "" : `\nThe service's output ends with:\n${tail(log)}`;
   const sent = request === undefined ? "" : `\nThe request was:\n${request}`;
   return `${route} got "${status}" with no faults: ${JSON.stringify(body ?? "").slice(0, 300)}${sent}${output}\n${advice}`;

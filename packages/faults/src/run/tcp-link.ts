@@ -1,8 +1,8 @@
 import type { ProxyConnection } from "@fieldbook/harness";
 import { TcpProxy } from "@fieldbook/harness";
+import { CommitDetector } from "@fieldbook/harness/traffic";
 import type { Address } from "../config/config.ts";
 import type { CallRecord } from "../records.ts";
-import { CommitDetector } from "./commits.ts";
 import type { Link } from "./link.ts";
 import { endCall, passThrough } from "./link.ts";
 

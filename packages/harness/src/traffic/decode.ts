@@ -2,7 +2,7 @@
 import { isSafeMethod } from "./http.ts";
 import { frameType, splitFrames } from "./postgres-wire.ts";
 import { splitCommands } from "./redis-wire.ts";
-import { blankQuoted, mayWrite, quoted, splitStatements } from "./sql-text.ts";
+import { blankQuoted, mayWrite, quoted, splitStatements, standardizeMysql } from "./sql-text.ts";
 
 interface SqlStatement {
   /** The statement without its comments. It's empty for a prepared statement whose SQL wasn't seen. */
@@ -23,7 +23,7 @@ interface RedisCommand {
 }
 
 export type DecodedCall = { readonly isWrite: boolean } & (
-  | { readonly kind: "postgres"; readonly statements: readonly SqlStatement[] }
+  | { readonly kind: "postgres" | "mysql"; readonly statements: readonly SqlStatement[] }
   | { readonly kind: "redis"; readonly commands: readonly RedisCommand[] }
   | { readonly kind: "http"; readonly method: string; readonly url: string }
   /** The rest of a streamed body, or another protocol. It counts as a write, because it may be one. */
@@ -43,7 +43,7 @@ const redisReads = new Set(
   ping auth select subscribe psubscribe`.split(/\s+/),
 );
 const redisHandshake = new Set(["hello", "info", "client"]);
-const writeTarget = /\b(?:into|update|delete\s+from|truncate(?:\s+table)?)\s+(?:only\s+)?([\w."-]+)/gi;
+const writeTarget = /\b(?:into|update|delete\s+from|truncate(?:\s+table)?)\s+(?:(?:only|ignore)\s+)?([\w."-]+)/gi;
 
 function decodeStatement(text: string): SqlStatement {
   const sql = text.replaceAll(quoted, (part) => (/^[-/]/.test(part) ? " " : part)).trim();
@@ -52,7 +52,7 @@ function decodeStatement(text: string): SqlStatement {
   return {
     sql,
     verb,
-    isWrite: verb === "commit" || verb === "truncate" || mayWrite(sql),
+    isWrite: ["commit", "truncate", "replace"].includes(verb) || mayWrite(sql),
     locksRows: /\bfor\s+(no\s+key\s+)?update\b/i.test(code),
     targets: [...sql.matchAll(writeTarget)].map(([, name]) => name!.split(".").at(-1)!.replaceAll('"', "")),
   };
@@ -69,6 +69,13 @@ function decodePostgres(bytes: Buffer, prepared: PreparedStatements): DecodedCal
   if (statements.length === 0) return undefined;
   const decoded = statements.map(decodeStatement);
   return { kind: "postgres", statements: decoded, isWrite: decoded.some(({ isWrite }) => isWrite) };
+}
+
+/** Decodes the text of a MySQL query. An empty text stands for a prepared statement whose SQL wasn't seen. */
+export function decodeMysql(text: string): Extract<DecodedCall, { statements: unknown }> {
+  const [first = "", ...others] = splitStatements(standardizeMysql(text));
+  const statements = [first, ...others].map(decodeStatement);
+  return { kind: "mysql", statements, isWrite: statements.some(({ isWrite }) => isWrite) };
 }
 
 function decodeRedis(bytes: Buffer): DecodedCall | undefined {

@@ -5,6 +5,18 @@ export const quoted =
 /** Replaces comments and quoted text with spaces, so that positions stay the same. */
 export const blankQuoted = (sql: string): string => sql.replaceAll(quoted, (text) => " ".repeat(text.length));
 
+const mysqlQuoted = /(?:#|--\s)[^\n]*|--|\/\*[^]*?\*\/|`[^`]*`|'[^'\\]*(?:\\[^][^'\\]*)*'|"[^"\\]*(?:\\[^][^"\\]*)*"/g;
+
+/** Rewrites MySQL's comments, strings, and quoted names in standard SQL, so that the other functions can read them. */
+export const standardizeMysql = (sql: string): string =>
+  sql.replaceAll(mysqlQuoted, (text) => {
+    const inner = text.slice(1, -1);
+    if (text.startsWith("`")) return `"${inner.replaceAll('"', '""')}"`;
+    if (/^['"]/.test(text)) return `'${inner.replaceAll(/\\(['"\\])/g, "$1").replaceAll("'", "''")}'`;
+    // Without a space after them, two hyphens are two minus signs.
+    return text === "--" ? "- -" : " ";
+  });
+
 export function splitStatements(sql: string): string[] {
   let start = 0;
   return blankQuoted(sql)
@@ -17,7 +29,7 @@ export function splitStatements(sql: string): string[] {
 
 /** Words that can precede a parenthesis without being a call to a function that writes. */
 const harmlessCalls =
-  /^(select|from|where|and|or|not|in|any|all|as|on|using|join|lateral|over|filter|when|then|else|by|values|array|row|cast|exists|union|count|sum|min|max|avg|now|coalesce|nullif|lower|upper|(to_)?jsonb?(_\w+)?|(array|string)_agg)$/i;
+  /^(select|from|where|and|or|not|in|any|all|as|on|using|join|lateral|over|filter|when|then|else|by|values|array|row|cast|exists|union|count|sum|min|max|avg|now|coalesce|ifnull|concat|found_rows|nullif|lower|upper|(to_)?jsonb?(_\w+)?|(array|string)_agg)$/i;
 
 /** Whether a statement changes data, or calls a function or procedure that could. */
 export function mayWrite(sql: string): boolean {

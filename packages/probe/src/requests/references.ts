@@ -7,6 +7,15 @@ export const responseReference = /\{\{\s*%?([\w-]+)\.response\.([^{}\s]+)\s*\}\}
 export const listReferences = (value: unknown): string[] =>
   [...JSON.stringify(value).matchAll(responseReference)].map(([, name]) => name!);
 
+/** Splits a path such as `form.user[token]` or `cookies.connect.sid`. The name is taken as it's written. */
+export const readPagePath = (path: string): string[] | undefined => /^(form|cookies)\.(.+)/.exec(path)?.slice(1);
+
+/** Lists the names of the earlier requests whose form fields or cookies a text uses. */
+export const listPageReferences = (value: unknown): string[] =>
+  [...JSON.stringify(value).matchAll(responseReference)].flatMap(([, name, path]) =>
+    readPagePath(path!) ? name! : [],
+  );
+
 export const hasReference = (text: string): boolean => text.search(responseReference) >= 0;
 
 /** Percent-encodes a text, and marks its references to be encoded when they're filled in. */

@@ -5,8 +5,9 @@ import { UserError } from "@fieldbook/kernel";
 import { percentEncode, readNamedFile } from "./bytes.ts";
 import { formatTime } from "./dates.ts";
 import { parseDotenv } from "./dotenv.ts";
-import { encodeAroundReferences, parsePath, responseReference, selectText } from "./references.ts";
+import { encodeAroundReferences, parsePath, readPagePath, responseReference, selectText } from "./references.ts";
 import { quote } from "./request.ts";
+import { parseBody } from "../responses.ts";
 import type { Step, Variables } from "../types.ts";
 
 interface Definition {
@@ -20,14 +21,6 @@ const escapes: Variables = { n: "\n", r: "\r", t: "\t" };
 /** Variables that each use the previous one twice grow exponentially, and a file can be included many times. */
 const maxAddedChars = 50_000_000;
 const maxDepth = 100;
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
-}
 
 /** The variables and files that one file of requests can use. Every `index` is a line number that starts at 0. */
 export class Scope {
@@ -63,7 +56,7 @@ export class Scope {
 
   /** Ends the current request, and returns the values that it took from the user's environment. */
   finishRequest({ name, headers, body }: Step): [placeholder: string, value: string][] {
-    if (name !== undefined) this.#requests.set(name, { headers: Object.fromEntries(headers), body: parseJson(body) });
+    if (name !== undefined) this.#requests.set(name, { headers: Object.fromEntries(headers), body: parseBody(body) });
     const secrets = [...this.#secrets];
     this.#values.clear();
     this.#secrets.clear();
@@ -116,7 +109,7 @@ export class Scope {
     if (expression.startsWith("$")) return this.#generate(expression, index);
     const [, name, side, path = ""] = /^([\w-]+)\.(request|response)\.(.*)$/.exec(expression) ?? [];
     if (name === undefined) return this.#readVariable(expression, index);
-    if (/\s/.test(path) || parsePath(path) === undefined)
+    if (/\s/.test(path) || (readPagePath(path) ?? parsePath(path)) === undefined)
       throw new UserError(
         `${this.locate(index)}: ${quote(path)} isn't supported. Use a JSONPath such as body.$.items[0].id, ` +
           "without XPath, filters, slices, or spaces.",

@@ -1,7 +1,7 @@
 // Turns a step into the request that's sent, and prints that request.
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { hasRawBytes, percentEncode, toBytes } from "./bytes.ts";
-import { hasReference, responseReference } from "./references.ts";
+import { hasReference, readPagePath, responseReference } from "./references.ts";
 import type { SendOptions } from "./request.ts";
 import { stripOrigin } from "./url.ts";
 import type { Response, Step, Variables } from "../types.ts";
@@ -28,17 +28,21 @@ export interface Sender {
 }
 
 export function toWire(step: Step & SendOptions, { host, cookies, lookUp }: Sender): WireRequest {
-  const fill = (text: string): string =>
+  const fill = (text: string, isForm = false): string =>
     text.replaceAll(responseReference, (reference, name: string, path: string) => {
       const value = lookUp(name, path, reference);
-      return /^\{\{\s*%/.test(reference) ? percentEncode(value) : value;
+      // A browser encodes a page's values, and a Base64 token breaks otherwise.
+      return /^\{\{\s*%/.test(reference) || (isForm && readPagePath(path)) ? percentEncode(value) : value;
     });
   const fillHeader = (name: string, value: string): string =>
     // Credentials from a response can only be encoded now. Base64 has no colon.
     name === "authorization" && hasReference(value)
       ? fill(value).replace(/(?<=^Basic )[^:]*:.*/is, (credentials) => toBytes(credentials).toString("base64"))
       : fill(value);
-  const body = fill(step.body);
+  const body = fill(
+    step.body,
+    step.headers.some(([name, value]) => name === "content-type" && /urlencoded/i.test(value)),
+  );
   // Every real client sends a user agent and an Accept header, and some services rely on that.
   const headers = new Map(Object.entries({ host, "user-agent": "fieldbook-probe", accept: "*/*" }));
   if (cookies !== "" && step.skipsCookieJar !== true) headers.set("cookie", cookies);

@@ -1,5 +1,5 @@
 // Runs scripts against the service, starting from the state that the earlier requests left.
-import { describeRejection, isDenied, isSuccess, listReferences, subtractRows } from "@fieldbook/probe";
+import { Client, describeRejection, hangMs, subtractRows } from "@fieldbook/probe";
 import type { Attempt, Effect, Plan, Row, Script, Session, Step, Tools, Trap, Watch } from "@fieldbook/probe";
 import type { Database, PostgresDatabase, Sim } from "../api.ts";
 import { abandon, active } from "../context.ts";
@@ -7,8 +7,7 @@ import { NoVerdictError } from "../errors.ts";
 import { readSettings } from "../options.ts";
 import type { SimWorld } from "../world/sim-world.ts";
 import { WarmSession } from "../world/warm-session.ts";
-import { Client } from "./client.ts";
-import type { OutsideServices } from "./outside-services.ts";
+import type { SimulatedOutside } from "./simulated-outside.ts";
 import { killService, listInstances, listProcesses, resetClients, startService } from "./processes.ts";
 import { draw, findCrash, readReason } from "./run-results.ts";
 import { countHeld, readKeyColumns, readPostgres, readRedis, skipIds } from "./stores.ts";
@@ -23,7 +22,7 @@ const settings = readSettings({ timeLimit: 3_600_000 });
 export interface Dependencies {
   readonly postgres: PostgresDatabase | undefined;
   readonly redis: Database | undefined;
-  readonly outside: OutsideServices;
+  readonly outside: SimulatedOutside;
   /** Filled in once the service has started, because it may create its own tables. */
   readonly keyColumns: Map<string, readonly string[]>;
 }
@@ -40,10 +39,6 @@ const compare = (before: readonly Row[], after: readonly Row[]): Effect => ({
 
 /** The service tried to reach a database that has to be started first. */
 export class MissingDatabase extends Error {}
-
-/** Whether a later setup request uses this one's response. A sign-in flow may return its next step in a 4xx. */
-const isContinued = ({ role, name = "" }: Step, steps: readonly Step[]): boolean =>
-  role === "setup" && listReferences(steps.filter((step) => step.role === "setup")).includes(name);
 
 export class Bench implements Session {
   readonly #plan: Plan;
@@ -132,13 +127,11 @@ export class Bench implements Session {
     const progress = setInterval(() => world.scheduler.restartLimits(), 500);
     const port = await this.#launch(sim, world);
     const secrets = listProcesses(world).flatMap(({ proc }) => Object.values(proc.env).map(String));
-    const client = new Client(port, secrets);
+    const client = new Client({ host: "app", port, secrets, hangMs });
     await sim.setup(async () => {
       for (const step of this.#earlier) {
-        let response = await client.send(step);
-        if (isDenied(response) && client.hasCredentials(step) && !isContinued(step, steps))
-          response = await client.signIn(step).then(() => client.send(step));
-        if (!isSuccess(response) && !(Number(response.status) < 500 && isContinued(step, steps)))
+        const { response, isAccepted } = await client.sendEarlier(step, steps);
+        if (!isAccepted)
           throw abandon(
             new NoVerdictError(
               describeRejection(
@@ -151,7 +144,6 @@ export class Bench implements Session {
               ),
             ),
           );
-        client.remember(step, response);
         await sim.sleep(8000);
       }
     });
@@ -193,9 +185,10 @@ export class Bench implements Session {
     return {
       instances: listInstances(world, port).length,
       sleep: (ms) => sim.sleep(ms),
-      send: (target) => client.send(target, target.instance ? listInstances(world, port)[target.instance] : "app"),
+      send: (target) =>
+        client.send(target, target.instance ? { host: listInstances(world, port)[target.instance] } : {}),
       async abandon(step) {
-        void client.send(step, "app", true);
+        void client.send(step, { isCutOff: true });
         await sim.sleep(abandonMs);
         resetClients(world);
       },

@@ -1,4 +1,6 @@
+import { parseRequests } from "@fieldbook/probe";
 import { expect, it } from "vitest";
+import { epochMs } from "../internals/clocks.ts";
 import { redirectDatabases } from "./environment.ts";
 
 it.each([
@@ -14,4 +16,8 @@ it.each([
 it("doesn't take a word that ends in PORT or PASS for a Redis setting", () => {
   const env = { REDIS_TRANSPORT: "tcp", REDIS_CACHE_BYPASS: "1", REDISPORT: "1", REDIS_CACHE_PASS: "secret" };
   expect(redirectDatabases(env, "postgres://app@db/app")).toEqual({ REDISPORT: "6379", REDIS_CACHE_PASS: "" });
+});
+
+it("takes {{$timestamp}} from the simulator's clock", () => {
+  expect(parseRequests("POST /a\n\n{{$timestamp}}", "requests.http")[0]!.body).toBe(String(epochMs / 1000));
 });

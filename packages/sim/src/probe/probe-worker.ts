@@ -1,13 +1,10 @@
 // The process that runs the simulator, which patches Node's globals as it loads.
 import { assertUsable } from "../internals/install.ts";
-import { resolve } from "node:path";
-import { pathToFileURL } from "node:url";
 import type { Database, PostgresDatabase } from "../api.ts";
 import { outside } from "../context.ts";
 import { startPostgres } from "../databases/postgres-setup.ts";
 import { startRedis } from "../databases/redis-setup.ts";
 import { isPortable } from "../databases/launch.ts";
-import { messageOf, NoVerdictError } from "../errors.ts";
 import { interceptExit } from "../internals/process.ts";
 import { watchForStalls } from "../internals/stall-watchdog.ts";
 import { createBackend } from "./backend.ts";
@@ -16,36 +13,21 @@ import { installChildren } from "./children.ts";
 import { dropDatagrams } from "./datagrams.ts";
 import { answerLookups } from "./lookups.ts";
 import { runMigration } from "./migrate.ts";
-import { OutsideServices } from "./outside-services.ts";
-import type { Fake, Fakes } from "./outside-services.ts";
+import { SimulatedOutside } from "./simulated-outside.ts";
 import { readReason } from "./run-results.ts";
 import { seedLateExtensions } from "./stores.ts";
 import { isolateTracers } from "./telemetry.ts";
-import { explore } from "@fieldbook/probe";
+import { explore, loadFakes } from "@fieldbook/probe";
 import type { Plan, Result, WorkerMessage } from "@fieldbook/probe";
 
 const report = (message: WorkerMessage): Promise<unknown> => new Promise((done) => process.send!(message, done));
-
-async function loadFakes({ fakes, cwd }: Plan): Promise<Fakes> {
-  const loaded = new Map<string, () => Fake>();
-  for (const [host, file] of Object.entries(fakes)) {
-    const exports = (await import(pathToFileURL(resolve(cwd, file)).href).catch((error: unknown) => {
-      throw new NoVerdictError(`--fake: ${file} can't be loaded: ${messageOf(error)}`);
-    })) as Record<string, unknown>;
-    const create = exports["createFake"] ?? exports["default"];
-    if (typeof create !== "function")
-      throw new NoVerdictError(`--fake: ${file} has to export createFake(), which returns an http.Server.`);
-    loaded.set(host, create as () => Fake);
-  }
-  return loaded;
-}
 
 async function probe(plan: Plan): Promise<Result> {
   assertUsable();
   interceptExit();
   const { migrate, cwd } = plan;
   const schema = [seedLateExtensions, ...(plan.schema === undefined ? [] : [plan.schema])];
-  const services = new OutsideServices(await loadFakes(plan));
+  const services = new SimulatedOutside(await loadFakes(plan));
   const { wanted } = services.router;
   if (plan.postgres) wanted.add("db");
   if (plan.redis) wanted.add("redis");

@@ -4,7 +4,7 @@ import { NoVerdictError } from "../errors.ts";
 import type { Host, Listener } from "../model.ts";
 import type { SimWorld } from "../world/sim-world.ts";
 import { listProcesses } from "./processes.ts";
-import { smtpHost, smtpPorts } from "./smtp.ts";
+import { smtpHost, smtpPorts } from "@fieldbook/probe";
 
 export type DatabaseHost = "db" | "redis";
 

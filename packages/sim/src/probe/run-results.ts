@@ -1,4 +1,5 @@
 // Translates the simulator's results into the probe's terms.
+import { NoVerdict } from "@fieldbook/probe";
 import type { Plan } from "@fieldbook/probe";
 import { NoVerdictError } from "../errors.ts";
 import type { RunResult } from "../model.ts";
@@ -6,6 +7,7 @@ import { drawDiagram } from "../report/diagram.ts";
 
 /** Returns the reason for no verdict, in this command's terms. Any other error is thrown again. */
 export function readReason(error: unknown, { schemaHint }: Plan): string {
+  if (error instanceof NoVerdict) return error.message;
   if (!(error instanceof NoVerdictError)) throw error;
   const advice = `Set missing variables with --env FILE, and pass arguments after --. ${schemaHint}`;
   const frames =

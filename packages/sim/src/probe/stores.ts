@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import type { PostgresDatabase } from "../api.ts";
 import { encode, send } from "../databases/redis-wire.ts";
 import { NoVerdictError } from "../errors.ts";
-import { parseBody } from "./client.ts";
+import { parseBody } from "@fieldbook/probe";
 import type { Row } from "@fieldbook/probe";
 
 const listTables = `select format('select %L as name, to_json(t.*)::text as fields from only %s t',

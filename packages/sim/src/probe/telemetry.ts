@@ -4,10 +4,6 @@ import { currentProcess } from "../context.ts";
 import { patch } from "../internals/patch.ts";
 import type { Callable } from "../internals/patch.ts";
 
-/** Recognizes Sentry and OpenTelemetry by their paths and clients. They're meant to differ after a fault. */
-export const isTelemetry = (url: string, userAgent = ""): boolean =>
-  /\/api\/\d+\/envelope\//.test(url) || userAgent.includes("OTel-OTLP-Exporter");
-
 /** A tracer would otherwise trace the stub that receives its reports, and so report forever. */
 export function isolateTracers(): void {
   const filters = new WeakMap<Callable, Callable>();

@@ -1,12 +1,10 @@
 // Decodes the service's messages as they're sent, and springs a trap with one of the simulator's faults.
 import { decodeCall, readSqlState } from "@fieldbook/harness/traffic";
-import { CallLog } from "@fieldbook/probe";
+import { CallLog, endsMail, isTelemetry, smtpHost } from "@fieldbook/probe";
 import type { Action, Outgoing, Trap, Watch } from "@fieldbook/probe";
 import type { FaultEffect, Message } from "../model.ts";
 import { describeMessage, toPlainText } from "../report/describe-message.ts";
 import type { SimWorld } from "../world/sim-world.ts";
-import { smtpHost } from "./smtp.ts";
-import { isTelemetry } from "./telemetry.ts";
 
 /** Code takes no virtual time, so this is enough for a rival's round trips, and shorter than most timeouts. */
 const holdMs = 500;
@@ -49,7 +47,7 @@ export class Decoder {
     const { to, segment, protocol, commits } = message;
     if (typeof segment === "string") return undefined;
     if (to === smtpHost) {
-      const isSent = /(^|\n)\.\r\n$/.test(segment.toString());
+      const isSent = endsMail(segment.toString());
       return isSent ? { to, commits, text: "(email)", decoded: { kind: "mail", isWrite: true } } : undefined;
     }
     const keyOf = (name: string): string => `${connectionOf(message)} ${name}`;

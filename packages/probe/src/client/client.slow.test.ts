@@ -8,9 +8,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { promisify } from "node:util";
-import { describeRejection, parseRequests } from "@fieldbook/probe";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { epochMs } from "../internals/clocks.ts";
+import { parseRequests } from "../requests/requests-file.ts";
+import { describeRejection } from "../responses.ts";
 import { Client } from "./client.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "fieldbook-curl-"));
@@ -91,7 +91,7 @@ describe.skipIf(spawnSync("curl", ["--version"]).status !== 0)("the client (need
         cwd: dir,
         env: { PATH: process.env["PATH"], CURL_HOME: dir, HOME: dir },
       });
-      await new Client(port, []).send(parse(command)[0]!, "127.0.0.1");
+      await new Client({ port }).send(parse(command)[0]!);
       expect(received).toHaveLength(2);
       expect(received[1]).toBe(received[0]);
     },
@@ -102,14 +102,10 @@ it("prints a rejected request as it was sent", async () => {
   const [login, guest, order] = parse(
     "# @name a\nGET /\n###\n# @no-cookie-jar\nGET /\n###\nPOST /rejected\n\n{{a.response.status}}",
   );
-  const client = new Client(port, []);
-  client.remember(guest!, await client.send(guest!, "127.0.0.1"));
+  const client = new Client({ port });
+  client.remember(guest!, await client.send(guest!));
   expect(client.hasCredentials(guest!)).toBe(false);
-  client.remember(login!, await client.send(login!, "127.0.0.1"));
-  const message = describeRejection(order!, await client.send(order!, "127.0.0.1"), "", "");
+  client.remember(login!, await client.send(login!));
+  const message = describeRejection(order!, await client.send(order!), "", "");
   expect(message).toMatch(/The request was:\n {2}POST \/rejected\n.*cookie: sid=1.*\n\n {2}200\nFix the request/s);
-});
-
-it("takes {{$timestamp}} from the simulator's clock", () => {
-  expect(parse("POST /a\n\n{{$timestamp}}")[0]!.body).toBe(String(epochMs / 1000));
 });

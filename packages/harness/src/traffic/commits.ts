@@ -1,8 +1,11 @@
+import { decodeMysql } from "./decode.ts";
+import { readQuery, splitPackets } from "./mysql-wire.ts";
+import { buildFrame } from "./postgres-wire.ts";
+
 /** PostgreSQL's `CommandComplete`. The reply is matched because a prepared COMMIT has no text in the request. */
-const postgresReply = Buffer.from("C\0\0\0\u000BCOMMIT\0", "latin1");
-/** MySQL's `COM_QUERY` packet, which newer clients send with an empty list of attributes. */
-const mysqlQuery = /^.\0\0\0\u0003(?:\0\u0001)?commit;?$/is;
-const maxQuerySize = 16;
+const postgresReply = buildFrame("C", "COMMIT\0");
+/** Leaves room for a tracer's comment, without decoding every large write. */
+const maxQuerySize = 1024;
 
 /** Spots the replies to COMMIT on one unencrypted PostgreSQL or MySQL connection. */
 export class CommitDetector {
@@ -11,7 +14,9 @@ export class CommitDetector {
   #tail: Buffer = Buffer.alloc(0);
 
   recordRequest(chunk: Buffer): void {
-    this.#isCommitting = chunk.length <= maxQuerySize && mysqlQuery.test(chunk.toString("latin1"));
+    const [packet] = chunk.length <= maxQuerySize ? splitPackets(chunk).packets : [];
+    const sql = packet && readQuery(packet);
+    this.#isCommitting = sql !== undefined && decodeMysql(sql).statements[0]!.verb === "commit";
   }
 
   /** Returns whether the chunk tells the client that its transaction committed. */

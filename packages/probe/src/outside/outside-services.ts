@@ -1,47 +1,21 @@
-import { createServer } from "node:http";
-import type { IncomingMessage, Server, ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { findIdempotencyKey, isSafeMethod } from "@fieldbook/harness/traffic";
-import type { Sim } from "../api.ts";
-import { NoVerdictError } from "../errors.ts";
-import type { SimWorld } from "../world/sim-world.ts";
-import { Absences } from "./absences.ts";
-import { parseBody } from "./client.ts";
-import type { Row } from "@fieldbook/probe";
-import { Router } from "./router.ts";
-import { createMailServer, smtpHost } from "./smtp.ts";
+import type { Row } from "../data/effects.ts";
+import { parseBody } from "../responses.ts";
+import { readRows } from "./fakes.ts";
+import type { Fake, Fakes } from "./fakes.ts";
+import { smtpHost } from "./smtp.ts";
+import type { Mail } from "./smtp.ts";
 import { isTelemetry } from "./telemetry.ts";
-
-/** `readState` returns the fake's own data, which is then compared in place of the calls that it accepts. */
-export type Fake = Server & { readonly readState?: () => unknown };
-export type Fakes = ReadonlyMap<string, () => Fake>;
-
-/** Makes one row of each item in the state's lists, maps, and sets, and of each other value. */
-function readRows(host: string, fake: Fake): Row[] {
-  const state = fake.readState!();
-  if (typeof state !== "object" || state === null || state instanceof Promise)
-    throw new NoVerdictError(
-      `--fake ${host}: readState() has to return an object, such as { charges }, without awaiting.`,
-    );
-  const isCollection = (value: unknown): value is { values(): Iterable<unknown> } =>
-    Array.isArray(value) || value instanceof Map || value instanceof Set;
-  return Object.entries(isCollection(state) ? { items: state } : state).flatMap(([name, value]) =>
-    (isCollection(value) ? [...value.values()] : [value]).map(
-      // The copy keeps the fake's later changes out of this snapshot.
-      (item: unknown): Row => [host, JSON.parse(JSON.stringify({ [name]: item })) as Row[1]],
-    ),
-  );
-}
 
 const parseForm = (text: string): Row[1] => Object.fromEntries(new URLSearchParams(text));
 const unavailable = JSON.stringify({ error: { message: "Service unavailable" } });
 
 /** Stands in for everything that the service connects to, and records the writes that HTTP and mail servers accept. */
 export class OutsideServices {
-  readonly router = new Router();
   readonly stubbed = new Set<string>();
   /** Every host whose calls or state are compared. */
   readonly hosts = new Set([smtpHost]);
-  readonly absences = new Absences();
   /** The IDs that fakes gave to new objects, such as `pi_1`. Those from earlier requests are ordinary data. */
   readonly issuedIds = new Set<string>();
   /** The method and URL of a call that gets a 503, once. */
@@ -75,26 +49,12 @@ export class OutsideServices {
     };
   }
 
-  async start(sim: Sim, world: SimWorld): Promise<void> {
+  /** Discards every write and every fake's state. Call it before the service starts. */
+  reset(): void {
     this.#running.clear();
     this.#writes.clear();
     this.#isSetUp = false;
     this.rejected = undefined;
-    const listen = (): Server => {
-      this.#readInitialRows();
-      const server = createServer((...call) => this.#handle(...call));
-      // Tracers replace the prototype's method.
-      return Object.assign(server, { emit: server.emit.bind(server) }).listen(80);
-    };
-    await sim.host("stubs", listen, { stable: true });
-    const listener = world.hosts.get("stubs")!.listeners.get(80)!;
-    world.isAbsent = (name) => this.absences.allow(name);
-    const mail = createMailServer((fields) => this.#writes.set(this.#writes.size, [smtpHost, fields]));
-    this.router.attach(world, listener, mail);
-  }
-
-  /** Call it inside the simulation, so that a fake can't open a real socket. */
-  #readInitialRows(): void {
     for (const [host, create] of this.#fakes) {
       const fake = create();
       if (fake.readState !== undefined) this.#initialRows.set(host, readRows(host, fake));
@@ -102,7 +62,12 @@ export class OutsideServices {
     }
   }
 
-  #handle(request: IncomingMessage, response: ServerResponse): void {
+  recordMail({ to, subject }: Mail): void {
+    this.#writes.set(this.#writes.size, [smtpHost, { to, subject }]);
+  }
+
+  /** Responds as the host that the request's Host header names. */
+  handle(request: IncomingMessage, response: ServerResponse): void {
     const { method = "", headers, url = "" } = request;
     const authority = headers.host ?? "";
     const host = this.#fakes.has(authority) ? authority : authority.replace(/:\d+$/, "");

@@ -9,6 +9,7 @@ it.each([
   ["a PostgreSQL COMMIT that rolls back", "Q\0\0\0\u000BCOMMIT\0", ["C\0\0\0\rROLLBACK\0"], 0],
   ["a MySQL COMMIT", "\u0007\0\0\0\u0003COMMIT", [mysqlOk], 1],
   ["one with query attributes", "\t\0\0\0\u0003\0\u0001commit", [mysqlOk], 1],
+  ["one with a comment", "\u0011\0\0\0\u0003/*a*/COMMIT WORK", [mysqlOk], 1],
   ["one that fails", "\u0007\0\0\0\u0003COMMIT", ["\t\0\0\u0001\u00FF"], 0],
   ["another query", "\u0011\0\0\0\u0003set autocommit=0", [mysqlOk], 0],
 ])("counts the commits in %s", (_, request, replies, expected) => {
