@@ -49,7 +49,7 @@ describe.skipIf(whyNoChromium !== undefined)(`an on-call drill ${whyNoChromium ?
       await press(page, "Start in hard mode");
       await finish();
       expect(await page.locator("#oc-headline").innerText()).toMatch(/What kept the shop down\?\s+Correct: /);
-      await press(page, "Copy challenge link");
+      await press(page, "Challenge a colleague");
       await page.getByText("Link copied").waitFor();
       const link = await page.evaluate<string>("navigator.clipboard.readText()");
       expect(link).toMatch(/\/#beat\.\d+\.0\.hard$/);

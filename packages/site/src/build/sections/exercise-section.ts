@@ -38,7 +38,7 @@ export function renderExercise(exercise: AnyExercise, course: readonly AnyExerci
   return `<fieldbook-exercise class="not-content" id="${id}" data-exercise="${escapeHtml(JSON.stringify(data))}">
 <p class="ex-header">Exercise ${position + 1} of ${course.length}, about ${minutes} minutes <span class="ex-done" hidden>Solved</span></p>
 <p class="ex-task">${withCode(question)}</p>
-<details><summary>What your code can use</summary><dl>${apiEntries.join("")}</dl></details>
+<details open><summary>What your code can use</summary><dl>${apiEntries.join("")}</dl></details>
 <div class="ex-code">
 <div class="ex-file"><span>${id}.ts</span><span class="ex-tools" hidden><button type="button" class="ex-edit">Edit</button> <button type="button" class="ex-reset">Start over</button></span></div>
 <pre tabindex="0" role="region" aria-label="${escapeHtml(title)}"><code>${renderLines(readExerciseCode(id, "starter"))}</code></pre>

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { compareWithChallenge, readChallenge, serializeChallenge } from "./challenge.ts";
+import { compareWithChallenge, describeWin, readChallenge, serializeChallenge } from "./challenge.ts";
 
 it("reads back any challenge, with or without moves after it", () => {
   const challenges = fc.record({ impact: fc.nat(), attempt: fc.nat(999), hard: fc.boolean() });
@@ -22,4 +22,12 @@ it.each([
   [130, "You missed the challenge of 100 by 30."],
 ])("compares an impact of %d", (impact, text) => {
   expect(compareWithChallenge(impact, { impact: 100, attempt: 0, hard: false })).toBe(text);
+});
+
+it.each([
+  [7_997, "beat the best response we found by 996"],
+  [8_993, "matched"],
+  [9_000, "came within 7 of"],
+])("describes a win with an impact of %i", (impact, expected) => {
+  expect(describeWin(impact, 8_993)).toContain(expected);
 });

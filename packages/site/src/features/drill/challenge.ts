@@ -30,3 +30,11 @@ export function compareWithChallenge(impact: number, challenge: Challenge): stri
     ? `You matched ${target}.`
     : `You ${margin > 0 ? "beat" : "missed"} ${target} by ${formatCount(Math.abs(margin))}.`;
 }
+
+/** Compares a winning run's impact with the best response's. */
+export function describeWin(impact: number, best: number): string {
+  const margin = Math.round(best) - Math.round(impact);
+  if (margin > 0) return `You won, and beat the best response we found by ${formatCount(margin)}.`;
+  if (margin === 0) return "You won, and matched the best response we found.";
+  return `You won, and came within ${formatCount(-margin)} of the best response we found.`;
+}

@@ -13,7 +13,7 @@ import { drawChart } from "../../drawing/dashboard/chart.ts";
 import { markup } from "../../drawing/dashboard/markup.ts";
 import type { Content, Markup } from "../../drawing/dashboard/markup.ts";
 import { formatCoord } from "../../drawing/figures/svg.ts";
-import { compareWithChallenge, serializeChallenge } from "./challenge.ts";
+import { compareWithChallenge, describeWin, serializeChallenge } from "./challenge.ts";
 import { withMergedLabels } from "./changes-view.ts";
 import type { Controls } from "./controls.ts";
 import type { DrillData } from "./drill-data.ts";
@@ -183,18 +183,18 @@ function renderPostmortemCard(
   );
 }
 
-function renderChallengeCard(
+function renderChallenge(
   { drill, attempt, isHard = false, controls: { challengeLink } }: ViewState,
   { actual }: Debrief,
-): Markup {
+): Content {
   const impact = computeImpact(actual);
   const command = `share.${serializeChallenge({ impact, attempt, hard: isHard })}`;
-  return renderCard({ id: "challenge", title: "Try to beat this" }, [
-    markup`<p>Challenge a colleague to the same incident${isHard && " in hard mode"}. They'll see your ${formatCount(impact)} ${getImpactName(drill)}, but not what you did.</p>
-<p class="oc-buttons">${renderButton(command, "Copy challenge link")}${challengeLink?.isCopied === true && "Link copied"}</p>`,
+  return [
+    markup`<p class="oc-buttons">${renderButton(command, "Challenge a colleague", primary)}${challengeLink?.isCopied === true && "Link copied"}</p>
+<p class="oc-muted">They'll get the same incident${isHard && " in hard mode"}, and see your ${formatCount(impact)} ${getImpactName(drill)} but not what you did.</p>`,
     challengeLink?.isCopied === false &&
       markup`<p>Your browser blocked the clipboard, so copy the link from here:</p><pre id="oc-link" tabindex="0">${challengeLink.text}</pre>`,
-  ]);
+  ];
 }
 
 interface DebriefExtras {
@@ -208,9 +208,9 @@ interface DebriefExtras {
 export function renderDebrief(data: DrillData, view: ViewState, { scores, next, playground }: DebriefExtras): Markup {
   const { drill, state, role, attempt, controls, challenge } = view;
   const debrief = state.debrief!;
-  const { actual, best, waiting, headline, answer, correctAnswer } = debrief;
+  const { actual, best, waiting, won, headline, answer, correctAnswer } = debrief;
   const stats = [
-    renderStat(capitalize(getImpactName(drill)), formatCount(computeImpact(actual)), computeImpact(actual) > 0),
+    renderStat(capitalize(getImpactName(drill)), formatCount(computeImpact(actual)), !won && computeImpact(actual) > 0),
     renderStat(`Best found from ${debrief.bestAt}`, formatCount(computeImpact(best))),
     renderStat("No action", formatCount(computeImpact(waiting))),
   ];
@@ -223,12 +223,19 @@ export function renderDebrief(data: DrillData, view: ViewState, { scores, next, 
     !answer.isCorrect &&
     markup`<p><strong>The correct answer: ${correctAnswer.says}.</strong> ${correctAnswer.reply}</p>`;
   const verdict = markup`<p>${drill.question.asks}</p><p><strong>${answer.isCorrect ? "Correct" : "Not quite"}: ${answer.says}.</strong> ${answer.reply}</p>${correction}`;
+  const win = won && markup`<p class="oc-win">✓ ${describeWin(computeImpact(actual), computeImpact(best))}</p>`;
   const comparison =
     challenge && markup`<p><strong>${compareWithChallenge(computeImpact(actual), challenge)}</strong></p>`;
   const outcomesHeader = { id: "each", title: "How each action does on its own", note: `Taken at ${debrief.bestAt}` };
   return markup`<div class="oc-bar" data-key="bar"><dl>${stats}</dl><p class="oc-buttons">${links}</p></div>
 <div class="oc-console oc-debrief" data-key="debrief"><div class="oc-primary">${[
-    renderCard({ id: "headline", title: headline }, [comparison, verdict, renderTrafficChart(view, debrief)]),
+    renderCard({ id: "headline", title: headline }, [
+      win,
+      comparison,
+      renderChallenge(view, debrief),
+      verdict,
+      renderTrafficChart(view, debrief),
+    ]),
     renderStepsCard(drill, debrief, scores),
     renderCard(
       { id: "explanation", title: "What happened" },
@@ -238,5 +245,5 @@ export function renderDebrief(data: DrillData, view: ViewState, { scores, next, 
       outcomesHeader,
       renderOutcomes(drill, selectNotableOutcomes(drill, pickVariant(data.outcomes, attempt))),
     ),
-  ]}</div><div class="oc-side">${renderChallengeCard(view, debrief)}${renderTimelineCard(debrief)}${renderPostmortemCard(drill, debrief, scores, controls)}</div></div>`;
+  ]}</div><div class="oc-side">${renderTimelineCard(debrief)}${renderPostmortemCard(drill, debrief, scores, controls)}</div></div>`;
 }

@@ -87,16 +87,22 @@ function renderRun(run: FailingRun, id: string): HTMLElement {
   return root;
 }
 
-function renderServiceRun({ steps, ...run }: Extract<FailingRun, { kind: "service" }>, id: string): HTMLElement {
+function renderSteps(steps: readonly SummaryStep[]): HTMLElement {
   const items = steps.map(({ title, says }) => make("li", {}, make("strong", {}, title), make("p", {}, says)));
+  return make("ol", { class: "ex-steps" }, ...items);
+}
+
+function renderServiceRun({ steps, ...run }: Extract<FailingRun, { kind: "service" }>, id: string): HTMLElement {
   const figure = make("div", { class: "claim-figure" });
   const says = steps.map(({ title }) => title).join(". ");
   void import("./service-figure.ts").then(({ drawService }) => drawService(figure, run, { id: `${id}-run`, says }));
-  return make("div", {}, figure, make("ol", { class: "ex-steps" }, ...items));
+  return make("div", {}, figure, renderSteps(steps));
 }
 
 function renderProtocolRun(run: Extract<FailingRun, { kind: "protocol" }>): HTMLElement {
   const steps = describeSteps(run);
+  // The player draws messages between servers, so it has nothing to show for one server.
+  if (run.record.nodes === 1) return renderSteps(steps);
   const lesson: LessonData = { lesson: { record: run.record, steps }, bugs: {} };
   // Load the player lazily. The steps are readable in the meantime.
   void import("../lesson/client.ts");
