@@ -45,6 +45,11 @@ units:
         blurb: "Token buckets, shared limits, and client-side throttling."
         needs: [robust/overload]
       - exercise: token-bucket
+  - id: containment
+    title: Caches and cells
+    goal: "Survive a cold cache, deploy without errors, and limit the blast radius."
+    buildsOn: [load]
+    steps:
       - chapter: robust/caching
         blurb: "Stampedes, stale reads, and cold starts."
         needs: [operate/queues, robust/overload]
@@ -61,7 +66,7 @@ units:
   - id: on-call
     title: Operations and on-call
     goal: "Keep a service healthy, set an SLO, find the cause, and run an incident."
-    buildsOn: [load]
+    buildsOn: [containment]
     steps:
       - chapter: operate/ducks-in-a-row
         blurb: "What fills up and expires, who owns it, and toil."
@@ -231,7 +236,7 @@ units:
   - id: data-and-models
     title: Data and models (optional)
     goal: "Commit to a bucket safely, catch wrong data in time, and serve a language model."
-    buildsOn: [load, consensus, transactions]
+    buildsOn: [containment, consensus, transactions]
     steps:
       - chapter: physics/object-storage
         short: Object storage
@@ -271,17 +276,8 @@ units:
 appendix:
   - chapter: cases/this-handbook
 
+# The order of /checklist/ and of the questions on /summary/.
 tracks:
-  start:
-    title: Your first two hours
-    steps:
-      - chapter: physics/why-more-than-one-machine
-      - chapter: physics/partial-failure
-      - chapter: robust/timeouts-retries-idempotency
-      - exercise: pay-once
-      - chapter: robust/metastable-failure
-      - drill: nobody-can-open-the-shop
-      - lab: raft # a preview of unit 7: the guided lesson stands on its own
   # In priority order.
   manager:
     - chapter: operate/ducks-in-a-row

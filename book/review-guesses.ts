@@ -80,6 +80,31 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     sweep: [8.82, 26.1, 44.6, 63.2, 81.2, 98, 117, 134, 152, 170],
     answer: "Only {}. The backlog builds at ten per second and drains at one.",
   },
+  "pool-size": {
+    claim: "one-expired-page-takes-the-site-down",
+    question:
+      "A popular page expires. Rebuilding it takes 400 ms on one of the database's eight CPUs, and clients wait 2 s. What's the largest connection pool with which the site stays up?",
+    slider: slider("connections", "Database connections", [5, 95, 10]),
+    measures: "answered",
+    caption: "The percentage of visitors who get the page.",
+    target: { atLeast: 90 },
+    runs: 2,
+    sweep: [99.8, 99.6, 99.2, 98.9, 49.3, 0, 0, 0, 0, 0],
+    answer: "About {}. Beyond 40 queries, each gets less than a fifth of a CPU and needs more than 2 s.",
+  },
+  "replica-lag": {
+    claim: "a-deleted-entry-comes-back-old",
+    question:
+      "You change a price and delete its cache entry. The next read refills it from a replica that's 100 ms behind on average. How often can it be read before most refills are stale?",
+    slider: slider("reads", "Reads per second", [1, 41, 4]),
+    measures: "old",
+    caption: "The percentage of prices that come back stale.",
+    target: { atMost: 50 },
+    runs: 3,
+    sweep: [9.17, 32.5, 46.4, 55.2, 61.4, 66.3, 70.3, 74.1, 76.2, 78.5, 80.3],
+    answer:
+      "About {} times per second. The next read races the replica, and at one read every 100 ms, it wins half the time.",
+  },
   "shared-misses": {
     claim: "a-second-phone-on-the-same-network",
     parameters: { people: 3 },
@@ -87,7 +112,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
       "Each of three on-call engineers misses one page in twenty. How many of those misses can have a shared cause before more than 1 page in 100 reaches nobody?",
     slider: slider("shared", "Shared causes", [0, 50, 5], "%"),
     measures: "unheard",
-    caption: "Pages that both miss, out of 1,000.",
+    caption: "Pages that everyone misses, out of 1,000.",
     target: { atMost: 10 },
     runs: 10,
     sweep: [0.1, 2.2, 4.5, 6.8, 8.9, 12.5, 14.5, 16.6, 18.7, 20.1, 23.4],

@@ -8,7 +8,7 @@ import { narrow, useSite, wide } from "./site-visits.ts";
 const site = useSite();
 
 const readDoneCount = async (page: Page): Promise<string | undefined> =>
-  (await page.locator('.resume [data-field="count"]').textContent())?.split(" ")[0];
+  (await page.locator('.resume [data-field="count"]').textContent())?.split(" steps")[0];
 const readUpNext = (page: Page): Promise<string | null> => page.locator('.resume [data-field="title"]').textContent();
 
 describe.skipIf(whyNoChromium !== undefined)("the course", () => {
@@ -63,9 +63,25 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
       storageState = await page.context().storageState();
     });
     await site.visit("/", { storageState }, async (page) => {
-      expect(await readDoneCount(page)).toBe("7");
+      expect(await readDoneCount(page)).toBe("Unit 2: 0 of 6");
       await page.getByRole("link", { name: "Continue", exact: true }).click();
       await page.waitForURL(/\/operate\/queues\/$/);
+    });
+  });
+
+  it("scores a unit's review, and challenges a colleague to beat the score", async () => {
+    let message = "";
+    await site.visit("/course/failure/", { permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+      await page.locator("#guess-key-ttl input").fill("7");
+      for (const button of await page.locator(".guess-check").all()) await button.click();
+      expect(await page.locator("#guess-key-ttl .guess-status").textContent()).toBe("✓ Right.");
+      await page.getByRole("button", { name: "Challenge a colleague" }).click();
+      await page.getByText("Copied your result").waitFor();
+      message = await page.evaluate<string>("navigator.clipboard.readText()");
+    });
+    expect(message).toMatch(/^I got 1 of 2 right/);
+    await site.visit(message.slice(message.indexOf("/course/")), {}, async (page) => {
+      await page.getByText("Your colleague got 1 of 2.").waitFor();
     });
   });
 
@@ -79,7 +95,7 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
       ];
       await page.evaluate(`for (const key of ${JSON.stringify(keys)}) localStorage.setItem(key, "1")`);
       await page.reload();
-      expect(await readDoneCount(page)).toBe("3");
+      expect(await readDoneCount(page)).toBe("Unit 1: 2 of 7");
       expect(await readUpNext(page)).toBe("Partial failure");
       const download = page.waitForEvent("download");
       await page.getByRole("button", { name: "Export" }).click();
@@ -91,13 +107,16 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
       page.once("dialog", (dialog) => void dialog.accept());
       await page.getByRole("button", { name: "Reset" }).click();
       await page.getByText("Progress reset.").waitFor();
-      expect([await readDoneCount(page), await readUpNext(page)]).toEqual(["0", "Why more than one machine?"]);
+      expect([await readDoneCount(page), await readUpNext(page)]).toEqual([
+        "Unit 1: 0 of 7",
+        "Why more than one machine?",
+      ]);
       const picker = page.locator('.resume input[type="file"]');
       await picker.setInputFiles({ name: "notes.json", mimeType: "application/json", buffer: Buffer.from("{}") });
       await page.getByText("This isn't a progress file.").waitFor();
       await picker.setInputFiles({ name: "progress.json", mimeType: "application/json", buffer });
       await page.getByText("Imported progress.json.").waitFor();
-      expect(await readDoneCount(page)).toBe("3");
+      expect(await readDoneCount(page)).toBe("Unit 1: 2 of 7");
     });
   });
 

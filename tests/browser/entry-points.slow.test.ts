@@ -28,6 +28,7 @@ describe.skipIf(whyNoChromium !== undefined)("the home page", () => {
 it.skipIf(whyNoChromium !== undefined)("the home page links each role to its own view", async () => {
   await site.visit("/", {}, async (page) => {
     await page.getByRole("link", { name: "For leaders" }).click();
+    await page.locator("#decisions").waitFor();
     await page.locator(".top-five a").first().click();
     await page.locator("#the-brief").waitFor();
   });

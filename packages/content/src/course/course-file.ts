@@ -39,7 +39,11 @@ const courseSchema = v.strictObject({
     "expected a list of units",
   ),
   appendix: v.optional(v.array(v.strictObject({ chapter: textSchema }), "expected a list of chapters"), []),
-  tracks: v.strictObject({ start: startSchema, manager: rankingSchema, executive: rankingSchema }),
+  tracks: v.strictObject({
+    start: v.optional(startSchema, { title: "Start here", steps: [] }),
+    manager: rankingSchema,
+    executive: rankingSchema,
+  }),
 });
 
 /** The `course` key of `edition.yaml`. */
@@ -98,7 +102,7 @@ export interface PlannedUnit {
 export type RankedChapter = v.InferOutput<typeof rankingSchema>[number] & { readonly location: SourceLocation };
 
 export interface Tracks {
-  /** A short sample of the course for new readers. */
+  /** An edition's sample of the course for new readers. The handbook's has no steps. */
   readonly start: { readonly title: string; readonly steps: readonly PlannedStep[] };
   readonly manager: readonly RankedChapter[];
   readonly executive: readonly RankedChapter[];
@@ -172,7 +176,7 @@ export function parseCourse(text: string, path: string): CoursePlan {
       location: locate("units", index),
     })),
     appendix: planSteps(appendix, locate, "appendix"),
-    // The schema requires all three.
+    // The schema supplies all three.
     tracks: planTracks(tracks, locate) as Tracks,
   };
 }

@@ -16,16 +16,18 @@ import { renderEditionHeader } from "./edition-page.ts";
 import { listExercises } from "./exercises-page.ts";
 import type { Page } from "./page.ts";
 
-/** Links to the chapter's exercises, labs, and drills. An exercise's card has the ID that older links point to. */
+/** Links to the chapter's exercises, labs, and drills. An exercise's card has the IDs that older links point to. */
 function renderPractice({ id: chapter }: Chapter, book: SiteBook): string {
   const exercises = listExercises(book)
     .filter((exercise) => exercise.chapter === chapter)
-    .map(({ id, title, minutes, question }) =>
-      renderCard(
-        { url: getExerciseUrl(id), lead: `${labels.kinds.exercise} · ${minutes} min`, title },
-        ` id="${id}" data-exercise-link`,
-        question.replaceAll("`", ""),
-      ),
+    .map(
+      ({ id, title, minutes, question }) =>
+        `<span id="${id}-title"></span>` +
+        renderCard(
+          { url: getExerciseUrl(id), lead: `${labels.kinds.exercise} · ${minutes} min`, title },
+          ` id="${id}" data-exercise-link`,
+          question.replaceAll("`", ""),
+        ),
     );
   const labs = systems
     .filter(({ id }) => findPurpose(id).chapter === chapter)

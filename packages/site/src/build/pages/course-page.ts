@@ -8,7 +8,6 @@ import type { Course, Step, Unit } from "../data/course.ts";
 import { escapeHtml } from "../html.ts";
 import type { Page } from "./page.ts";
 import { renderResumePanel, renderStepAttributes, formatStepLabel, sumMinutes } from "../sections/step-html.ts";
-import { renderTopFive } from "../sections/top-five.ts";
 import { drawUnitGlyph } from "../sections/unit-glyphs.ts";
 
 /** The same for every drill, because anything more specific would give away the cause. */
@@ -42,10 +41,11 @@ const renderUnitCard = (
 <div><h3>${escapeHtml(unit.title)}</h3><span class="unit-goal">${escapeHtml(unit.goal)}</span>${describeUnitContents(unit)}</div>
 <span class="unit-time"><b>${formatMinutes(sumMinutes(unit.steps))}</b> <span data-unit="${unit.number}"></span></span>${icon("down")}</summary>
 <ol>${unit.steps.map(renderStepRow).join("\n")}</ol>
-<a class="unit-review" href="${getReviewUrl(unit)}"><b>Unit ${unit.number} review:</b> what you learned, and a few questions to check it</a></details></li>`;
+<a class="unit-review" href="${getReviewUrl(unit)}"><b>Unit ${unit.number} review:</b> check yourself, and see what you learned</a></details></li>`;
 
+/** Only an edition has a start track. Otherwise, links to it lead to unit 1. */
 function renderStartTrack({ start: { title, steps } }: Course): string {
-  if (steps.length === 0) return "";
+  if (steps.length === 0) return '<div id="start"></div>';
   const items = steps.map(
     (step) => `<li data-step="${escapeHtml(step.key)}"><span class="track-dot">${icon(step.kind)}${icon("check")}</span>
 <a href="${step.url}"><small>${labels.kinds[step.kind]} · ${step.minutes} min</small> ${escapeHtml(step.title)}<span class="sr-only when-done"> (done)</span></a></li>`,
@@ -54,13 +54,8 @@ function renderStartTrack({ start: { title, steps } }: Course): string {
 <ol class="track">${items.join("\n")}</ol></section>`;
 }
 
-const renderLeadersSection = (
-  course: Course,
-): string => `<section class="leaders"><div class="section-header"><h2 id="leaders">For leaders</h2><p>Ranked by what to do first.</p></div>
-<h3 id="managers">The manager’s top five</h3><p>One page each. Plug in your own numbers.</p>
-${renderTopFive(course, "manager")}<a href="/checklist/">All checklists</a>
-<h3 id="executives">The executive’s top five</h3><p>What to ask, and what’s at stake.</p>
-${renderTopFive(course, "executive")}<a href="/summary/">All decisions and questions</a></section>`;
+/** Its IDs are the targets of links from earlier releases. */
+const leadersNote = `<p class="course-note" id="leaders">For leaders: <a id="executives" href="/summary/">the decisions</a> and <a id="managers" href="/checklist/">the manager’s checklist</a>.</p>`;
 
 export function buildCoursePage(course: Course): Page {
   const { units, steps, changeReasons } = course;
@@ -76,17 +71,16 @@ export function buildCoursePage(course: Course): Page {
     title: "Chapters",
     description: "Every chapter, lab, exercise, and drill in one order, with your progress.",
     html: `<div class="landing not-content">
-<div class="course-intro"><div><p class="eyebrow">Chapters and practice · ${pluralize(units.length, "unit")} · about ${formatMinutes(sumMinutes(steps))}</p>
+<div class="course-intro"><div><p class="eyebrow">Chapters and practice · ${pluralize(units.length, "unit")}</p>
 <h1 id="_top">From your first timeout <br>to a production launch</h1>
 <p class="course-lead">Read a chapter, break its protocol, fix the code, then take the pager. If you’ve built a service that calls another one, you’re ready.</p>${reasons.join("")}
-<ul class="course-counts">${counts.join("")}<li><a href="#leaders">For managers and executives ${icon("arrow")}</a></li></ul></div>
+<ul class="course-counts">${counts.join("")}</ul>${leadersNote}</div>
 ${renderResumePanel(course, true)}</div>
 ${renderStartTrack(course)}
-<div class="course-columns"><section><div class="section-header"><h2 id="units">Every unit</h2><p>Go in order, or skip ahead. Nothing is locked.</p></div>
+<section><div class="section-header"><h2 id="units">Every unit</h2><p>Go in order, or skip ahead. Nothing is locked.</p></div>
 <ol>${units.map(renderUnitCard).join("\n")}</ol>
 ${course.appendix.map(({ url, title }) => `<p class="course-note">Appendix: <a href="${url}">${escapeHtml(title)}</a></p>`).join("")}
-<p class="course-note">Times are estimates: ${pace.wordsPerMinute} words per minute, ${pace.minutesPerClaim} minutes per experiment, and ${pace.minutesPerLab} per lab. A step is checked off when you solve an exercise, finish a drill, reach a chapter’s summary, or follow Next from a chapter or lab.</p></section>
-${renderLeadersSection(course)}</div>
+<p class="course-note">Times are estimates: ${pace.wordsPerMinute} words per minute, ${pluralize(pace.minutesPerClaim, "minute")} per experiment, and ${pace.minutesPerLab} minutes per lab. A step is checked off when you solve an exercise, finish a drill, reach a chapter’s summary, or follow Next from a chapter or lab.</p></section>
 </div>`,
     headings: [],
     hasToc: false,

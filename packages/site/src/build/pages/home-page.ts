@@ -130,7 +130,7 @@ export function buildHomePage(book: SiteBook): Page {
     html: `<div class="front landing not-content">
 <div class="front-hero"><div><h1 id="_top">Break it <br>here first.</h1>
 <p class="front-lead">A hands-on guide to distributed systems. <b>Every claim is an experiment you can run in your browser.</b></p>${renderEditionLine(book)}
-<p class="front-links">${course.start.steps.length === 0 ? "" : renderArrowLink("/course/#start", course.start.title)} ${renderArrowLink("/course/#leaders", "For leaders")}</p></div>
+<p class="front-links">${renderArrowLink("/course/#start", course.start.steps.length === 0 ? "Start with unit 1" : course.start.title)} ${renderArrowLink("/summary/", "For leaders")}</p></div>
 ${renderFrontStage(book)}</div>
 ${renderResumePanel(course, false)}
 <section id="book"><div class="section-header"><h2 id="chapters">Chapters</h2><p>${pluralize(chapters.length, "chapter")} and ${pluralize(claims.length, "experiment")}, in reading order.</p>${renderArrowLink("/course/", "With exercises and your progress")}</div>

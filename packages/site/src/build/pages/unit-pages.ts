@@ -54,11 +54,13 @@ const describeNext = (next: Unit | undefined): string =>
 
 function buildUnitPage(unit: Unit, chapters: readonly Chapter[], book: SiteBook): Page {
   const next = book.course.units[unit.number];
+  const guesses = chapters.map((chapter) => renderGuesses(chapter, book)).join("");
+  const score = `<div class="review-score not-content" data-review="${escapeHtml(unit.title)}"><p role="status"></p></div>`;
   const sections = [
     {
       slug: "questions",
       text: "Check yourself",
-      html: chapters.map((chapter) => renderGuesses(chapter, book)).join(""),
+      html: guesses === "" ? "" : guesses + score,
     },
     {
       slug: "learned",

@@ -1,7 +1,6 @@
 import { chapterUrl, toStepKey, getChapterSubject } from "@fieldbook/content";
 import type { Chapter, StepKind } from "@fieldbook/content";
-import { pluralize } from "@fieldbook/kernel/internal";
-import { formatMinutes } from "../../features/course/resume-data.ts";
+import { buildMeter } from "../../features/course/resume-data.ts";
 import type { ResumeStep } from "../../features/course/resume-data.ts";
 import { icon } from "../../features/navigation/icons.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
@@ -116,17 +115,15 @@ export function renderResumePanel({ units }: Course, hasActions: boolean): strin
     })),
   );
   const [first = { title: "Chapters", url: "/#book", meta: "" }] = steps;
-  const bars = units.map(
-    (unit) => `<span style="flex: ${unit.steps.length}"><i data-unit="${unit.number}"></i></span>`,
-  );
+  const meter = buildMeter(steps, 1, () => false);
   const renderButton = (name: string): string =>
     `<button type="button" data-field="${name.toLowerCase()}">${name}</button>`;
   const actions = `<div class="resume-actions needs-script"><span data-save-status>Saved on this device</span>${["Export", "Import", "Reset"].map(renderButton).join("")}
 <input type="file" accept=".json,application/json" hidden></div><p class="resume-status" role="status" data-field="status"></p>`;
   return `<section class="resume" aria-label="Your progress" data-resume="${escapeHtml(JSON.stringify(steps))}" data-search-ignore>
 <div class="resume-next"><p class="eyebrow" data-field="lead">Start here</p><p><b data-field="title">${escapeHtml(first.title)}</b> <small data-field="meta">${first.meta}</small></p></div>
-<div class="resume-meter"><div class="resume-bars" aria-hidden="true">${bars.join("")}</div>
-<small data-field="count">${pluralize(steps.length, "step")} · ${formatMinutes(sumMinutes(units.flatMap((unit) => unit.steps)))}</small></div>
+<div class="resume-meter"><div class="resume-bars" aria-hidden="true">${meter.bars}</div>
+<small data-field="count">${meter.count}</small></div>
 <a class="button" data-field="link" href="${first.url}"><span data-field="verb">Start</span>${icon("arrow")}</a>
 ${hasActions ? actions : ""}</section>`;
 }

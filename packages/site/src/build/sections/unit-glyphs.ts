@@ -9,6 +9,10 @@ const drawings = new Map([
     '<path class="faint" d="M2 35h68"/><path class="faint dashed" d="M66 3v32"/><path d="M2 32c36-1 56-3 60-29"/><circle class="solid" cx="52.5" cy="22" r="2.2"/>',
   ],
   [
+    "containment",
+    '<rect x="2" y="10" width="19" height="21" rx="4"/><rect class="faint" x="26" y="10" width="19" height="21" rx="4"/><path class="loss" d="M31 16l9 9m0-9-9 9"/><rect x="50" y="10" width="19" height="21" rx="4"/>',
+  ],
+  [
     "on-call",
     '<path class="faint" d="M2 35h68"/><path class="loss-area" d="M31 15l4-11 5 4 4 7z"/><path class="faint dashed" d="M2 15h68"/><path d="M2 30l5-2 5 3 5-4 5 3 5-3 8-23 5 4 9 21 5-2 5 4 5-3 6 2"/>',
   ],

@@ -2,7 +2,7 @@
 import { hasAccount, storedEvent } from "../../shared/storage.ts";
 import { exportProgress, importProgress, maxFileBytes, resetProgress } from "./progress-file.ts";
 import { isDone, findNextStep, watchProgress } from "./progress.ts";
-import { formatMinutes } from "./resume-data.ts";
+import { buildMeter } from "./resume-data.ts";
 import type { ResumeStep } from "./resume-data.ts";
 
 const panel = document.querySelector<HTMLElement>(".resume")!;
@@ -11,8 +11,7 @@ const queryAll = (selector: string): readonly HTMLElement[] => [...document.quer
 const getField = (name: string): HTMLElement => panel.querySelector(`[data-field="${name}"]`)!;
 
 function render(): void {
-  const remaining = steps.filter(({ key }) => !isDone(key));
-  const isNew = remaining.length === steps.length;
+  const isNew = !steps.some(({ key }) => isDone(key));
   const next = findNextStep(steps);
   getField("lead").textContent =
     next === undefined ? "Course complete" : isNew ? "Start here" : "Continue where you left off";
@@ -20,16 +19,15 @@ function render(): void {
   getField("meta").textContent = next?.meta ?? "";
   getField("verb").textContent = next === undefined ? "Try the tools" : isNew ? "Start" : "Continue";
   getField("link").setAttribute("href", next?.url ?? "/tools/");
-  const left = formatMinutes(remaining.reduce((sum, { minutes }) => sum + minutes, 0));
-  getField("count").textContent =
-    `${steps.length - remaining.length} of ${steps.length} steps${next === undefined ? "" : ` · ${left} to go`}`;
+  const meter = buildMeter(steps, (next ?? steps.at(-1))?.unit ?? 1, isDone);
+  getField("count").textContent = meter.count;
+  panel.querySelector(".resume-bars")!.innerHTML = meter.bars;
   for (const item of queryAll("main [data-step]"))
     item.toggleAttribute("data-next", item.dataset["step"] === next?.key);
   for (const item of queryAll("[data-unit]")) {
     const inUnit = steps.filter(({ unit }) => String(unit) === item.dataset["unit"]);
     const done = inUnit.filter(({ key }) => isDone(key)).length;
-    if (item.closest(".resume-bars") === null) item.textContent = `${done} of ${inUnit.length}`;
-    else item.style.width = `${(100 * done) / inUnit.length}%`;
+    item.textContent = `${done} of ${inUnit.length}`;
   }
 }
 

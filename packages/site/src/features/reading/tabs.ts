@@ -4,11 +4,12 @@ const positions = new Map<string, number>();
 
 const findOpenTab = (): HTMLElement | undefined => tabs.find((tab) => tab.getClientRects().length > 0);
 
-/** Exercises used to be part of their chapter, so links to a reader's code point here. */
+/** Exercises used to be part of their chapter, so links to their titles and to a reader's code point here. */
 function forwardExerciseLink(): void {
-  const id = /^#code:([\w-]+):/.exec(location.hash)?.[1];
+  const codeOf = /^#code:([\w-]+):/.exec(location.hash)?.[1];
+  const id = codeOf ?? /^#([\w-]+)-title$/.exec(location.hash)?.[1];
   const card = id === undefined ? null : document.querySelector<HTMLAnchorElement>(`[data-exercise-link][id="${id}"]`);
-  if (card !== null) location.replace(card.href + location.hash);
+  if (card !== null) location.replace(card.href + (codeOf === undefined ? "" : location.hash));
 }
 
 /** Follows a link to a section that moved to another chapter. The query can hold a claim's parameters. */
