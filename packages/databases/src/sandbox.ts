@@ -31,7 +31,7 @@ export class Sandbox {
   /** The working directory of every program. */
   readonly directory: string;
 
-  private constructor(installation: Installation, signal: AbortSignal) {
+  constructor(installation: Installation, signal: AbortSignal) {
     this.signal = signal;
     this.#installation = installation;
     this.directory = this.#supervisor.makeDir("work", installation);
@@ -48,9 +48,13 @@ export class Sandbox {
     try {
       return await action(sandbox);
     } finally {
-      sandbox.#closed.abort();
-      await Promise.all([...sandbox.#cleanups.map(async (cleanup) => cleanup()), sandbox.#supervisor.close()]);
+      await sandbox.close();
     }
+  }
+
+  async close(): Promise<void> {
+    this.#closed.abort();
+    await Promise.all([...this.#cleanups.map(async (cleanup) => cleanup()), this.#supervisor.close()]);
   }
 
   /** Runs `cleanup` when the sandbox closes. */

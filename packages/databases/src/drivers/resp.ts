@@ -34,7 +34,7 @@ export function parseReply(text: string, start = 0): { reply: Reply | Rejected; 
 }
 
 /** Connects to Redis or Valkey. Client libraries reconnect and resend commands, which would corrupt the history. */
-export async function connectResp(sandbox: Sandbox, port: number): Promise<SendCommand> {
+export async function connectResp(sandbox: Sandbox, port: number, hasPassword = true): Promise<SendCommand> {
   const socket = connect(port, "127.0.0.1").setEncoding("latin1").setNoDelay();
   sandbox.defer(() => socket.destroy());
   const pending: ((reply: Reply | Error) => void)[] = [];
@@ -57,6 +57,6 @@ export async function connectResp(sandbox: Sandbox, port: number): Promise<SendC
       if (socket.destroyed) failPending();
       else socket.write(`*${args.length}\r\n${parts.join("")}`, "latin1");
     });
-  await send("AUTH", sandbox.password);
+  if (hasPassword) await send("AUTH", sandbox.password);
   return send;
 }

@@ -1,36 +1,11 @@
-import { join } from "node:path";
-import { freePort } from "@fieldbook/harness";
+import { launchMariadb, launchMysql } from "../drivers/mysql-servers.ts";
 import { mysqlDriver as driver } from "../drivers/mysql.ts";
 import { openDatabase } from "../isolation/open-database.ts";
 import type { Product } from "../product.ts";
 import type { Sandbox } from "../sandbox.ts";
 
-/** Options for both setup and the server. `--no-defaults` has to come first. */
-const buildCommonOptions = ({ directory }: Sandbox): string[] => [
-  "--no-defaults",
-  `--datadir=${join(directory, "data")}`,
-  `--tmpdir=${directory}`,
-  // The server won't run as root without this flag.
-  ...(process.getuid?.() === 0 ? ["--user=root"] : []),
-  "--skip-name-resolve",
-  "--innodb-flush-log-at-trx-commit=2",
-];
-
-async function start(sandbox: Sandbox, program: string, options: readonly string[]) {
-  const target = sandbox.target(await freePort(), "fieldbook");
-  const setup = `create database fieldbook;
-create user fieldbook@'127.0.0.1' identified by '${sandbox.password}';
-grant all on *.* to fieldbook@'127.0.0.1';
-`;
-  const listen = ["--bind-address=127.0.0.1", `--port=${target.port}`, "--socket=socket"];
-  const init = `--init-file=${sandbox.writeFile("setup.sql", setup)}`;
-  const server = sandbox.start(program, [
-    ...buildCommonOptions(sandbox),
-    ...listen,
-    init,
-    "--skip-log-bin",
-    ...options,
-  ]);
+async function start(sandbox: Sandbox, launch: typeof launchMysql) {
+  const { server, target } = await launch(sandbox);
   await (await sandbox.whenReady(server, () => driver.connect(target))).close();
   return openDatabase(sandbox, driver, target);
 }
@@ -45,15 +20,8 @@ export const mysql: Product = {
   },
   client: "mysql2",
   driver,
-  async isolation(sandbox) {
-    await sandbox.run("mysqld", [...buildCommonOptions(sandbox), "--initialize"]);
-    // The X plugin would listen on every interface.
-    return start(sandbox, "mysqld", ["--mysqlx=OFF"]);
-  },
+  isolation: (sandbox) => start(sandbox, launchMysql),
 };
-
-/** Disables the plugin that sends usage statistics. */
-const noFeedback = "--loose-feedback=OFF";
 
 export const mariadb: Product = {
   id: "mariadb",
@@ -65,8 +33,5 @@ export const mariadb: Product = {
   },
   client: "mysql2",
   driver,
-  async isolation(sandbox) {
-    await sandbox.run("mariadb-install-db", [...buildCommonOptions(sandbox), noFeedback, "--skip-test-db"]);
-    return start(sandbox, "mariadbd", [noFeedback]);
-  },
+  isolation: (sandbox) => start(sandbox, launchMariadb),
 };

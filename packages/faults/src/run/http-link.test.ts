@@ -13,7 +13,7 @@ import { text } from "node:stream/consumers";
 import { connect as connectTls, createSecureContext } from "node:tls";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { resolveConfig } from "../config/resolve.ts";
-import { createCertificate } from "./certificate.ts";
+import { createCertificate } from "@fieldbook/harness/internal";
 import { HttpLink } from "./http-link.ts";
 import type { Trust } from "./trust.ts";
 import { createTrust } from "./trust.ts";

@@ -1,6 +1,7 @@
-/** Issues the proxy's certificate (RFC 5280). Node can sign and parse certificates, but it can't build one. */
+/** Issues a proxy's certificates (RFC 5280). Node can sign and parse certificates, but it can't build one. */
 import type { KeyObject } from "node:crypto";
 import { generateKeyPairSync, randomBytes, sign, X509Certificate } from "node:crypto";
+import { isIPv4 } from "node:net";
 
 const tags = { boolean: 1, integer: 2, bits: 3, octets: 4, oid: 6, utf8: 12, time: 23, sequence: 48, set: 49 };
 const fieldTags = { version: 0xa0, extensions: 0xa3, keyId: 0x80, dnsName: 0x82, ipAddress: 0x87 };
@@ -53,26 +54,40 @@ function issue(subject: string, publicKey: KeyObject, caKey: KeyObject, extensio
   return new X509Certificate(sequence(content, algorithm, signature)).toString();
 }
 
-/** Returns a new CA and a loopback certificate, as PEM. The CA's key is discarded, so it can't sign anything else. */
-export function createCertificate(): { readonly ca: string; readonly cert: string; readonly key: string } {
+const encodeHost = (host: string): Buffer =>
+  isIPv4(host)
+    ? encode(fieldTags.ipAddress, Buffer.from(host.split(".").map(Number)))
+    : encode(fieldTags.dnsName, Buffer.from(host));
+
+/** A temporary CA, whose key stays in memory. Its certificates and keys are PEM. */
+export interface Authority {
+  readonly ca: string;
+  issue(host: string, ...aliases: string[]): { readonly cert: string; readonly key: string };
+}
+
+export function createAuthority(): Authority {
   const authority = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const server = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const keyId = randomBytes(20);
   const keyCertSign = encode(tags.bits, Buffer.of(2, 0b100));
-  const hosts = sequence(
-    encode(fieldTags.dnsName, Buffer.from("localhost")),
-    encode(fieldTags.ipAddress, Buffer.of(127, 0, 0, 1)),
-  );
   return {
     ca: issue(caName, authority.publicKey, authority.privateKey, [
       encodeExtension("basicConstraints", sequence(encodeTrue()), { critical: true }),
       encodeExtension("keyUsage", keyCertSign, { critical: true }),
       encodeExtension("subjectKeyId", encode(tags.octets, keyId)),
     ]),
-    cert: issue("localhost", server.publicKey, authority.privateKey, [
-      encodeExtension("subjectAltName", hosts),
-      encodeExtension("authorityKeyId", sequence(encode(fieldTags.keyId, keyId))),
-    ]),
-    key: String(server.privateKey.export({ type: "pkcs8", format: "pem" })),
+    issue: (...hosts) => ({
+      cert: issue(hosts[0], server.publicKey, authority.privateKey, [
+        encodeExtension("subjectAltName", sequence(...hosts.map(encodeHost))),
+        encodeExtension("authorityKeyId", sequence(encode(fieldTags.keyId, keyId))),
+      ]),
+      key: String(server.privateKey.export({ type: "pkcs8", format: "pem" })),
+    }),
   };
+}
+
+/** Returns a new CA and a loopback certificate, as PEM. The CA's key is discarded, so it can't sign anything else. */
+export function createCertificate(): { readonly ca: string; readonly cert: string; readonly key: string } {
+  const authority = createAuthority();
+  return { ca: authority.ca, ...authority.issue("localhost", "127.0.0.1") };
 }
