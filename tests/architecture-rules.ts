@@ -71,7 +71,7 @@ export const workspaces: readonly Workspace[] = [
   library("faults", ["harness", "load", "kernel"], internal),
   library("host", ["lab", "engine", "check", "kernel", "harness"]),
   library("databases", ["harness", "check", "kernel"], { ...internal, "./report": "./src/report/index.ts" }),
-  library("probe", ["harness", "kernel"]),
+  library("probe", ["databases", "harness", "kernel"]),
   library("sim", ["probe", "databases", "harness", "kernel"], { "./probe": "./src/probe/index.ts" }),
   library("exercises", ["kernel", "engine", "load", "lab"], { "./course": "./src/course.ts" }),
   {

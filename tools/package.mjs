@@ -25,6 +25,7 @@ const entries = {
   fieldbook: sourcePath("cli", "src", "packed", "main.ts"),
   "weak-spots-worker": sourcePath("cli", "src", "commands", "weak-spots", "weak-spots-worker.ts"),
   "probe-worker": sourcePath("sim", "src", "probe", "probe-worker.ts"),
+  "run-worker": sourcePath("probe", "src", "launch", "run-worker.ts"),
   "check-worker": sourcePath("cli", "src", "commands", "check", "check-worker.ts"),
   ...Object.fromEntries(
     ["campaign-worker", "watched-system-worker", "typescript-hooks"].map((name) => [
@@ -35,7 +36,7 @@ const entries = {
 };
 
 /** Modules that are loaded by path. */
-const loadedByPath = /\.\/((?:campaign|check|probe|watched-system|weak-spots)-worker|typescript-hooks)\.ts(?=")/g;
+const loadedByPath = /\.\/((?:campaign|check|probe|run|watched-system|weak-spots)-worker|typescript-hooks)\.ts(?=")/g;
 
 /** @typedef {{ version: string, release: string, identities: object, claims: object[], readiness: object }} Sources */
 
@@ -182,11 +183,12 @@ async function bundle() {
     platform: "node",
     // By default, a missing dependency is only a warning, and the package then fails to start.
     onLog: (level, log, handle) => handle(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log),
-    // The simulator gets its own copy of pg, because the service under test may use another driver.
+    // The simulator and the probe get their own drivers, because the service under test may use others.
     external: (id, importer) =>
       /^pg-(native|cloudflare)$/.test(id) ||
       (peers.includes(id.replace(/\/.*/, "")) &&
         !importer?.startsWith(sourcePath("sim")) &&
+        !importer?.startsWith(sourcePath("probe")) &&
         !importer?.includes("/node_modules/pg")),
     // The source maps already name each module, so debug comments with local paths would only add size.
     experimental: { attachDebugInfo: "none" },

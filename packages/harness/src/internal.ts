@@ -5,6 +5,7 @@ export { planVdsoPatch, readSymbols } from "./clock/vdso-patch.ts";
 export { pause, readWallTime } from "./clock/wall-clock.ts";
 export { initPostgres, launchPostgres } from "./postgres.ts";
 export type { StartPostgresProgram } from "./postgres.ts";
+export { readProc } from "./process-tree.ts";
 export { createAuthority, createCertificate } from "./tls/certificate.ts";
 export {
   buildTrustStores,

@@ -18,3 +18,8 @@ export { splitCommands } from "./requests/shell-words.ts";
 export { describeRejection, hangMs, parseBody } from "./responses.ts";
 export { explore } from "./search/explore.ts";
 export type * from "./types.ts";
+export { probeCommand } from "./launch/probe-command.ts";
+export { databaseChoices } from "./launch/settings.ts";
+export { countHeld, parseRow, readKeyColumns, skipIds } from "./servers/postgres-queries.ts";
+export { parseKeys, readKeys } from "./servers/redis-rows.ts";
+export { awaitResult } from "./worker-channel.ts";

@@ -1,5 +1,5 @@
 // Runs scripts against the service, starting from the state that the earlier requests left.
-import { Client, describeRejection, hangMs, subtractRows } from "@fieldbook/probe";
+import { countHeld, readKeyColumns, skipIds, Client, describeRejection, hangMs, subtractRows } from "@fieldbook/probe";
 import type { Attempt, Effect, Plan, Row, Script, Session, Step, Tools, Trap, Watch } from "@fieldbook/probe";
 import type { Database, PostgresDatabase, Sim } from "../api.ts";
 import { abandon, active } from "../context.ts";
@@ -10,7 +10,7 @@ import { WarmSession } from "../world/warm-session.ts";
 import type { SimulatedOutside } from "./simulated-outside.ts";
 import { killService, listInstances, listProcesses, resetClients, startService } from "./processes.ts";
 import { draw, findCrash, readReason } from "./run-results.ts";
-import { countHeld, readKeyColumns, readPostgres, readRedis, skipIds } from "./stores.ts";
+import { readPostgres, readRedis } from "./stores.ts";
 import { Decoder, watchCalls } from "./traps.ts";
 
 /** The time that a request gets for its retries and background work, after its response and the last fault. */

@@ -1,7 +1,8 @@
 import { fork } from "node:child_process";
 import { delimiter, resolve as resolvePath } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Plan, Result, WorkerMessage } from "@fieldbook/probe";
+import { awaitResult } from "@fieldbook/probe";
+import type { Plan, Result } from "@fieldbook/probe";
 
 /** Probes a service in a child process, because the simulator can't be unloaded. */
 export function runProbe(plan: Plan, onProgress: (text: string) => void): Promise<Result> {
@@ -17,18 +18,5 @@ export function runProbe(plan: Plan, onProgress: (text: string) => void): Promis
     execArgv: [],
     stdio: ["ignore", "ignore", "pipe", "ipc"],
   });
-  let result: Result | undefined;
-  let errors = "";
-  child.stderr!.setEncoding("utf8").on("data", (text: string) => (errors = (errors + text).slice(-4000)));
-  child.on("message", (message: WorkerMessage) => {
-    if ("result" in message) result = message.result;
-    else onProgress(message.progress);
-  });
-  child.send(plan);
-  return new Promise((resolve, reject) => {
-    child.on("error", reject).on("close", (code, signal) => {
-      if (result !== undefined) resolve(result);
-      else reject(new Error(`The probing process ended early (${signal ?? code}).\n${errors}`));
-    });
-  });
+  return awaitResult(child, plan, onProgress);
 }

@@ -8,12 +8,12 @@ import { assertWritable, readTextFile, writeFile } from "../../files.ts";
 import { parseInteger } from "../../numbers.ts";
 import type { Terminal } from "../../terminal.ts";
 import { createProgressLine, UserError } from "../../terminal.ts";
+import { addRunOptions, readRunOptions, rejectRunOptions } from "./run-options.ts";
+import type { RunOptions } from "./run-options.ts";
 
-interface ProbeOptions {
+interface ProbeOptions extends RunOptions {
   readonly env?: string;
   readonly migrate?: string;
-  readonly schema?: string;
-  readonly postgres?: true;
   readonly redis?: true;
   readonly worker?: string[];
   readonly fake?: string[];
@@ -32,7 +32,9 @@ const collect = (value: string, previous: readonly string[] = []): string[] => [
 
 const help = `
 Examples:
-  # Use the start script and .env.example
+  # Run a service in any language
+  fieldbook probe requests.http --schema schema.sql --run 'gunicorn app:wsgi'
+  # Simulate a Node.js service, from its start script and .env.example
   fieldbook probe requests.http --migrate "npm run migrate"
   # Name the entry file and its variables
   fieldbook probe server.js requests.http --env probe.env --schema schema.sql
@@ -43,25 +45,24 @@ docs/guides/probe.md describes the requests file and the findings.`;
 
 /** Adds `fieldbook probe`, which compares faulty and overlapping runs of a service with clean ones. */
 export function addProbe(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
-  program
-    .command("probe")
+  addRunOptions(program.command("probe"))
     .usage("[options] [entry] <requests> [-- args...]")
-    .argument("[entry]", "the service's entry file (default: the one in the start script)")
+    .argument("[entry]", "a Node.js service's entry file (default: the one in the start script)")
     .argument("[requests]", "an .http file, or a file of curl commands")
     .argument("[args...]", "after --, arguments for the service")
-    .option("--env <file>", "variables for the service, on top of .env.example")
-    .option("--migrate <command>", "the command that creates the PostgreSQL tables")
+    .option("--env <file>", "variables for the service (without --run, on top of .env.example)")
+    .option("--migrate <command>", "the command that creates the tables")
     .option("--schema <path>", "a SQL file, or a directory of them (default: prisma/migrations, if it exists)")
     .option("--postgres", "start PostgreSQL without waiting for the service to connect to it")
     .option("--redis", "start Redis without waiting for the service to connect to it")
-    .option("--worker <file>", "a queue worker's entry file (repeatable)", collect)
+    .option("--worker <file>", "a queue worker's entry file, or its command with --run (repeatable)", collect)
     .option("--fake <host=file>", "a fake for an outside service (repeatable; default: 200 {})", collect)
     .option(
       "--ignore <table>",
-      "a table, table.column, outside host, or startup command to leave out (repeatable)",
+      "a table, table.column, outside host, refused address, or startup command to leave out (repeatable)",
       collect,
     )
-    .option("--budget <seconds>", "CPU time for each request (default: 600)")
+    .option("--budget <seconds>", "time for each request (default: 600)")
     .option("--case <id>", "rerun one case, and print its sequence diagram")
     .option("--accepted <file>", `findings that don't fail the command (default: ${acceptedFile})`)
     .option("--json [file]", "print the report as JSON, or write it to a .json file")
@@ -96,6 +97,24 @@ function parseFake(text: string): [host: string, file: string] {
   throw new UserError(`--fake takes HOST=FILE, such as api.stripe.com=fake.mjs; got "${text}".`);
 }
 
+function chooseBackend(
+  entry: string | undefined,
+  args: readonly string[],
+  options: ProbeOptions,
+  shared: Pick<probe.Plan, "steps" | "redis" | "workers" | "fakes" | "ignore" | "budgetMs" | "only">,
+): { inferred: string[]; start: (onProgress: (text: string) => void) => Promise<probe.Result> } {
+  const cwd = process.cwd();
+  const envText = options.env === undefined ? undefined : readTextFile(options.env);
+  if (options.run === undefined) {
+    rejectRunOptions(options);
+    const { project, inferred } = inferProject({ ...options, cwd, entry, args, envText });
+    return { inferred, start: (onProgress) => runProbe({ ...project, ...shared }, onProgress) };
+  }
+  const env = probe.parseDotenv(envText ?? "");
+  const plan = { ...shared, ...readRunOptions(options.run, options), cwd, env, migrate: options.migrate };
+  return { inferred: [], start: (onProgress) => probe.probeCommand(plan, onProgress) };
+}
+
 async function run(
   files: readonly string[],
   args: readonly string[],
@@ -103,6 +122,10 @@ async function run(
   terminal: Terminal,
 ): Promise<0 | 1 | 2> {
   checkOptions(options);
+  if (options.run !== undefined && files.length + args.length !== 1)
+    throw new UserError(
+      "With --run, pass only the requests file, and quote the command: requests.http --run 'COMMAND'",
+    );
   const requests = files.at(-1);
   if (requests === undefined || files.length > 2 || /\.[cm]?[jt]s$/.test(requests))
     throw new UserError(
@@ -111,16 +134,7 @@ async function run(
   const steps = probe.parseRequests(readTextFile(requests), requests);
   const acceptedPath = options.accepted ?? (existsSync(acceptedFile) ? acceptedFile : undefined);
   const accepted = acceptedPath === undefined ? [] : probe.parseAccepted(readTextFile(acceptedPath), acceptedPath);
-  const envText = options.env === undefined ? undefined : readTextFile(options.env);
-  const { project, inferred } = inferProject({
-    ...options,
-    cwd: process.cwd(),
-    entry: files.at(-2),
-    args,
-    envText,
-  });
-  const plan = {
-    ...project,
+  const { inferred, start } = chooseBackend(files.at(-2), args, options, {
     steps,
     redis: options.redis === true,
     workers: options.worker ?? [],
@@ -128,7 +142,7 @@ async function run(
     ignore: options.ignore ?? [],
     budgetMs: parseInteger("--budget", options.budget ?? "600", 1, 86_400) * 1000,
     only: options.case,
-  };
+  });
   if (inferred.length > 0) terminal.err(`${inferred.join("\n")}\n\n`);
   const line = createProgressLine(terminal);
   let loggedAt = Date.now();
@@ -138,7 +152,7 @@ async function run(
     loggedAt = Date.now();
     terminal.err(`${text}\n`);
   };
-  const result = await runProbe(plan, showProgress).finally(() => line.clear());
+  const result = await start(showProgress).finally(() => line.clear());
   const report = probe.buildReport(result, accepted, inferred);
   const [json, junit] = [`${JSON.stringify(report, null, 2)}\n`, probe.formatJunit(report)];
   if (typeof options.json === "string") writeFile(options.json, json, true);

@@ -1,0 +1,28 @@
+import { closeSync, openSync, readdirSync, readSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { readProc } from "@fieldbook/harness/internal";
+
+const header = Buffer.from("SQLite format 3\0");
+
+/** Lists the files under `dir` that were created or changed after a time. It skips the ones that it can't read. */
+export function listChangedFiles(dir: string, sinceMs: number): string[] {
+  return (readProc(() => readdirSync(dir, { withFileTypes: true })) ?? []).flatMap((entry) => {
+    const path = join(dir, entry.name);
+    if (entry.isDirectory()) return listChangedFiles(path, sinceMs);
+    return entry.isFile() && readProc(() => statSync(path).ctimeMs >= sinceMs) ? path : [];
+  });
+}
+
+function hasHeader(path: string): boolean {
+  const [file, start] = [openSync(path, "r"), Buffer.alloc(header.length)];
+  try {
+    readSync(file, start);
+    return start.equals(header);
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** Returns the SQLite databases among these files. In WAL mode, a write may only have changed the log. */
+export const findSqliteFiles = (paths: readonly string[]): string[] =>
+  [...new Set(paths.map((path) => path.replace(/-wal$/, "")))].filter((path) => readProc(() => hasHeader(path)));

@@ -1,0 +1,53 @@
+// Finds a way to start a process in its own network, mount, and PID namespaces.
+import { spawnSync } from "node:child_process";
+import { UserError } from "@fieldbook/kernel";
+
+/** An ordinary user's PATH often lacks `ip`. */
+const toolEnv = { PATH: `${process.env["PATH"]}:/usr/sbin:/sbin`, LC_ALL: "C" };
+
+const namespaces = ["--net", "--mount", "--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"];
+
+const describeRefusal = (reason: string): string => `--run can't isolate the service here: ${reason}
+Without isolation, it could reach the real addresses in its config, so nothing was started.
+  Missing programs:                   sudo apt-get install util-linux mount iproute2
+  Ubuntu 24.04 and GitHub's runners:  sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+  Docker:                             add --cap-add SYS_ADMIN --cap-add NET_ADMIN --security-opt apparmor=unconfined
+If this machine can't reach any data that matters, add --no-isolation.`;
+
+/** Lists the ways to get the privileges. Root in a container may need a user namespace too. */
+function listUserFlags(): string[][] {
+  if (process.getuid!() !== 0) return [["--map-current-user", "--keep-caps"]];
+  // That namespace has only one user, and PostgreSQL won't run as root.
+  return [[], ["--map-user=65534", "--map-group=65534", "--keep-caps"]];
+}
+
+/**
+ * Returns the words to put before a command. When the command exits, the kernel kills everything that it started.
+ *
+ * @throws UserError if namespaces aren't allowed.
+ */
+export function findNamespaceCommand(): string[] {
+  let reason = "";
+  for (const userFlags of listUserFlags()) {
+    const flags = [...userFlags, ...namespaces];
+    const { status, stderr, error } = spawnSync("unshare", [...flags, "ip", "link", "set", "lo", "up"], {
+      env: toolEnv,
+      encoding: "utf8",
+    });
+    // The shell stays as PID 1, because Node doesn't reap orphans.
+    if (status === 0) return ["unshare", ...flags, "sh", "-c", '"$@"; exit', "sh"];
+    reason ||= error === undefined ? stderr.trim() : "unshare isn't installed.";
+  }
+  throw new UserError(describeRefusal(reason));
+}
+
+/** Runs `mount` or `ip`, and returns its error message if it fails. */
+export function tryTool(program: string, ...args: string[]): string | undefined {
+  const { status, stderr, error } = spawnSync(program, args, { env: toolEnv, encoding: "utf8" });
+  return status === 0 ? undefined : (error?.message ?? stderr.trim());
+}
+
+export function runTool(program: string, ...args: string[]): void {
+  const problem = tryTool(program, ...args);
+  if (problem !== undefined) throw new UserError(describeRefusal(problem));
+}

@@ -1,0 +1,75 @@
+import { connectResp } from "@fieldbook/databases/internal";
+import type { Sandbox, SendCommand } from "@fieldbook/databases/internal";
+import { freePort } from "@fieldbook/harness";
+import { isWorkerState, parseKeys, readKeys } from "./redis-rows.ts";
+import type { Server } from "./server.ts";
+import { createTurns } from "./turns.ts";
+
+type Dump = readonly [db: number, key: string, ttlMs: number, value: string];
+
+const dumpKeys = `local keys = {}
+  for db = 0, 15 do redis.call('select', db)
+    for _, key in ipairs(redis.call('keys', '*')) do
+      keys[#keys + 1] = { db, key, redis.call('pttl', key), redis.call('dump', key) }
+  end end
+  return keys`;
+
+async function transact(send: SendCommand, commands: readonly Parameters<SendCommand>[]): Promise<unknown[]> {
+  const replies = await Promise.all([["MULTI"], ...commands, ["EXEC"]].map((command) => send(...command)));
+  const results = replies.at(-1) as unknown[];
+  for (const result of results) if (result instanceof Error) throw result;
+  return results;
+}
+
+const indexDumps = (dumps: unknown): Map<string, Dump> =>
+  new Map((dumps as Dump[]).filter(([, key]) => !isWorkerState(key)).map((dump) => [`${dump[0]} ${dump[1]}`, dump]));
+
+/** Only touches the keys that differ, so blocked clients, subscriptions, and scripts survive. */
+async function restore(send: SendCommand, wanted: ReadonlyMap<string, Dump>): Promise<void> {
+  const current = indexDumps(await send("EVAL", dumpKeys, 0));
+  const commands: Parameters<SendCommand>[] = [];
+  for (const [id, [db, key]] of current) if (!wanted.has(id)) commands.push(["SELECT", db], ["DEL", key]);
+  for (const [id, [db, key, ttlMs, value]] of wanted) {
+    const [, , currentTtlMs, currentValue] = current.get(id) ?? [];
+    // To RESTORE, a TTL of 0 means that the key never expires.
+    if (currentValue !== value || currentTtlMs !== ttlMs)
+      commands.push(["SELECT", db], ["RESTORE", key, ttlMs < 0 ? 0 : Math.max(ttlMs, 1), value, "REPLACE"]);
+  }
+  await transact(send, commands);
+}
+
+/** It only has a password if other users can reach it, because many services have no setting for one. */
+export async function startRedis(
+  sandbox: Sandbox,
+  program: string,
+  { isIsolated, hasDatabase }: { readonly isIsolated: boolean; readonly hasDatabase: boolean },
+): Promise<Server> {
+  const port = await freePort();
+  const password = isIsolated ? "" : sandbox.password;
+  const config = sandbox.writeFile("redis.conf", `bind 127.0.0.1\nport ${port}\nsave ""\nrequirepass "${password}"\n`);
+  const send = await sandbox.whenReady(sandbox.start(program, [config]), () => connectResp(sandbox, port, !isIsolated));
+  // Without a database, Redis has all the data, whether it expires or not.
+  const lastingKeys = hasDatabase ? new Set<string>() : undefined;
+  const takeTurn = createTurns();
+  return {
+    kind: "redis",
+    port,
+    password,
+    otherDatabases: [],
+    snapshot: () =>
+      takeTurn("read Redis's keys", async () => {
+        const [json, dumps] = await transact(
+          send,
+          [readKeys, dumpKeys].map((script) => ["EVAL", script, 0]),
+        );
+        return {
+          ...parseKeys(json as string, lastingKeys),
+          restore: () => takeTurn("restore Redis's keys", () => restore(send, indexDumps(dumps))),
+        };
+      }),
+    readKeyColumns: () => Promise.resolve([]),
+    skipIds: () => Promise.resolve(),
+    listLockWaits: () => Promise.resolve([]),
+    countHeld: () => Promise.resolve(0),
+  };
+}
