@@ -1,7 +1,7 @@
 import type { FileLocation } from "@fieldbook/kernel";
 import type { Service } from "./declaration.ts";
 import type { Fact } from "./fact.ts";
-import { distances, detectEnvironment } from "./fact.ts";
+import { distances } from "./fact.ts";
 import { normalizeOwner } from "./facts.ts";
 import type { FactKind } from "./item.ts";
 import type { ItemResult, Result } from "./item-result.ts";
@@ -110,23 +110,7 @@ const missingReasons: Partial<Record<FactKind, string>> = {
   backup: "no backup was found",
 };
 
-const isInProduction = ({ location }: Fact): boolean => detectEnvironment(location.path) === "production";
-const isOutsideProduction = ({ location }: Fact): boolean => detectEnvironment(location.path) === "other";
-
-const isInBase = ({ location }: Fact): boolean => /(?:^|\/)bases?\/(?:[^/]+\/)?[^/]+$/.test(location.path);
-const findChartDir = ({ location }: Fact): string | undefined => /^(.*\/|)templates\//.exec(location.path)?.[1];
-
-/** Whether two manifests are separate ways to deploy a service, so that the first can't be a patch for the second. */
-const isSeparate = (met: Fact, unmet: Fact): boolean =>
-  (isInBase(met) && !isInBase(unmet)) ||
-  (findChartDir(unmet) !== undefined && findChartDir(unmet) !== findChartDir(met));
-
-/** Whether a multi-replica manifest overrides a single-replica one, which is usually the base it patches. */
-const outweighs = (met: Fact, unmet: Fact): boolean =>
-  (met.isOverride === true || unmet.isOverride !== true || isOutsideProduction(unmet)) &&
-  (isInProduction(met) || !isInProduction(unmet)) &&
-  (isInProduction(met) || isOutsideProduction(unmet) || !isSeparate(met, unmet)) &&
-  !isOutsideProduction(met);
+const outweighs = (met: Fact, unmet: Fact): boolean => (met.precedence ?? 0) > (unmet.precedence ?? 0);
 
 /** Passes only if every alert links a runbook. */
 function checkRunbook(matching: readonly Fact[], { facts: serviceFacts }: ServiceFiles): CheckResult {
@@ -148,12 +132,9 @@ function checkRunbook(matching: readonly Fact[], { facts: serviceFacts }: Servic
 
 /** Fails a missing setting only if it's missing from production config that was read in full. */
 function checkUnmet(unmet: readonly Fact[], patches: readonly Fact[]): CheckResult {
-  const patch = patches.find((fact) => !isOutsideProduction(fact));
+  const [patch] = patches;
   const findCaveat = (fact: Fact): string | undefined =>
-    fact.caveat ??
-    (isOutsideProduction(fact)
-      ? "this manifest seems to be for another environment; list the production one"
-      : patch && `${patch.value} (${formatLocation(patch.location)})`);
+    fact.caveat ?? (patch && `${patch.value} (${formatLocation(patch.location)})`);
   const certain = unmet.find((fact) => findCaveat(fact) === undefined);
   if (certain !== undefined) return toResult("failed", certain.value, { place: certain.location });
   const first = unmet[0]!;
@@ -183,7 +164,7 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
   if (met !== undefined && unmet !== undefined) {
     return toResult(
       "unknown",
-      `its manifests differ: ${met.value} (${formatLocation(met.location)}), ${unmet.value} (${formatLocation(unmet.location)})`,
+      `its manifests differ: ${met.value} (${formatLocation(met.location)}), ${unmet.value} (${formatLocation(unmet.location)}); list only the production one`,
     );
   }
   const patches = facts.filter(({ isPatch }) => isPatch === true);

@@ -11,6 +11,9 @@ export const distances = { name: 0, label: 1, compose: 2 } as const;
 
 type Distance = (typeof distances)[keyof typeof distances];
 
+/** A patch overrides a manifest's replica count, and an autoscaler overrides both. */
+export const precedences = { patch: 1, autoscaler: 2 } as const;
+
 /** Something a file says about a service. */
 export interface Fact {
   /** A component is a service in a catalog or cluster. A trait is something it has, such as data. */
@@ -42,8 +45,8 @@ export interface Fact {
   readonly until?: Timestamp;
   /** An alerting rule's threshold. */
   readonly limit?: RuleLimit;
-  /** Whether it overrides the other manifests, as an autoscaler overrides `replicas`. */
-  readonly isOverride?: boolean;
+  /** For a replica count, its rank among the manifests. Undefined for a full manifest, which ranks lowest. */
+  readonly precedence?: (typeof precedences)[keyof typeof precedences];
   /** The file name of a reusable workflow that this pipeline calls. */
   readonly calls?: string;
   /** The file name of the reusable workflow that this fact is in. It only counts if a pipeline calls it. */
@@ -65,13 +68,3 @@ export interface SkippedPath {
   readonly path: string;
   readonly reason: string;
 }
-
-/** Guesses a manifest's environment from its path. */
-export function detectEnvironment(path: string): "production" | "other" | undefined {
-  if (/(?:^|[/._-])(?:dev|development|local|staging|stage|qa|preview|pre-?prod)[/._-]/i.test(getPathTail(path)))
-    return "other";
-  return /(?:^|[/._-])(?:prod|production|live)[/._-]/i.test(getPathTail(path)) ? "production" : undefined;
-}
-
-/** The directories above the repository, such as `~/dev`, say nothing about the environment. */
-const getPathTail = (path: string): string => path.split("/").slice(-2).join("/");

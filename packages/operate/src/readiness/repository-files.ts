@@ -6,7 +6,6 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { isChart, isTemplate, readChart } from "./charts/read-chart.ts";
 import type { Fact, SkippedPath } from "./fact.ts";
-import { detectEnvironment } from "./fact.ts";
 import type { FileFacts } from "./facts.ts";
 import { readFacts } from "./facts.ts";
 import { isPipeline } from "./pipeline-facts.ts";
@@ -101,6 +100,15 @@ const isExample = (path: string): boolean =>
 const isDevEnvironment = ({ path, facts }: { readonly path: string; readonly facts: readonly Fact[] }): boolean =>
   isHidden(path) && facts.some(({ kind, value }) => kind === "component" && value === "Compose");
 
+const otherEnvironment = /(?:^|[/._-])(?:dev|development|local|staging|stage|qa|preview|pre-?prod)[/._-]/i;
+const settingKinds = new Set<Fact["kind"]>(["probe", "limit", "copies"]);
+
+/** Guesses which manifests to comment out in the draft. Verdicts only depend on the files that the user then lists. */
+const mayBeOutsideProduction = (path: string, facts: readonly Fact[]): boolean =>
+  facts.some(({ kind }) => settingKinds.has(kind)) &&
+  // A service can be named "preview."
+  facts.every(({ service }) => otherEnvironment.test(path.split("/").slice(-2).join("/").replaceAll(service, "")));
+
 function readFile(root: string, path: string): FileFacts {
   const empty = { facts: [], coveredKinds: new Set<never>(), skipped: [] };
   try {
@@ -153,16 +161,14 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
         result.skipped.push({ path, reason: `has ${contents}, but looks like an example` });
       continue;
     }
-    // The weight of a replica count, a missing setting, a patch, or a test depends on where it's defined.
-    const keys = facts.map(({ kind, service, value, location, isOverride, isMet, isPatch, caveat }) =>
-      JSON.stringify([
-        kind,
-        service,
-        value,
-        isOverride,
-        (isMet === false || isPatch === true) && [caveat, detectEnvironment(location.path) === "other"],
-        kind === "tests" ? location : kind === "copies" && detectEnvironment(location.path),
-      ]),
+    if (mayBeOutsideProduction(path, facts)) {
+      result.skipped.push({ path, reason: "may be for another environment (list it if it's for production)" });
+      // It still shows which services exist.
+      result.facts.push(...facts);
+      continue;
+    }
+    const keys = facts.map(({ kind, service, value, location, precedence, isMet, caveat }) =>
+      JSON.stringify([kind, service, value, precedence, isMet === false && caveat, kind === "tests" && location]),
     );
     if (keys.some((key) => !seen.has(key)) || (isChart(path) && coveredKinds.size > 0)) result.files.push(path);
     else if (facts.length > 0) result.skipped.push({ path, reason: "only duplicates other files" });

@@ -57,18 +57,18 @@ spec: { minReplicas: 2, scaleTargetRef: { name: shop } }`;
     expect(check("limit", "shop", { "b.yaml": patch })).toBe("unknown: no manifest was found");
   });
 
-  it.each([
-    ["deploy/base/shop.yaml", "deploy/eu/shop.yaml", "passed"],
-    ["deploy/eu/shop.yaml", "deploy/base/shop.yaml", "unknown"],
-    ["chart/templates/shop.yaml", "kustomize/shop.yaml", "unknown"],
-    ["chart/templates/shop.yaml", "chart/templates/scale.yaml", "passed"],
-    ["chart/templates/shop.yaml", "prod/shop.yaml", "passed"],
-  ])("with one replica in %s and two in %s is %s", (firstPath, secondPath, result) => {
-    const files = {
-      [firstPath]: buildDeployment("replicas: 1", "image: shop"),
-      [secondPath]: buildDeployment("replicas: 2", "image: shop"),
-    };
-    expect(check("copies", "shop", files).split(":")[0]).toBe(result);
+  it("doesn't depend on the paths of the listed manifests", () => {
+    const dirs = ["base", "eu", "prod", "staging", "dev", "chart/templates"];
+    const patch = "kind: Deployment\nmetadata: { name: shop }\nspec: { replicas: 2 }";
+    for (const first of dirs) {
+      const single = { [`${first}/a.yaml`]: buildDeployment("replicas: 1", "image: shop") };
+      expect(check("copies", "shop", single)).toMatch(/^failed/);
+      for (const second of dirs) {
+        const checkWith = (text: string): string => check("copies", "shop", { ...single, [`${second}/b.yaml`]: text });
+        expect(checkWith(buildDeployment("replicas: 2", "image: shop"))).toMatch(/^unknown: its manifests differ/);
+        expect(checkWith(patch)).toMatch(/^passed/);
+      }
+    }
   });
 
   it("is read from Compose files, including partial overrides", () => {

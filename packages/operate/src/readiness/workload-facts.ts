@@ -1,5 +1,5 @@
 import type { Fact, DocumentFacts } from "./fact.ts";
-import { distances } from "./fact.ts";
+import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
 import { extractKustomizePatches, listPatchFacts } from "./patch-facts.ts";
 import type { Trait } from "./item.ts";
@@ -89,7 +89,15 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate): readonly
     const minReplicas = spec["minReplicas"] ?? 1;
     const service = asText(asData(spec["scaleTargetRef"])["name"]);
     return typeof minReplicas === "number"
-      ? [{ ...createReplicasFact(minReplicas), service, location, distance: distances.name, isOverride: true }]
+      ? [
+          {
+            ...createReplicasFact(minReplicas),
+            service,
+            location,
+            distance: distances.name,
+            precedence: precedences.autoscaler,
+          },
+        ]
       : [];
   }
   if (kind === "CronJob" || /^(?:ScheduledBackup|Schedule|ReplicationSource)$/.test(kind)) {
@@ -110,8 +118,11 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate): readonly
   const { replicas } = spec;
   const isComplete = isFullManifest(data);
   const replicaCount = typeof replicas === "number" ? replicas : isComplete && replicas === undefined ? 1 : undefined;
+  const precedence = isComplete ? undefined : precedences.patch;
   const replicaFacts =
-    kind === "DaemonSet" || replicaCount === undefined || replicaCount === 0 ? [] : [createReplicasFact(replicaCount)];
+    kind === "DaemonSet" || replicaCount === undefined || replicaCount === 0
+      ? []
+      : [{ ...createReplicasFact(replicaCount), precedence }];
   const allFacts = buildServiceFacts(names, [...(isComplete ? extractPodFacts(spec) : []), ...replicaFacts]);
   return [
     component,
@@ -210,6 +221,7 @@ function extractKustomizeFacts(data: Data, locate: Locate): DocumentFacts {
         ...createReplicasFact(count),
         service: asText(name),
         location: locate(["replicas", index]),
+        precedence: precedences.patch,
         distance: distances.name,
       },
     ];

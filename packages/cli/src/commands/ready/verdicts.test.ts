@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
@@ -22,6 +22,7 @@ async function check(files: Readonly<Record<string, string>>) {
   const { services, skipped } = JSON.parse(report.out) as Report;
   return {
     out,
+    dir,
     code: report.code,
     json: report.out,
     declaration: readFileSync(join(dir, "fieldbook.yaml"), "utf8"),
@@ -87,7 +88,6 @@ describe("a failure needs production config", () => {
     ["only default values", { ...chart, "chart/values.yaml": "image: web\n" }, "helm template"],
     ["encrypted values", { ...chart, "chart/values-prod.yaml": "data: ENC\nsops: { version: 3 }\n" }, "helm template"],
     ["a Compose file", compose, "may not describe production"],
-    ["a staging manifest", { "staging/web.yaml": deployment("web") }, "another environment"],
     ["a patch file", { ...base, "prod/limits.yaml": patch }, "kustomize build"],
     ["a JSON patch", overlay("{ path: a.json, target: { kind: Deployment, name: web } }"), "kustomize build"],
     ["an inline patch", overlay("{ patch: 'path: /spec/template/spec/containers/0/resources' }"), "kustomize build"],
@@ -99,6 +99,14 @@ describe("a failure needs production config", () => {
       false,
     ]);
     expect(json).toContain(hint);
+  });
+
+  it("so a manifest that the draft left out only counts once it's listed", async () => {
+    const { declaration, dir, results } = await check({ "staging/web.yaml": deployment("web") });
+    expect(declaration).toMatch(/another environment.*\n#  - \.\.\/staging\/web\.yaml/);
+    expect(results["memory-is-limited"]).toBe("unknown");
+    writeFileSync(join(dir, "fieldbook.yaml"), declaration.replace("files: []", "files: [../staging/web.yaml]"));
+    expect((await runFieldbook("ready", "--folder", dir)).code).toBe(1);
   });
 
   it("so a replica count from unread values asks for helm template too", async () => {
