@@ -2,6 +2,8 @@ import type { Series } from "@fieldbook/load";
 
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
+export const mean = (values: readonly number[]): number => sum(values) / values.length;
+
 /** Sums the slices from `from` up to, but not including, `to`. */
 export function sumOver(series: Series, from: number, to: number): number {
   let total = 0;

@@ -45,7 +45,7 @@ export function addImport(program: Command, terminal: Terminal): void {
       else {
         const start =
           (imported.unknown ?? []).length > 0
-            ? 'The graph is incomplete. Add the calls under "Unknown" and replace'
+            ? 'The graph is incomplete. Resolve the items under "Unknown" and replace'
             : "Replace";
         const next = `Wrote ${output}. ${start} the values marked "# guessed", then run: fieldbook simulate ${output} --weak-spots`;
         terminal.out(`${formatImportNotes(imported).join("\n")}\n\n${next}\n`);

@@ -156,6 +156,11 @@ describe("fields", () => {
     }
   });
 
+  it("scales a list of measured times to a new mean", () => {
+    const text = draw("users > web").replace(/log-normal.*/, "empirical 1 ms, 9 ms");
+    expect(set(text, "web", "Processing time, mean (ms)", "10")).toContain("empirical 2 ms, 18 ms");
+  });
+
   it("keeps the p99 when the p50 changes, unless the p50 would pass it", () => {
     const p50 = "Processing time, p50 (ms)";
     const p99 = "Processing time, p99 (ms)";

@@ -5,7 +5,7 @@ import type { Edit } from "./edit.ts";
 import { applyEdits } from "./edit.ts";
 import { ChangeError, assertValid } from "./graph-document.ts";
 import { listGuessedPaths } from "./guesses.ts";
-import { isAsync, listCallFrequencies } from "@fieldbook/load/internal";
+import { isAsync, listCallFrequencies, meanDuration } from "@fieldbook/load/internal";
 import { sizeGuesses } from "./size-guesses.ts";
 
 /** A setting in a form. A boolean is a checkbox, and anything else is a number. */
@@ -60,6 +60,11 @@ function buildWorkSettings(step: string, time: DurationDistribution, prefix: str
   if (time.kind === "constant") return [createWorkSetting("", time.value, formatMs)];
   if (time.kind === "exponential")
     return [createWorkSetting(", mean", time.mean, (mean) => `exponential ${formatMs(mean)}`)];
+  if (time.kind === "empirical" && meanDuration(time) > 0) {
+    const mean = meanDuration(time);
+    const scaleTo = (meanMs: number): string[] => time.values.map((value) => formatMs((value * meanMs) / mean));
+    return [createWorkSetting(", mean", Math.round(mean), (next) => `empirical ${scaleTo(next).join(", ")}`)];
+  }
   if (time.kind !== "log-normal") return [];
   const { median, p99 } = time;
   const formatLogNormal = (medianMs: number, p99Ms: number): string =>

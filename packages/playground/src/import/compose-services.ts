@@ -10,7 +10,7 @@ import { asFields, asList, asText, ImportError } from "./draft.ts";
  */
 export type Evidence = "address" | "name" | "startup" | "inbound" | "telemetry";
 
-const strongestFirst: readonly Evidence[] = ["address", "name", "startup", "inbound", "telemetry"];
+const strongestFirst: readonly Evidence[] = ["address", "startup", "name", "inbound", "telemetry"];
 
 /** The parts of a Compose service that matter for a graph. */
 export interface Container {
@@ -40,11 +40,11 @@ const listSettings = (value: unknown): string[] =>
         ([key, item]) => `${key}=${typeof item === "boolean" ? String(item) : interpolate(item)}`,
       );
 
-/** Finds hostnames in the environment and command. Skips database and user names, which often match a service. */
-function extractHosts({ environment, command }: Fields): Mention[] {
+/** Lists every word in the environment and command that could be a host, with the evidence that it is one. */
+function extractHosts({ environment, command, entrypoint }: Fields): Mention[] {
   const settings = [
     ...listSettings(environment),
-    ...[command].flat().flatMap((part) => interpolate(part).split(/\s+/)),
+    ...[entrypoint, command].flat().flatMap((part) => interpolate(part).split(/\s+/)),
   ];
   return settings.flatMap((setting) => {
     const key = setting.includes("=") ? setting.slice(0, setting.indexOf("=")) : "";
@@ -54,13 +54,11 @@ function extractHosts({ environment, command }: Fields): Mention[] {
     );
     // The last word says what a value is: DB_HOST is a host, but SERVER_USER and SECURITY_NAME aren't.
     const isHost = /(?:host(?:name)?|addr(?:ess(?:es)?)?|server|endpoint|upstream|ur[li])s?[-_.\d]*$/i.test(key);
-    const mayBeHost = /(?:^|[-_.])(?:host|addr|server|endpoint|upstream|ur[li])[-_.]/i.test(key);
     const found = [
       ...[...inUrls].map(([, host]): Mention => [host!, "address"]),
-      ...(isHost || mayBeHost ? value.split(",") : []).map((item): Mention => [
-        item.trim().replace(/:[^/]*$/, ""),
-        isHost ? "address" : "name",
-      ]),
+      ...(isHost ? value.split(",") : []).map((item): Mention => [item.trim().replace(/:[^/]*$/, ""), "address"]),
+      // Any other word may be a host too, or a database or user that's named after the service.
+      ...value.split(/[^\w.-]+/).map((word): Mention => [word, "name"]),
     ];
     // These name the service's own clients.
     if (/cors|origin|allowed|public|no_proxy|virtual_host|trusted|redirect/i.test(key))

@@ -9,6 +9,21 @@ export class ImportError extends UserError {
   override readonly name = "ImportError";
 }
 
+/** A source's mean latency in the traces and in the unloaded model. */
+export interface SourceLatency {
+  readonly source: string;
+  /** The number of traced requests. */
+  readonly requests: number;
+  readonly tracesMs: number;
+  /** NaN if no request succeeded. */
+  readonly modelMs: number;
+}
+
+/** The measurements that a source's model has to reproduce. */
+export interface TracedSource extends Omit<SourceLatency, "modelMs"> {
+  readonly visitsPerRequest: number;
+}
+
 /** A human-readable summary of an import. */
 export interface ImportNotes {
   readonly summary: string;
@@ -16,10 +31,12 @@ export interface ImportNotes {
   readonly guessed: readonly string[];
   /** Parts of the file that the graph doesn't model. */
   readonly omitted: readonly string[];
-  /** Calls that may exist, but that the file doesn't show. The graph is incomplete until the user adds them. */
+  /** Calls that the file doesn't show, and times that the graph doesn't reproduce. The user has to resolve them. */
   readonly unknown?: readonly string[];
   /** How each span or container was handled. */
   readonly input?: readonly Account[];
+  /** Only set for traces. */
+  readonly latency?: readonly SourceLatency[];
 }
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -29,6 +46,7 @@ export interface Draft extends ImportNotes {
   readonly input: readonly Account[];
   readonly sources: Fields;
   readonly services: Fields;
+  readonly traced?: readonly TracedSource[];
 }
 
 /** Guesses a source's part of the load, since no input format records it. */
@@ -44,18 +62,18 @@ export const asList = (value: unknown): readonly unknown[] => (Array.isArray(val
 export const asText = (value: unknown): string =>
   typeof value === "string" || typeof value === "number" ? String(value) : "";
 
-/** Returns a function that maps each label to a valid name, avoiding collisions. */
-export function createNamer(): (label: string) => string {
+/** Returns a function that maps each label to a valid name, avoiding collisions. `key` tells equal labels apart. */
+export function createNamer(): (label: string, key?: string) => string {
   const names = new Map<string, string>();
   const taken = new Set<string>();
-  return (label) => {
-    const existing = names.get(label);
+  return (label, key = label) => {
+    const existing = names.get(key);
     if (existing !== undefined) return existing;
     const cleaned = label.replaceAll(/[^\w-]+/g, "-").replaceAll(/^-|-$/g, "");
     const stem = (/^[a-z]/i.test(cleaned) ? cleaned : `service-${cleaned}`.replace(/-$/, "")).slice(0, 50);
     let name = stem;
     for (let number = 2; taken.has(name) || name in Object.prototype; number += 1) name = `${stem}-${number}`;
-    names.set(label, name);
+    names.set(key, name);
     taken.add(name);
     return name;
   };

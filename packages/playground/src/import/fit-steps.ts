@@ -1,18 +1,11 @@
 import { groupBy } from "@fieldbook/kernel";
 import { rankBy, sum } from "../numbers.ts";
-import { formatExactDuration } from "../write-service-graph.ts";
 import type { Fields } from "./draft.ts";
+import { fitWork, quantile } from "./fit-work.ts";
 import type { Visit } from "./visits.ts";
-
-/** Fewer samples than this can't show a distribution's tail. */
-export const minSamples = 20;
 
 /** A longer series of identical calls is written as a fan-out, because a service has a limited number of steps. */
 const maxRepeats = 16;
-
-export function quantile(values: readonly number[], fraction: number): number {
-  return values.toSorted((a, b) => a - b)[Math.ceil(fraction * values.length) - 1]!;
-}
 
 const getEndTime = ({ offset, duration }: Visit): number => offset + duration;
 
@@ -26,16 +19,6 @@ function computeSelfTime({ duration, calls }: Visit): number {
     until = Math.max(until, end);
   }
   return duration - waited;
-}
-
-function fitWork(visits: readonly Visit[]): string {
-  const times = visits.map(computeSelfTime);
-  const format = (time: number): string => formatExactDuration(Number(Math.max(10, time).toPrecision(2)));
-  const middle = quantile(times, 0.5);
-  const tail = quantile(times, 0.99);
-  const median = format(middle);
-  const p99 = format(times.length < minSamples ? Math.max(tail, 2 * middle) : tail);
-  return median === p99 ? median : `log-normal median ${median} p99 ${p99}`;
 }
 
 /** The calls that one request type makes to another, by calling visit. */
@@ -107,8 +90,8 @@ function buildOneOf<Type>(group: readonly Target<Type>[], visits: number, { call
   };
 }
 
-/** Builds the steps for one request type, preserving its self time and its mean number of calls to each callee. */
-export function fitSteps<Type>(visits: readonly Visit[], callees: Callees<Type>, isCompact: boolean): Fields[] {
+/** Builds the call steps for one request type, preserving its mean number of calls to each callee. */
+function fitCalls<Type>(visits: readonly Visit[], callees: Callees<Type>, isCompact: boolean): Fields[] {
   const all = listTargets(visits, callees);
   const alternatives = findAlternatives(all);
   const chosen = new Set(alternatives.flat());
@@ -141,5 +124,18 @@ export function fitSteps<Type>(visits: readonly Visit[], callees: Callees<Type>,
     ...alternatives.map((group) => ({ start: group[0]!.start, steps: [buildOneOf(group, visits.length, callees)] })),
     ...stages.map((stage) => ({ start: stage[0]!.start, steps: buildStage(stage) })),
   ];
-  return [{ work: fitWork(visits) }, ...timed.toSorted((a, b) => a.start - b.start).flatMap(({ steps }) => steps)];
+  return timed.toSorted((a, b) => a.start - b.start).flatMap(({ steps }) => steps);
+}
+
+/** Builds the steps for one request type: its self time, the calls it waits for, and then the calls it doesn't. */
+export function fitSteps<Type>(visits: readonly Visit[], callees: Callees<Type>, isCompact: boolean): Fields[] {
+  const selectCalls = (isAwaited: boolean): Visit[] =>
+    visits.map((visit) => ({ ...visit, calls: visit.calls.filter((call) => call.isAwaited === isAwaited) }));
+  const blocking = selectCalls(true);
+  const background = { ...callees, callTo: (type: Type) => ({ ...callees.callTo(type), async: true }) };
+  return [
+    { work: fitWork(blocking.map(computeSelfTime)) },
+    ...fitCalls(blocking, callees, isCompact),
+    ...fitCalls(selectCalls(false), background, isCompact),
+  ];
 }

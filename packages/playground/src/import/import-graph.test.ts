@@ -44,7 +44,7 @@ describe("importing a Compose file", () => {
   it("only writes the calls that have an address, and accounts for the rest", () => {
     expect(listCalls(text)).toEqual(["users > edge", "web > store", "web > sessions", "admin > web"]);
     expect(text).toContain(
-      "11 possible calls: 3 with an address, 2 to or from a container that's left out, 2 to a message broker, 4 with only a startup order.",
+      "12 possible calls: 3 with an address, 2 to or from a container that's left out, 2 to a message broker, 1 with a name that may not be a host, 4 with only a startup order.",
     );
   });
 
@@ -86,6 +86,21 @@ describe("importing a Compose file", () => {
       web: { build: ., ports: [80], environment: [PRICES_URL=http://price-cache:8080, SECURITY_USER_NAME=admin] },
       price-cache: { build: ., environment: [PGHOST=db] }, admin: { build: . }, db: { image: postgres }`);
     expect(listCalls(imported.text)).toEqual(["users > web", "web > price-cache", "price-cache > db"]);
+  });
+
+  it.each([
+    "environment: { POSTGRES_SEEDS: db }",
+    'environment: ["PEERS=other;db"]',
+    `environment: { CONFIG: '{"store":"db"}' }`,
+    "command: serve -h db",
+    "entrypoint: [wait-for, db]",
+  ])("writes a possible call for a name in %s", (setting) => {
+    const services = `api: { ports: [80], ${setting} }, db: { image: postgres }`;
+    const imported = importServices(services);
+    expect(listCalls(imported.text)).toEqual(["users > api"]);
+    expect(listCalls(uncomment(imported.text))).toEqual(["users > api", "api > db"]);
+    const stated = importServices(services.replace("ports", "depends_on: [db], ports"), { dependsOn: true });
+    expect(listCalls(stated.text)).toContain("api > db");
   });
 
   it("doesn't pick a consumer by its name", () => {

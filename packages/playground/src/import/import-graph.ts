@@ -1,8 +1,10 @@
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { accountFor, describeForeignFormat, formatAccount, omitted as omit, used } from "@fieldbook/schema/internal";
+import type { ServiceGraph } from "@fieldbook/load";
 import { readServiceGraph } from "@fieldbook/load";
 import { DeclarationError } from "@fieldbook/load/declare";
 import { Document } from "yaml";
+import { checkLatency } from "./check-latency.ts";
 import type { ComposeOptions } from "./compose-calls.ts";
 import type { Draft, Fields, ImportNotes } from "./draft.ts";
 import { asFields, ImportError } from "./draft.ts";
@@ -27,25 +29,9 @@ export const formatImportNotes = ({ summary, guessed, omitted, unknown = [], inp
   ...(omitted.length === 0 ? [] : ["Left out:", ...omitted.map((note) => `- ${note}`)]),
 ];
 
-function write(
-  format: ImportedGraph["format"],
-  graph: Fields,
-  { summary, guessed, omitted, unknown = [], input = [] }: ImportNotes,
-): ImportedGraph {
-  const notes = {
-    summary,
-    guessed: guessed.map(toPrintable),
-    omitted: omitted.map(toPrintable),
-    unknown: unknown.map(toPrintable),
-    input,
-  };
-  const document = new Document(graph, { aliasDuplicateObjects: false });
-  document.commentBefore = formatImportNotes(notes)
-    .map((line) => ` ${line}`)
-    .join("\n");
-  const text = document.toString({ lineWidth: 120 });
+function readGraph(document: Document): ServiceGraph {
   try {
-    readServiceGraph(text, "graph.yaml");
+    return readServiceGraph(document.toString(), "graph.yaml");
   } catch (error) {
     if (!(error instanceof DeclarationError)) throw error;
     const { path, says, mend: hint } = error.problems[0]!;
@@ -53,6 +39,29 @@ function write(
       cause: error,
     });
   }
+}
+
+function write(
+  format: ImportedGraph["format"],
+  fields: Fields,
+  draft: ImportNotes & Pick<Draft, "traced">,
+): ImportedGraph {
+  const document = new Document(fields, { aliasDuplicateObjects: false });
+  const graph = readGraph(document);
+  const checked = draft.traced === undefined ? draft : checkLatency(graph, draft.traced, draft);
+  const { summary, guessed, omitted, unknown = [], input = [], latency } = checked;
+  const notes = {
+    summary,
+    guessed: guessed.map(toPrintable),
+    omitted: omitted.map(toPrintable),
+    unknown: unknown.map(toPrintable),
+    input,
+    latency,
+  };
+  document.commentBefore = formatImportNotes(notes)
+    .map((line) => ` ${line}`)
+    .join("\n");
+  const text = document.toString({ lineWidth: 120 });
   return { format, text: format === "otlp" || format === "jaeger" ? sizeGuesses(text) : text, ...notes };
 }
 

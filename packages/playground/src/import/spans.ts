@@ -79,8 +79,9 @@ export function readOtlpSpans(resourceSpans: unknown): Span[] {
       otlpKinds[Number(asText(span["kind"]))] ?? asText(span["kind"]).replace("SPAN_KIND_", "").toLowerCase(),
       parseAttributes(span["attributes"]),
     ),
-    start: toNumber(span["startTimeUnixNano"]) / 1_000,
-    end: toNumber(span["endTimeUnixNano"]) / 1_000,
+    // Epoch nanoseconds exceed a double's precision, so a fraction of a microsecond would be noise.
+    start: Math.round(toNumber(span["startTimeUnixNano"]) / 1_000),
+    end: Math.round(toNumber(span["endTimeUnixNano"]) / 1_000),
     isError: ["2", "STATUS_CODE_ERROR"].includes(asText(asFields(span["status"])["code"])),
   }));
 }

@@ -2,20 +2,22 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import type { Account, Disposition } from "@fieldbook/schema/internal";
 import { Ledger, omitted, unresolved, used } from "@fieldbook/schema/internal";
 import { groupBy } from "@fieldbook/kernel";
+import type { CallTiming } from "./call-timing.ts";
+import { mayBeSkewed, timeCall } from "./call-timing.ts";
 import { AcyclicCalls, assertSize, ImportError, formatNote } from "./draft.ts";
 import { linkSpans } from "./link-spans.ts";
 import type { Span } from "./spans.ts";
 
 /** One request handled by one service. Times are in µs. */
-export interface Visit {
+export interface Visit extends CallTiming {
   readonly service: string;
   readonly operation: string;
   readonly duration: number;
-  /** When it began, relative to the start of its caller's visit. */
-  readonly offset: number;
+  /** The service and operation that its trace starts with. */
+  readonly route: string;
   /** The spans that make up its own work. */
   readonly spans: readonly Span[];
-  /** The calls that it waited for, in order. */
+  /** Its calls, in order. */
   calls: readonly Visit[];
 }
 
@@ -39,10 +41,20 @@ interface Findings {
   readonly detached: Span[];
   readonly asynchronous: Span[];
   readonly unnamed: Span[];
+  /** Calls that either weren't awaited or have clock skew, such as "shop → mailer". */
+  readonly ambiguous: string[];
+}
+
+/** The visit that a span belongs to. */
+interface Scope {
+  /** Its outermost span. */
+  readonly request: Span;
+  readonly route: string;
+  readonly own: Span[];
 }
 
 /** Turns one trace's spans into visits, and records how each span was handled. */
-function readTrace(spans: readonly Span[], { ledger, detached, asynchronous, unnamed }: Findings): Visit[] {
+function readTrace(spans: readonly Span[], { ledger, detached, asynchronous, unnamed, ambiguous }: Findings): Visit[] {
   const children = groupBy(spans, ({ parent }) => parent);
   const listTree = (tops: readonly Span[]): ReadonlySet<Span> => {
     const tree = new Set(tops);
@@ -53,19 +65,14 @@ function readTrace(spans: readonly Span[], { ledger, detached, asynchronous, unn
     for (const span of listTree([top])) ledger.record(span, disposition);
     return [];
   };
-  const toVisit = (span: Span, offset: number, depth: number): Visit => {
+  const toVisit = (request: Span, timing: CallTiming, route: string, depth: number): Visit => {
+    const { service, operation, start, end } = request;
     const own: Span[] = [];
-    const calls = collectCalls(span, span.start, depth, own).toSorted((a, b) => a.offset - b.offset);
-    return {
-      service: span.service,
-      operation: span.operation,
-      duration: span.end - span.start,
-      offset,
-      spans: own,
-      calls,
-    };
+    const calls = collectCalls(request, { request, route, own }, depth).toSorted((a, b) => a.offset - b.offset);
+    return { service, operation, route, duration: end - start, ...timing, spans: own, calls };
   };
-  const collectCalls = (span: Span, origin: number, depth: number, own: Span[]): Visit[] => {
+  const collectCalls = (span: Span, scope: Scope, depth: number): Visit[] => {
+    const { request, route, own } = scope;
     if (depth > maxDepth) throw new ImportError(`Trace ${span.trace} is over ${maxDepth} spans deep. Remove it.`);
     ledger.record(span, used());
     own.push(span);
@@ -74,17 +81,17 @@ function readTrace(spans: readonly Span[], { ledger, detached, asynchronous, unn
         asynchronous.push(child);
         return skipTree(child, omitted("asynchronous"));
       }
-      if (child.service === span.service) return collectCalls(child, origin, depth + 1, own);
-      // Clocks differ between hosts, so a call that doesn't fit inside its client span is moved there.
-      const isSkewed = span.kind === "client" && (child.start < span.start || child.start > span.end);
-      return [toVisit(child, (isSkewed ? span.start : child.start) - origin, depth + 1)];
+      if (child.service === span.service) return collectCalls(child, scope, depth + 1);
+      const timing = timeCall(request, span, child);
+      if (!timing.isAwaited && mayBeSkewed(request, span, child)) ambiguous.push(`${span.service} → ${child.service}`);
+      return [toVisit(child, timing, route, depth + 1)];
     });
     const { kind, peer: service, operation, start, end } = span;
     if (calls.length > 0) return calls;
     if (kind !== "server" && connectionSetup.test(operation)) return skipTree(span, omitted("for connection setup"));
     if (kind !== "client" || service === span.service) return [];
     if (service !== "")
-      return [{ service, operation, duration: end - start, offset: start - origin, spans: [], calls }];
+      return [{ service, operation, route, duration: end - start, ...timeCall(request, span, span), spans: [], calls }];
     if (children.get(span.id)?.some((child) => child.kind === "server") !== true) {
       unnamed.push(span);
       ledger.record(span, unresolved("calling an unnamed target"));
@@ -109,7 +116,9 @@ function readTrace(spans: readonly Span[], { ledger, detached, asynchronous, unn
     const isCaller =
       root.kind === "client" &&
       children.get(root.id)?.some(({ kind, service }) => kind === "server" && service === root.service) !== true;
-    return isCaller ? collectCalls(root, root.start, 0, []) : [toVisit(root, 0, 0)];
+    const route = `${root.service} ${root.operation}`;
+    if (isCaller) return collectCalls(root, { request: root, route, own: [] }, 0);
+    return [toVisit(root, { offset: 0, isAwaited: true }, route, 0)];
   });
 }
 
@@ -140,7 +149,7 @@ export function readVisits(unlinked: readonly Span[]): Visits {
     .map(getKey)
     .toSorted()
     .map((key) => unique.get(key)!);
-  const findings: Findings = { ledger, detached: [], asynchronous: [], unnamed: [] };
+  const findings: Findings = { ledger, detached: [], asynchronous: [], unnamed: [], ambiguous: [] };
   const traces = [...groupBy(sorted, ({ trace }) => trace).values()]
     .map((trace) => readTrace(trace, findings))
     .filter((visits) => visits.length > 0);
@@ -175,6 +184,10 @@ export function readVisits(unlinked: readonly Span[]): Visits {
       ...formatNote(
         "Some parent spans weren't exported, so calls to or from these services may be missing",
         listServices(findings.detached),
+      ),
+      ...formatNote(
+        "These calls end after their caller and have no client span. They're written as async, which is wrong if the hosts' clocks differ",
+        findings.ambiguous,
       ),
       ...formatNote(
         "These calls don't name their target, so their time counts as the caller's own",
