@@ -1,5 +1,6 @@
 // What the search needs from whatever runs the service. Cases name events, and the back end decides how to cause them.
 import type { Call } from "./calls.ts";
+import type { CleanRun } from "./checks/runs.ts";
 import type { Effect } from "./data/effects.ts";
 import type { DataHints } from "./data/normalizer.ts";
 import type { Response, Step } from "./types.ts";
@@ -14,9 +15,9 @@ export type Action =
   | "lose-reply"
   /** Resets the connection after the reply arrives. */
   | "reset"
-  /** Delays the reply by 35 s. */
+  /** Delays the reply by 35 s. It needs virtual time. */
   | "delay-reply"
-  /** Delays the call by 40 s. */
+  /** Delays the call by 40 s. It needs virtual time. */
   | "stall"
   /** Responds to an HTTP call with a 503. */
   | "reject"
@@ -32,7 +33,7 @@ export type Action =
 export type Trap =
   /** `commit` is the position of the commit to hold, if the call has several. */
   | { readonly action: Action; readonly call: Call; readonly commit?: number }
-  /** Drops everything that's sent to a host, until the next watch starts. */
+  /** Drops everything that's sent to a host for 5 s. It needs virtual time. */
   | { readonly action: "outage"; readonly host: string };
 
 export interface Watch {
@@ -40,9 +41,32 @@ export interface Watch {
   readonly calls: readonly Call[];
   /** Resolves when the trap catches its call. */
   readonly sprung: Promise<void>;
-  /** Whether the trap is holding something right now. */
-  isHolding(): boolean;
 }
+
+/** A request, with its run on its own. */
+export interface Contender {
+  readonly target: Target;
+  readonly alone: CleanRun;
+}
+
+export interface Overlapped {
+  readonly responses: readonly Response[];
+  /** It grows with each call, until the next watch starts. */
+  readonly calls: readonly Call[];
+  /** Whether the first request failed while it was held. */
+  readonly hasTimedOut: boolean;
+  /** It's set if there's no evidence that the rival got as far as it could: it was never read, or it just slept. */
+  readonly obstacle?: "unread" | "silent";
+}
+
+/** Work that may follow a response. */
+export type LateWork =
+  /** The service sends a failed call again. */
+  | "retry"
+  /** A queue hands out a failed job again. */
+  | "redelivery"
+  /** A dead process's lease on a job expires. */
+  | "takeover";
 
 /** A request, and the instance of the service that gets it. The default is 0. */
 export type Target = Step & { readonly instance?: number };
@@ -58,15 +82,24 @@ export interface Tools {
   /** Repeats the requests that gave this one its credentials. Their writes don't count toward the effect. */
   signIn(step: Step): Promise<void>;
   watch(trap?: Trap): Watch;
-  sleep(ms: number): Promise<void>;
-  /** Waits until `ms` after the last fault, and returns everything that changed since the script started. */
-  settle(ms?: number): Promise<Effect>;
+  /**
+   * Holds the first request at the trap until the rival has finished or is blocked. Without a trap, they start together.
+   */
+  overlap(first: Target, rival: Contender, trap?: Trap): Promise<Overlapped>;
+  /** Waits until the last request is out of the next one's way. */
+  pause(before: "next-request" | "next-fault"): Promise<void>;
+  /** Yields each time that a rejected client should try again, until the service has had time to recover. */
+  backOff(retryAfterMs: number): AsyncIterable<void>;
+  /** Waits until the service is quiet, and returns everything that changed since the script started. */
+  settle(awaited?: LateWork): Promise<Effect>;
+  /** Returns the service's calls and changes with no request. */
+  watchIdle(): Promise<{ readonly calls: readonly Call[]; readonly effect: Effect }>;
   /** Counts open transactions and advisory locks. */
   countHeld(): Promise<number>;
   /** Kills the service and starts it again. */
   restart(): Promise<void>;
-  /** Changes the time, the random numbers, and the next serial IDs. */
-  vary(): Promise<void>;
+  /** Makes the time, the random numbers, and the next serial IDs differ from those of an earlier run. */
+  vary(from: Effect): Promise<void>;
   endDiagram(): void;
 }
 
@@ -90,6 +123,8 @@ export interface Attempt<Value> {
 
 /** A service in the state that some earlier requests left. Every script starts from that state. */
 export interface Session {
+  /** The changes that the next request made the very first time, if the back end sent it ahead of the search. */
+  readonly firstEffect?: Effect;
   /** Reuses the running service if it can, unless `isFresh` is set. */
   attempt<Value>(script: Script<Value>, isFresh?: boolean): Promise<Attempt<Value>>;
   /** Stops the service. The next attempt starts it again. */
@@ -98,6 +133,8 @@ export interface Session {
 
 export interface Backend {
   readonly hints: DataHints;
+  /** With virtual time, long waits are free, and a run repeats exactly. */
+  readonly hasVirtualTime: boolean;
   open(earlier: readonly Step[]): Session;
   /** Lists the stubs that it used, and its own reasons for no verdict. */
   summarize(): { readonly notes: readonly string[]; readonly unknown: readonly string[] };

@@ -1,5 +1,18 @@
 /** The parts of `fieldbook probe` that don't depend on how the service runs. They can change in any release. */
-export type { Action, Attempt, Backend, Script, Session, Tools, Trap, Watch } from "./backend.ts";
+export type {
+  Action,
+  Attempt,
+  Backend,
+  Contender,
+  LateWork,
+  Overlapped,
+  Target,
+  Script,
+  Session,
+  Tools,
+  Trap,
+  Watch,
+} from "./backend.ts";
 export { NoVerdict } from "./backend.ts";
 export { CallLog } from "./calls.ts";
 export type { Outgoing } from "./calls.ts";
@@ -15,7 +28,7 @@ export { buildReport, formatText, parseAccepted } from "./report/report.ts";
 export { createExpander, parseDotenv } from "./requests/dotenv.ts";
 export { parseRequests } from "./requests/requests-file.ts";
 export { splitCommands } from "./requests/shell-words.ts";
-export { describeRejection, hangMs, parseBody } from "./responses.ts";
+export { describeRejection, hangMs, isSuccess, parseBody } from "./responses.ts";
 export { explore } from "./search/explore.ts";
 export type * from "./types.ts";
 export { probeCommand } from "./launch/probe-command.ts";

@@ -53,6 +53,9 @@ export interface Plan {
   readonly only: string | undefined;
 }
 
+/** The part of a plan that doesn't depend on how the service runs. */
+export type SearchPlan = Pick<Plan, "steps" | "ignore" | "only" | "budgetMs" | "workers" | "schemaHint">;
+
 export type Check = "crash" | "race" | "hang" | "stuck" | "lost" | "duplicate" | "partial";
 
 /** The row changes of one run. */

@@ -57,6 +57,13 @@ export class MysqlSession {
     const statement = packet.length >= 9 ? packet.readUInt32LE(5) : 0;
     if (command === commands.close) this.#prepared.delete(statement);
     if (!unanswered.has(command)) this.#expect(this.#createReader(command, packet));
+    return this.decode(packet);
+  }
+
+  /** Like `readRequest`, for a packet that hasn't been sent yet. */
+  decode(packet: Buffer): DecodedCall | undefined {
+    if (packet[3] !== 0) return undefined;
+    const [command, statement] = [packet[4], packet.length >= 9 ? packet.readUInt32LE(5) : 0];
     const isExecution = command === commands.execute || command === commands.bulkExecute;
     const sql = isExecution ? (this.#prepared.get(statement) ?? "") : readQuery(packet);
     return sql === undefined ? undefined : decodeMysql(sql);

@@ -16,6 +16,8 @@ export interface Run {
 export interface CleanRun extends Run {
   /** How many of the calls came before the last response. */
   readonly foregroundCalls: number;
+  /** The time until the last response. */
+  readonly durationMs?: number;
   /** The same run with other IDs, times, and random numbers. */
   readonly varied?: Run;
 }

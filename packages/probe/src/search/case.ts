@@ -25,6 +25,8 @@ export interface Case {
   readonly isOptional?: boolean;
   /** Whether it needs a service that hasn't handled the request before. */
   readonly needsFreshStart?: boolean;
+  /** Whether earlier cases have shown that this one would only repeat another. */
+  isRedundant?(): boolean;
   readonly script: Script<Judge>;
 }
 

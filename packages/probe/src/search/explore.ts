@@ -4,13 +4,14 @@ import type { Backend } from "../backend.ts";
 import { writesTo } from "../calls.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { listTables } from "../data/effects.ts";
-import type { Coverage, Plan, Result, Step } from "../types.ts";
+import { isAcknowledged } from "../responses.ts";
+import type { Coverage, SearchPlan, Result, Step } from "../types.ts";
 import { lazy } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { findCounters } from "./counters.ts";
 import { listFaultCases } from "./fault-cases.ts";
 import { Findings } from "./findings.ts";
-import { listRaceCases } from "./race-cases.ts";
+import { listRaceCases, obstacles } from "./race-cases.ts";
 import type { Rival } from "./race-cases.ts";
 import { References } from "./references.ts";
 import { describeCopy, findChangedCopies, findRival } from "./rivals.ts";
@@ -36,7 +37,7 @@ interface Turn {
 }
 
 class Explorer {
-  readonly #plan: Plan;
+  readonly #plan: SearchPlan;
   readonly #backend: Backend;
   readonly #onProgress: (text: string) => void;
   readonly #findings = new Findings();
@@ -46,9 +47,10 @@ class Explorer {
   readonly #skipped: string[] = [];
   /** The positions of the requests that have overlapped, as in "0 2". */
   readonly #pairs = new Set<string>();
+  readonly #notes = new Set<string>();
   #hasCalls = false;
 
-  constructor(plan: Plan, backend: Backend, onProgress: (text: string) => void) {
+  constructor(plan: SearchPlan, backend: Backend, onProgress: (text: string) => void) {
     this.#plan = plan;
     this.#backend = backend;
     this.#onProgress = onProgress;
@@ -78,6 +80,7 @@ class Explorer {
     const notes = [
       ...(mayLackWorker ? ["A request only queued a job. If another process runs it, add --worker FILE."] : []),
       ...summary.notes,
+      ...this.#notes,
       ...formatList("Not compared", ignore),
       ...formatList("Not compared, because they change with no request", this.#backgroundTables),
       ...formatList("Masked, because they vary between clean runs", this.#maskedPaths),
@@ -90,7 +93,7 @@ class Explorer {
   async #explore(index: number, counts: Coverage): Promise<boolean> {
     const { steps, budgetMs } = this.#plan;
     const [step, deadlineMs] = [steps[index]!, readCpuMs() + budgetMs];
-    const references = new References(this.#backend.open(steps.slice(0, index)), this.#plan, this.#backend.hints);
+    const references = new References(this.#backend.open(steps.slice(0, index)), this.#plan, this.#backend);
     try {
       this.#onProgress(`${step.route}: running without faults`);
       const once = await references.begin(step).catch(this.#record(counts, ""));
@@ -109,11 +112,20 @@ class Explorer {
       const copyCases = twice === undefined ? [] : await this.#listCopyCases(turn);
       await this.#runCases(turn, [...listFaultCases(subject), ...copyCases], 0);
       if (twice !== undefined) await this.#raceOthers(turn);
+      if (!references.hasVirtualTime) await this.#finishRealRuns(turn);
       for (const path of references.normalizer.maskedPaths) this.#maskedPaths.add(path);
       return true;
     } finally {
       await references.close();
     }
+  }
+
+  async #finishRealRuns({ subject: { references, step, once }, counts }: Turn): Promise<void> {
+    await references.assertUnchanged(step, once).catch(this.#record(counts, ""));
+    if (references.obstacle !== undefined)
+      this.#notes.add(`Some requests only overlapped across instances, because ${obstacles[references.obstacle]}.`);
+    if (references.needsRestarts)
+      this.#notes.add(`Restarted for each case of ${step.route}, because the service remembers earlier requests.`);
   }
 
   /** Returns an error handler that records a missing verdict. Any other error is thrown again. */
@@ -149,12 +161,30 @@ class Explorer {
     return (await listRaceCases(subject, rival).catch(record)) ?? [];
   }
 
+  /** Lists the overlaps on both real instances. Many servers take one request at a time, so the second isn't optional. */
+  async #listTwinCases(turn: Turn, rival: Rival | undefined): Promise<Case[]> {
+    const { references } = turn.subject;
+    if (rival === undefined || references.hasVirtualTime || references.instances === 1)
+      return this.#listCases(turn, rival);
+    const target = { ...rival.target, instance: 1 };
+    const alone = await references.run([target]).catch(this.#record(turn.counts, "on the second instance: "));
+    const works = alone !== undefined && isAcknowledged(alone.responses[0]!, rival.alone.responses[0]!);
+    if (alone !== undefined && !works && rival.target === turn.subject.step)
+      turn.counts.unknown.push(
+        `it gets ${alone.responses[0]!.status} from the second instance. If the service keeps sessions in memory, add --instances 1.`,
+      );
+    const name = `${rival.name}, on another instance,`;
+    const twins = works ? await this.#listCases(turn, { ...rival, target, alone, name }) : [];
+    return [...(await this.#listCases(turn, { ...rival, hasTwin: twins.length > 0 })), ...twins];
+  }
+
   /** Lists the overlaps with one request, on the same worker and on another. */
   async #listCasesWith(turn: Turn, other: Step): Promise<Case[]> {
     const { index, subject, counts } = turn;
     const { steps } = this.#plan;
     const cases: Case[] = [];
-    for (const instance of subject.references.instances > 1 ? [0, 1] : [0]) {
+    const { instances, hasVirtualTime } = subject.references;
+    for (const instance of hasVirtualTime && instances > 1 ? [0, 1] : [0]) {
       const isNext = instance === 0 && other === steps[index + 1];
       const record = this.#record(counts, isNext ? "races: " : `races with ${other.route}: `, !isNext);
       const rival =
@@ -163,14 +193,14 @@ class Explorer {
           : await findRival(subject, { ...other, instance }, steps.slice(0, index), isNext).catch(record);
       if (rival === undefined && instance > 0 && cases.length > 0)
         this.#skipped.push(`for ${counts.route}: ${other.route} doesn't work on the second worker.`);
-      cases.push(...(await this.#listCases(turn, rival)));
+      cases.push(...(await this.#listTwinCases(turn, rival)));
     }
     return cases;
   }
 
   async #listCopyCases(turn: Turn): Promise<Case[]> {
     const cases = await this.#listCasesWith(turn, turn.subject.step);
-    for (const rival of await findChangedCopies(turn.subject)) cases.push(...(await this.#listCases(turn, rival)));
+    for (const rival of await findChangedCopies(turn.subject)) cases.push(...(await this.#listTwinCases(turn, rival)));
     return cases;
   }
 
@@ -204,6 +234,10 @@ class Explorer {
       .sort((a, b) => Number(b.item.isWrite) - Number(a.item.isWrite));
     counts.total += queue.length;
     for (const [position, { item, id }] of queue.entries()) {
+      if (item.isRedundant?.() === true) {
+        counts.total--;
+        continue;
+      }
       if (only === undefined && readCpuMs() > deadlineMs)
         return void counts.unknown.push(
           `the budget ran out with ${queue.length - position} cases left. Raise --budget.`,
@@ -216,5 +250,5 @@ class Explorer {
   }
 }
 
-export const explore = (plan: Plan, backend: Backend, onProgress: (text: string) => void): Promise<Result> =>
+export const explore = (plan: SearchPlan, backend: Backend, onProgress: (text: string) => void): Promise<Result> =>
   new Explorer(plan, backend, onProgress).run();

@@ -10,7 +10,7 @@ import { checkFault, checkIdempotent } from "../checks/faults.ts";
 import type { FaultRun } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
 import type { Counters } from "../checks/weigh.ts";
-import { differ, listTables } from "../data/effects.ts";
+import { differ, listTables, subtract } from "../data/effects.ts";
 import type { Effect, Row } from "../data/effects.ts";
 import type { View } from "../data/normalizer.ts";
 import { isAcknowledged } from "../responses.ts";
@@ -18,7 +18,7 @@ import { lazy, quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { runFault } from "./run-fault.ts";
 
-async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm[]> {
+async function findAlarms(subject: Subject, run: FaultRun): Promise<Alarm[]> {
   const { references, once } = subject;
   const { normalizer } = references;
   const check = (view: View, counters: Counters): Alarm[] => checkFault(normalizer, subject, run, view, counters);
@@ -28,6 +28,19 @@ async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm[]> {
   if (alarms.length === 0 || !(mayBeCounter(run) || (run.retry && mayBeCounter(run.retry)))) return alarms;
   if (alarms.some(({ check: name }) => name === "stuck" || name === "hang")) await references.close();
   return weigh(check, await subject.findCounters());
+}
+
+/** In real time, a queue's next attempt may be minutes away, so work that's still stored somewhere isn't known to be lost. */
+async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm[]> {
+  const { normalizer, hasVirtualTime, hasBackgroundWork } = subject.references;
+  const alarms = await findAlarms(subject, run);
+  if (hasVirtualTime || !hasBackgroundWork) return alarms;
+  const stored = listTables(
+    subtract(normalizer.apply((run.retry ?? run).effect), normalizer.apply(subject.once.effect)),
+  );
+  if (stored.length === 0) return alarms;
+  const fix = `If a job in ${stored.join(", ")} finishes the work later, shorten its retry delay or raise --settle to see that.`;
+  return alarms.map((alarm) => (alarm.check === "lost" ? { ...alarm, needsReview: true, fix } : alarm));
 }
 
 function createCase(subject: Subject, when: string, trap: Trap, drains = false): Case {
@@ -52,14 +65,16 @@ function listNetworkCases(subject: Subject, calls: readonly Call[]): Case[] {
     list.map((call) =>
       createCase(subject, describe(quote(call)), { action, call }, action === "drop" && isFirstOfKind(call)),
     );
-  const slowWrites = writes.filter((call) => isHttp(call) || call === writes.at(-1));
+  const { hasVirtualTime } = subject.references;
+  const slowWrites = hasVirtualTime ? writes.filter((call) => isHttp(call) || call === writes.at(-1)) : [];
+  const hosts = hasVirtualTime ? [...lastCalls.keys()] : [];
   const httpWrites = writes.filter(({ decoded }) => decoded.kind === "http" && decoded.url.startsWith("/"));
   return [
     ...each(calls, "drop", (call) => `the connection closes before ${call}`),
     ...each(writes, "lose-reply", (call) => `the reply to ${call} is lost`),
     ...each([...lastCalls.values()], "reset", (call) => `the connection is reset after ${call}`),
     ...each(slowWrites, "delay-reply", (call) => `the reply to ${call} takes 35 s`),
-    ...[...lastCalls.keys()].map((host) => createCase(subject, `${host} is down for 5 s`, { action: "outage", host })),
+    ...hosts.map((host) => createCase(subject, `${host} is down for 5 s`, { action: "outage", host })),
     ...each(httpWrites, "reject", (call) => `${call} gets a 503`),
   ];
 }

@@ -1,6 +1,6 @@
 // Lists the ways to overlap a request with one rival.
 import { NoVerdict } from "../backend.ts";
-import type { Action, Target, Tools, Trap } from "../backend.ts";
+import type { Action, Overlapped, Target, Tools, Trap } from "../backend.ts";
 import { isHttp, listRewrittenKeys, mayTouch } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { inheritKeys } from "../checks/alarm.ts";
@@ -13,6 +13,7 @@ import { listTables, readChange } from "../data/effects.ts";
 import { isDenied, isSuccess } from "../responses.ts";
 import { lazy, quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
+import { readValue } from "./references.ts";
 
 export interface Rival {
   readonly target: Target;
@@ -22,6 +23,8 @@ export interface Rival {
   /** Its run on its own. */
   readonly alone: CleanRun;
   readonly isOptional: boolean;
+  /** Whether the same request also overlaps from another instance. */
+  readonly hasTwin?: boolean;
 }
 
 /** The clean runs for a race, from the cheapest to the most reliable. The later ones are only made after an alarm. */
@@ -33,10 +36,10 @@ interface Stages {
   fresh(): Promise<Race>;
 }
 
-/** Long enough for a request's background work to make its call. */
-const backgroundMs = 40_000;
-/** The rival of a stalled call starts just before the call arrives, after a typical lease has expired. */
-const stallHeadStartMs = 35_000;
+export const obstacles = {
+  unread: "the server reads one request at a time",
+  silent: "the second one waits for something other than the database",
+};
 
 const isSameRequest = ({ step }: Subject, { target }: Rival): boolean => target === step;
 
@@ -90,19 +93,37 @@ async function judgeRace(subject: Subject, stages: Stages, run: Overlap, isWarm:
   return isWarm || !hasRace(alarms) ? alarms : inheritKeys(check(await stages.fresh(), counters), alarms);
 }
 
-async function runOverlap(tools: Tools, [first, second]: Race["pair"], trap: Trap | undefined): Promise<Overlap> {
-  const watch = tools.watch(trap);
-  let hasTimedOut = false;
-  const pending = tools.send(first).then((response) => {
-    hasTimedOut = watch.isHolding() && !isSuccess(response);
-    return response;
-  });
-  if (trap) await Promise.race([watch.sprung, pending.then(() => tools.sleep(backgroundMs))]);
-  const isStalled = trap?.action === "stall";
-  if (isStalled) await tools.sleep(stallHeadStartMs);
-  const responses = await Promise.all([pending, tools.send(second)]);
+async function runOverlap(tools: Tools, { pair, alone }: Race, trap: Trap | undefined): Promise<Overlap & Overlapped> {
+  const run = await tools.overlap(pair[0], { target: pair[1], alone: alone[1] }, trap);
   const effect = await tools.settle();
-  return { responses, effect, isStalled, hasTimedOut, calls: [...watch.calls], held: await tools.countHeld() };
+  return { ...run, effect, isStalled: trap?.action === "stall", calls: [...run.calls], held: await tools.countHeld() };
+}
+
+const listStatuses = ({ responses }: Overlap): string => responses.map(({ status }) => status).join(", ");
+
+/** Returns a case's script. In real time, an overlap only passes with evidence that it went as planned. */
+function createScript(subject: Subject, stages: Stages, trap: Trap | undefined, hasTwin: boolean): Case["script"] {
+  const { references } = subject;
+  const overlap = (tools: Tools) => runOverlap(tools, stages.first, trap);
+  return async (tools) => {
+    const run = await overlap(tools);
+    return async (isWarm) => {
+      const alarms = await judgeRace(subject, stages, run, isWarm);
+      if (references.hasVirtualTime || alarms.some(({ needsReview }) => !needsReview)) return alarms;
+      if (run.obstacle !== undefined && !hasTwin)
+        throw new NoVerdict(`the requests didn't overlap, because ${obstacles[run.obstacle]}.`);
+      references.obstacle = run.obstacle ?? references.obstacle;
+      const isUsual =
+        run.responses.every(isSuccess) || stages.first.orders.map(listStatuses).includes(listStatuses(run));
+      if (isUsual || run.calls.some(({ sqlState }) => sqlState !== undefined)) return alarms;
+      // A slow machine or a dead connection can cause a rejection too, but not the same one twice.
+      const again = readValue(await references.attempt(overlap));
+      if (listStatuses(again) === listStatuses(run)) return alarms;
+      throw new NoVerdict(
+        `the responses were ${listStatuses(run)} in one run, and ${listStatuses(again)} in the next.`,
+      );
+    };
+  };
 }
 
 /** Whether either request touches a table that the other changes. */
@@ -116,7 +137,7 @@ function shareData({ references }: Subject, { alone }: Race): boolean {
 }
 
 /** Holds back each write of the race's first request while its second request runs. */
-function listOverlaps(subject: Subject, stages: Stages, rival: string, isReversed: boolean): Case[] {
+function listOverlaps(subject: Subject, stages: Stages, rival: string, isReversed: boolean, hasTwin = false): Case[] {
   const { references } = subject;
   const { pair, alone } = stages.first;
   const create = (when: string, trap?: Trap): Case => ({
@@ -124,10 +145,8 @@ function listOverlaps(subject: Subject, stages: Stages, rival: string, isReverse
     when,
     isWrite: true,
     hasTrap: trap !== undefined,
-    async script(tools) {
-      const run = await runOverlap(tools, pair, trap);
-      return (isWarm) => judgeRace(subject, stages, run, isWarm);
-    },
+    isRedundant: () => hasTwin && references.obstacle === "unread",
+    script: createScript(subject, stages, trap, hasTwin),
   });
   const each = (list: readonly Call[], action: Action, describe: (call: string) => string): Case[] =>
     list.map((call) => create(`${rival} ${describe(quote(call))}`, { action, call }));
@@ -146,7 +165,11 @@ function listOverlaps(subject: Subject, stages: Stages, rival: string, isReverse
   const together = create(`${rival === "the second request" ? "both requests start" : `${rival} starts`} at once`);
   return [
     ...holds,
-    ...each(writes.filter(isHttp), "stall", (call) => `overtakes ${call}, which is 40 s late`),
+    ...each(
+      references.hasVirtualTime ? writes.filter(isHttp) : [],
+      "stall",
+      (call) => `overtakes ${call}, which is 40 s late`,
+    ),
     // Two first requests can both initialize something in memory.
     { ...together, needsFreshStart: references.hasColdCalls && !isReversed },
     ...writes.flatMap((call) =>
@@ -170,9 +193,9 @@ export async function listRaceCases(subject: Subject, rival: Rival): Promise<Cas
   };
   const ownName = rival.target.route === subject.step.route ? "the first request" : subject.step.route;
   const cases = [
-    ...listOverlaps(subject, stages, rival.name, false),
+    ...listOverlaps(subject, stages, rival.name, false, rival.hasTwin),
     // A copy makes the same calls, so holding it back instead would repeat these cases.
-    ...(rival.kind === "other" ? listOverlaps(subject, reversed, ownName, true) : []),
+    ...(rival.kind === "other" ? listOverlaps(subject, reversed, ownName, true, rival.hasTwin) : []),
   ];
   return cases.map((item) => ({ ...item, isOptional: item.isOptional === true || rival.isOptional }));
 }

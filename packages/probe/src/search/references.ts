@@ -1,20 +1,15 @@
 // Clean runs, which every other run is compared with.
 import { NoVerdict } from "../backend.ts";
-import type { Attempt, Script, Session, Target, Tools } from "../backend.ts";
+import type { Attempt, Backend, Script, Session, Target, Tools } from "../backend.ts";
 import type { Call } from "../calls.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { describeChanges } from "../data/describe-changes.ts";
-import { differ, listTables } from "../data/effects.ts";
+import { differ, listTables, subtract, tableOf } from "../data/effects.ts";
+import type { Effect } from "../data/effects.ts";
 import { Normalizer } from "../data/normalizer.ts";
-import type { DataHints } from "../data/normalizer.ts";
 import { describeRejection, isDenied, isSuccess } from "../responses.ts";
-import type { Plan, Response, Step } from "../types.ts";
-
-const idleMs = 300_000;
-/** Long enough for a short lease or lock from the previous request to expire. */
-const gapMs = 8000;
-/** A repeated run has another gap, so that a value such as the seconds left in a window is seen to vary. */
-const variedGapMs = 6900;
+import type { SearchPlan, Response, Step } from "../types.ts";
+import { keepRepeatedCalls } from "./repeated-calls.ts";
 
 /** @throws NoVerdict if the script didn't finish. */
 export function readValue<Value>({ value, crash, problem }: Attempt<Value>): Value {
@@ -34,16 +29,26 @@ export class References {
   hasColdCalls = false;
   /** The number of processes that serve requests. */
   instances = 1;
+  /** The reason that some requests couldn't overlap on one instance. */
+  obstacle: "unread" | "silent" | undefined;
+  /** Whether every run needs a restart, because the service remembers earlier ones. */
+  needsRestarts = false;
+  readonly hasVirtualTime: boolean;
   readonly #backgroundCalls = new Set<string>();
   readonly #session: Session;
-  readonly #plan: Plan;
+  readonly #plan: SearchPlan;
   /** The request whose credentials expire, and so are renewed before each script. */
   #expiring: Step | undefined;
 
-  constructor(session: Session, plan: Plan, hints: DataHints) {
+  constructor(session: Session, plan: SearchPlan, { hints, hasVirtualTime }: Backend) {
+    this.hasVirtualTime = hasVirtualTime;
     this.#session = session;
     this.#plan = plan;
     this.normalizer = new Normalizer(plan.ignore, hints);
+  }
+
+  get hasBackgroundWork(): boolean {
+    return this.#backgroundCalls.size > 0 || this.#plan.workers.length > 0;
   }
 
   async renewCredentials(tools: Tools): Promise<void> {
@@ -55,7 +60,7 @@ export class References {
       this.instances = tools.instances;
       await this.renewCredentials(tools);
       return script(tools);
-    }, isFresh);
+    }, isFresh || this.needsRestarts);
   }
 
   close(): Promise<void> {
@@ -81,18 +86,51 @@ export class References {
     this.hasColdCalls = first.calls.slice(0, first.foregroundCalls).some(({ label }) => !warmLabels.has(label));
     // Findings come from later starts. The very first one may differ, for example by creating a key file.
     const restarted = readValue(await this.#send([step], true));
+    // A real process has a new PID with each start.
+    if (!this.hasVirtualTime && this.#agree(first, restarted)) normalizer.learn(first.effect, restarted.effect);
     normalizer.learnFromRestart(first.effect, restarted.effect);
     if (step.role === "read") normalizer.expiringKeys = "cache";
     else if (normalizer.apply(first.effect).length === 0) normalizer.expiringKeys = "data";
     const changes = differ(normalizer.apply(first.effect), normalizer.apply(restarted.effect));
-    if (changes.length === 0) return once;
+    if (changes.length === 0) return this.hasVirtualTime ? once : this.#confirm(step, once, restarted);
     if (canStartOver) return this.begin(step, false);
     const tables = listTables(changes).join(", ");
     throw new NoVerdict(`its changes to ${tables} differ with each start. Leave them out with --ignore TABLE.`);
   }
 
+  /** Checks that real runs do all that the very first one did, and finds the calls that belong to the request. */
+  async #confirm(step: Step, once: CleanRun, restarted: CleanRun): Promise<CleanRun> {
+    const list = (effect: Effect): string[] => this.normalizer.apply(effect).map(tableOf);
+    const skipped = new Set(subtract(list(this.#session.firstEffect ?? once.effect), list(once.effect)));
+    if (skipped.size > 0)
+      throw new NoVerdict(
+        `some changes to ${[...skipped].join(", ")} only happened the first time. If they're an earlier request's late work, raise --settle. Otherwise, the service keeps state outside its databases.`,
+      );
+    const warm = await this.#runOnce([step], false);
+    return keepRepeatedCalls(once, [once.varied!, warm], this.#backgroundCalls, restarted);
+  }
+
+  /** @throws NoVerdict if the cases left something in memory that changes the request's work. */
+  async assertUnchanged(step: Step, once: CleanRun): Promise<void> {
+    const { effect } = await this.#runOnce([step], false);
+    const tables = listTables(differ(this.normalizer.apply(once.effect), this.normalizer.apply(effect)));
+    if (tables.length > 0)
+      throw new NoVerdict(
+        `after the cases, a fault-free run leaves other data in ${tables.join(", ")}. If a column depends on the time, add --ignore TABLE.COLUMN.`,
+      );
+  }
+
   /** Sends requests one after another. */
   async run(targets: readonly Target[], isFresh = false): Promise<CleanRun> {
+    const run = await this.#runOnce(targets, isFresh);
+    if (this.hasVirtualTime || isFresh || targets.length > 1 || !isSuccess(run.responses[0]!)) return run;
+    const again = await this.#runOnce(targets, false);
+    if (this.#agree(run, again)) return keepRepeatedCalls(again, [run], this.#backgroundCalls);
+    this.needsRestarts = true;
+    return this.#runOnce(targets, true);
+  }
+
+  async #runOnce(targets: readonly Target[], isFresh: boolean): Promise<CleanRun> {
     const attempt = await this.#send(targets, isFresh);
     const isUsual =
       attempt.value &&
@@ -114,15 +152,12 @@ export class References {
   /** Runs the requests again with other IDs and times, to learn which fields vary. */
   async repeat(targets: readonly Target[], first: CleanRun): Promise<CleanRun> {
     const { normalizer } = this;
-    const listShape = ({ responses, effect }: CleanRun): string[] => [
-      responses.map(({ status }) => status).join(),
-      ...effect.added.map(([table]) => table).filter((table) => !normalizer.ignored.has(table)),
-    ];
-    const agrees = (other: CleanRun | undefined): boolean =>
-      other !== undefined && differ(listShape(first), listShape(other)).length === 0;
-    const reused = await this.#send(targets, false, true);
-    const attempt = agrees(reused.value) ? reused : await this.#send(targets, true, true);
+    const agrees = (other: CleanRun | undefined): boolean => other !== undefined && this.#agree(first, other);
+    const reused = await this.#send(targets, false, first);
+    const attempt = agrees(reused.value) ? reused : await this.#send(targets, true, first);
     const varied = readValue(attempt);
+    const isRateLimited = reused.value?.responses.some(({ status }) => status === 429);
+    if (attempt !== reused && isRateLimited === false && !this.hasVirtualTime) this.needsRestarts = true;
     if (agrees(varied)) normalizer.learn(first.effect, varied.effect, attempt.isWarm);
     const [one, other] = [normalizer.apply(first.effect), normalizer.apply(varied.effect)];
     if (differ(one, other).length === 0) return { ...first, varied };
@@ -130,6 +165,15 @@ export class References {
     throw new NoVerdict(
       `two fault-free runs differ. Leave out the table that varies with --ignore TABLE.\n  ${lines.join("\n  ")}`,
     );
+  }
+
+  /** Whether two runs have the same statuses, and write as many rows to each table. */
+  #agree(one: CleanRun, other: CleanRun): boolean {
+    const listShape = ({ responses, effect }: CleanRun): string[] => [
+      responses.map(({ status }) => status).join(),
+      ...effect.added.map(([table]) => table).filter((table) => !this.normalizer.ignored.has(table)),
+    ];
+    return differ(listShape(one), listShape(other)).length === 0;
   }
 
   /** Lists a run's calls, without background polls. Of a loop, it keeps the first three turns and the last. */
@@ -140,25 +184,24 @@ export class References {
   }
 
   /** Returns a script that sends requests one after another. */
-  createScript(targets: readonly Target[], isVaried = false): Script<CleanRun> {
+  createScript(targets: readonly Target[], variedFrom?: CleanRun): Script<CleanRun> {
     return async (tools) => {
-      if (isVaried) await tools.vary();
+      if (variedFrom) await tools.vary(variedFrom.effect);
+      const startedAtMs = Date.now();
       const { calls } = tools.watch();
       const responses: Response[] = [];
       for (const target of targets) {
-        if (responses.length > 0) await tools.sleep(isVaried ? variedGapMs : gapMs);
+        if (responses.length > 0) await tools.pause("next-request");
         responses.push(await tools.send(target));
       }
-      const foregroundCalls = calls.length;
+      const [foregroundCalls, durationMs] = [calls.length, Date.now() - startedAtMs];
       const effect = await tools.settle();
-      return { responses, effect, foregroundCalls, calls: [...calls], held: await tools.countHeld() };
+      return { responses, effect, foregroundCalls, durationMs, calls: [...calls], held: await tools.countHeld() };
     };
   }
 
   async #watchIdle(): Promise<void> {
-    const idle = readValue(
-      await this.attempt(async (tools) => ({ calls: tools.watch().calls, effect: await tools.settle(idleMs) })),
-    );
+    const idle = readValue(await this.attempt((tools) => tools.watchIdle()));
     for (const { label } of idle.calls) this.#backgroundCalls.add(label);
     for (const table of this.normalizer.listTouchedTables(idle.effect)) {
       this.backgroundTables.add(table);
@@ -166,7 +209,7 @@ export class References {
     }
   }
 
-  #send(targets: readonly Target[], isFresh: boolean, isVaried = false): Promise<Attempt<CleanRun>> {
-    return this.attempt(this.createScript(targets, isVaried), isFresh);
+  #send(targets: readonly Target[], isFresh: boolean, variedFrom?: CleanRun): Promise<Attempt<CleanRun>> {
+    return this.attempt(this.createScript(targets, variedFrom), isFresh);
   }
 }

@@ -10,13 +10,6 @@ import type { References } from "./references.ts";
 
 /** More than the 10 connections in common pools. */
 const drainCount = 12;
-/** Longer than a typical rate limit's window, or an open circuit breaker. */
-const recoveryMs = 65_000;
-/** BullMQ takes up to 90 s to redeliver a stalled job. */
-const redeliveryMs = 120_000;
-/** A dead process's job waits for its lease to expire, which takes 15 minutes in pg-boss. */
-const leaseMs = 1_100_000;
-const outageMs = 5000;
 
 interface Request {
   readonly references: References;
@@ -31,10 +24,14 @@ async function retryAsClient(tools: Tools, { step, once }: Request, canWait: boo
     await tools.signIn(step);
     return tools.send(step);
   };
-  const response = await send();
-  if (isAcknowledged(response, once.responses[0]!) || !(canWait || response.status === 429)) return response;
-  await tools.sleep(Math.min(900_000, Math.max(recoveryMs, Number(response.headers?.["retry-after"]) * 1000 || 0)));
-  return send();
+  const isOk = (response: Response): boolean => isAcknowledged(response, once.responses[0]!);
+  let response = await send();
+  if (isOk(response) || !(canWait || response.status === 429)) return response;
+  for await (const _ of tools.backOff(Number(response.headers?.["retry-after"]) * 1000 || 0)) {
+    response = await send();
+    if (isOk(response) || response.status === "hung") break;
+  }
+  return response;
 }
 
 /** Repeats the fault, to use up a pool that leaks. It returns whether any of those requests succeeded. */
@@ -45,7 +42,7 @@ async function drain(tools: Tools, { references, step, once }: Request, trap: Tr
     const repeated = await tools.send(step);
     wasAccepted ||= isAcknowledged(repeated, once.responses[0]!);
     if (repeated.status === "hung" || repeated.status === 429) break;
-    await (isDenied(repeated) ? references.renewCredentials(tools) : tools.sleep(1000));
+    await (isDenied(repeated) ? references.renewCredentials(tools) : tools.pause("next-fault"));
   }
   tools.watch();
   return wasAccepted;
@@ -63,16 +60,15 @@ export async function runFault(tools: Tools, request: Request, trap: Trap, drain
   const count = (list: readonly Call[]): number => list.filter(({ label }) => label === call?.label).length;
   const wasResent = (): boolean => count(calls) > count(once.calls);
   const pending = tools.send(step);
-  if (trap.action === "outage") await tools.sleep(outageMs).then(() => tools.watch());
   const hungUp = sprung.then((): Response => ({ status: "closed" }));
   const response = await (trap.action === "disconnect" ? Promise.race([pending, hungUp]) : pending);
   let effect = await tools.settle();
   const held = await tools.countHeld();
-  const lateWorkMs = trap.action === "kill" ? leaseMs : redeliveryMs;
+  const lateWork = trap.action === "kill" ? "takeover" : "redelivery";
   // A late retry can finish the work, or do it again.
-  if (isLost(response, effect)) effect = await tools.settle(lateWorkMs);
+  if (isLost(response, effect)) effect = await tools.settle(lateWork);
   else if (isOk(response) && call?.isWrite && !wasResent()) {
-    const later = await tools.settle(redeliveryMs);
+    const later = await tools.settle("retry");
     // Otherwise, only the passing time has changed the data.
     if (wasResent()) effect = later;
   }
@@ -91,6 +87,6 @@ export async function runFault(tools: Tools, request: Request, trap: Trap, drain
   if (isFinished) return run;
   const retried = await retryAsClient(tools, request, changes.length === 0 || trap.action === "kill");
   const repaired = await tools.settle();
-  const last = isLost(retried, repaired) ? await tools.settle(lateWorkMs) : repaired;
+  const last = isLost(retried, repaired) ? await tools.settle(lateWork) : repaired;
   return { ...run, retry: { response: retried, effect: last, hasCredentials: tools.hasCredentials(step) } };
 }

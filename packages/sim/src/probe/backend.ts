@@ -10,6 +10,7 @@ export function createBackend(plan: Plan, dependencies: Dependencies): Backend {
   const { outside, keyColumns, postgres, redis } = dependencies;
   return {
     hints: { issuedIds: outside.issuedIds, outsideHosts: outside.hosts, keyColumns },
+    hasVirtualTime: true,
     open: (earlier) => new Bench(plan, dependencies, earlier),
     summarize: () => ({
       notes: [

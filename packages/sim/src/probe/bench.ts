@@ -1,6 +1,6 @@
 // Runs scripts against the service, starting from the state that the earlier requests left.
 import { countHeld, readKeyColumns, skipIds, Client, describeRejection, hangMs, subtractRows } from "@fieldbook/probe";
-import type { Attempt, Effect, Plan, Row, Script, Session, Step, Tools, Trap, Watch } from "@fieldbook/probe";
+import type { Attempt, Effect, Plan, Row, Script, Session, Step, Tools, Trap } from "@fieldbook/probe";
 import type { Database, PostgresDatabase, Sim } from "../api.ts";
 import { abandon, active } from "../context.ts";
 import { NoVerdictError } from "../errors.ts";
@@ -8,13 +8,14 @@ import { readSettings } from "../options.ts";
 import type { SimWorld } from "../world/sim-world.ts";
 import { WarmSession } from "../world/warm-session.ts";
 import type { SimulatedOutside } from "./simulated-outside.ts";
+import { overlap } from "./overlap.ts";
 import { killService, listInstances, listProcesses, resetClients, startService } from "./processes.ts";
 import { draw, findCrash, readReason } from "./run-results.ts";
 import { readPostgres, readRedis } from "./stores.ts";
 import { Decoder, watchCalls } from "./traps.ts";
+import type { TrapWatch } from "./traps.ts";
+import { waits } from "./waits.ts";
 
-/** The time that a request gets for its retries and background work, after its response and the last fault. */
-const settleMs = 40_000;
 /** Long enough for a WebSocket's handshake and first reply, and shorter than the client's wait before it closes. */
 const abandonMs = 700;
 const settings = readSettings({ timeLimit: 3_600_000 });
@@ -51,6 +52,8 @@ export class Bench implements Session {
   #script: Script<void> = async () => {};
   #marks = { wasSprung: false, wasKilled: false, start: 0, end: Infinity };
   #canReuse = true;
+  /** Whether the service timed out during a long hold. From then on, holds don't wait for a slow rival. */
+  #isImpatient = false;
 
   constructor(plan: Plan, dependencies: Dependencies, earlier: readonly Step[]) {
     this.#plan = plan;
@@ -60,6 +63,7 @@ export class Bench implements Session {
 
   /** Reuses the running service unless `isFresh` is set. Its data is rolled back, but its memory isn't. */
   async attempt<Value>(script: Script<Value>, isFresh = false): Promise<Attempt<Value>> {
+    const wasImpatient = this.#isImpatient;
     let value: Value | undefined;
     this.#script = async (tools) => void (value = await script(tools));
     this.#marks = { wasSprung: false, wasKilled: false, start: 0, end: Infinity };
@@ -76,6 +80,7 @@ export class Bench implements Session {
     const isMissing = this.#dependencies.outside.router.needsRestart;
     if (isMissing || wasKilled || crash !== undefined || outcome.kind !== "pass") await this.close();
     if (isMissing) throw new MissingDatabase();
+    if (this.#isImpatient !== wasImpatient) return this.attempt(script, true);
     const problem =
       outcome.kind === "pass"
         ? undefined
@@ -144,7 +149,7 @@ export class Bench implements Session {
               ),
             ),
           );
-        await sim.sleep(8000);
+        await sim.sleep(waits.gap);
       }
     });
     clearInterval(progress);
@@ -162,7 +167,7 @@ export class Bench implements Session {
   }
 
   /** @param onKill Gets a promise for the restart, if the trap kills the service. */
-  #watch(sim: Sim, trap: Trap | undefined, onKill: (restarted: Promise<unknown>) => void): Watch {
+  #watch(sim: Sim, trap: Trap | undefined, onKill: (restarted: Promise<unknown>) => void): TrapWatch {
     const [world, marks] = [active.world as SimWorld, this.#marks];
     const watch = watchCalls(world, this.#decoder, trap, (call) => {
       marks.wasSprung = true;
@@ -182,9 +187,23 @@ export class Bench implements Session {
     const startedAtMs = Date.now();
     let baseline = initial.rows;
     let restarted: Promise<unknown> | undefined;
-    return {
+    let gapMs = waits.gap;
+    const watch = (trap?: Trap) => this.#watch(sim, trap, (promise) => void (restarted = promise));
+    const settle = async (ms: number): Promise<Effect> => {
+      await sim.sleep(ms);
+      if (marks.wasKilled) await restarted;
+      // A fault that started late needs its own time.
+      const leftMs = (world.faultsEndMicros - world.scheduler.nowMicros) / 1000 + ms;
+      if (leftMs > 0) await sim.sleep(leftMs);
+      const { rows, expiring } = await this.#read();
+      return { ...compare(baseline, rows), expiring: compare(initial.expiring, expiring), startedAtMs };
+    };
+    const tools: Tools = {
       instances: listInstances(world, port).length,
-      sleep: (ms) => sim.sleep(ms),
+      pause: (before) => sim.sleep(before === "next-request" ? gapMs : waits.nextFault),
+      async *backOff(retryAfterMs) {
+        yield sim.sleep(Math.min(waits.maxRetryAfter, Math.max(waits.recovery, retryAfterMs)));
+      },
       send: (target) =>
         client.send(target, target.instance ? { host: listInstances(world, port)[target.instance] } : {}),
       async abandon(step) {
@@ -200,32 +219,32 @@ export class Bench implements Session {
         const { added, removed } = compare(before.rows, (await this.#read()).rows);
         baseline = [...subtractRows(baseline, removed), ...added];
       },
-      watch: (trap) => this.#watch(sim, trap, (promise) => void (restarted = promise)),
+      watch,
+      overlap: async (first, rival, trap) => {
+        const run = await overlap({ sim, trap, send: tools.send, watch: watch(trap) }, first, rival, this.#isImpatient);
+        this.#isImpatient ||= run.wasHeldTooLong;
+        return run;
+      },
       restart: async () => {
         marks.wasKilled = true;
         killService(world);
         await this.#launch(sim, world);
       },
-      settle: async (ms = settleMs) => {
-        await sim.sleep(ms);
-        if (marks.wasKilled) await restarted;
-        // A fault that started late needs its own time.
-        const leftMs = (world.faultsEndMicros - world.scheduler.nowMicros) / 1000 + ms;
-        if (leftMs > 0) await sim.sleep(leftMs);
-        const { rows, expiring } = await this.#read();
-        return { ...compare(baseline, rows), expiring: compare(initial.expiring, expiring), startedAtMs };
-      },
+      settle: (awaited) => settle(waits[awaited ?? "quiet"]),
+      watchIdle: async () => ({ calls: watch().calls, effect: await settle(waits.idle) }),
       async countHeld() {
         const count = postgres ? await countHeld(postgres) : 0;
         // A background job may be in the middle of a transaction.
         return count > 0 ? sim.sleep(1700).then(async () => Math.min(count, await countHeld(postgres!))) : 0;
       },
       async vary() {
+        gapMs = waits.variedGap;
         for (const [name, { proc }] of world.services) proc.random = world.createGenerator(`${name}/varied`);
         if (postgres) await skipIds(postgres);
         await sim.sleep(1234);
       },
       endDiagram: () => void (marks.end = world.trace.length),
     };
+    return tools;
   }
 }

@@ -3,11 +3,13 @@ import { decodeCall, readSqlState } from "@fieldbook/harness/traffic";
 import { CallLog, endsMail, isTelemetry, smtpHost } from "@fieldbook/probe";
 import type { Action, Outgoing, Trap, Watch } from "@fieldbook/probe";
 import type { FaultEffect, Message } from "../model.ts";
+import { connectionOf, Hold } from "./hold.ts";
 import { describeMessage, toPlainText } from "../report/describe-message.ts";
 import type { SimWorld } from "../world/sim-world.ts";
 
-/** Code takes no virtual time, so this is enough for a rival's round trips, and shorter than most timeouts. */
-const holdMs = 500;
+/** Code takes no virtual time, so this is enough for the service to notice that its client is gone. */
+const noticeMs = 500;
+const outageMs = 5000;
 const lose: FaultEffect = { kind: "reset", deliveredPercent: 0, closeWith: "fin" };
 const delay = (durationMs: number): FaultEffect => ({ kind: "delay", deliveredPercent: 0, durationMs });
 
@@ -20,14 +22,12 @@ const effects: Readonly<Record<Action | "outage", FaultEffect>> = {
   "delay-reply": delay(35_000),
   stall: delay(40_000),
   reject: delay(0),
-  hold: delay(holdMs),
-  "hold-reply": delay(holdMs),
-  "hold-commit": { kind: "slow-commit", index: 0, durationMs: holdMs },
-  disconnect: delay(holdMs),
+  hold: delay(0),
+  "hold-reply": delay(0),
+  "hold-commit": { kind: "slow-commit", index: 0, durationMs: 0 },
+  disconnect: delay(noticeMs),
 };
 const replyActions = new Set(["lose-reply", "reset", "delay-reply", "hold-reply"]);
-
-const connectionOf = ({ id }: Message): string => id.split("/")[0]!;
 
 /** Decodes a service's messages. It remembers prepared statements, because a driver only sends their SQL once. */
 export class Decoder {
@@ -64,43 +64,55 @@ export class Decoder {
   }
 }
 
+export interface TrapWatch extends Watch {
+  readonly hold: Hold;
+  /** Whether a delay of a fixed length is still running. */
+  isDelaying(): boolean;
+}
+
 /** @param onSpring Called with the trap's message, just before it gets its fault. */
 export function watchCalls(
   world: SimWorld,
   decoder: Decoder,
   trap: Trap | undefined,
   onSpring: (call: Outgoing | undefined) => void,
-): Watch {
+): TrapWatch {
   decoder.begin(world);
   const [log, telemetry] = [new CallLog(), new Set<string>()];
   const { promise: sprung, resolve } = Promise.withResolvers<void>();
   let awaitedConnection: string | undefined;
   let heldUntilMicros = 0;
-  const spring = (given: Trap): FaultEffect => {
+  const hold = new Hold(world);
+  const outageEndMicros = world.scheduler.nowMicros + outageMs * 1000;
+  const spring = (given: Trap, message: Message): FaultEffect => {
     const effect = effects[given.action];
     awaitedConnection = undefined;
     heldUntilMicros = world.scheduler.nowMicros + ("durationMs" in effect ? effect.durationMs * 1000 : 0);
     onSpring(log.calls.at(-1));
     world.scheduler.after(0, undefined, resolve);
-    return effect.kind === "slow-commit" && "commit" in given ? { ...effect, index: given.commit ?? 0 } : effect;
+    if (!given.action.startsWith("hold")) return effect;
+    const gate = hold.start(message);
+    if (effect.kind === "slow-commit") return { ...effect, gate, index: ("commit" in given && given.commit) || 0 };
+    return { kind: "delay", deliveredPercent: 0, durationMs: 0, gate };
   };
   world.faults.choose = ({ message }) => {
     const [connection, { segment }] = [connectionOf(message), message];
     if (!message.isRequest) {
       const call = message.protocol === "postgres" ? log.findLast(connection) : undefined;
       if (call !== undefined && typeof segment !== "string") call.sqlState ??= readSqlState(segment);
-      return connection === awaitedConnection ? spring(trap!) : undefined;
+      return connection === awaitedConnection ? spring(trap!, message) : undefined;
     }
     const outgoing = decoder.read(message);
-    if (trap?.action === "outage") return message.to === trap.host ? spring(trap) : undefined;
+    if (trap?.action === "outage")
+      return message.to === trap.host && message.timeMicros < outageEndMicros ? spring(trap, message) : undefined;
     if (outgoing?.decoded.kind === "http" && isTelemetry(outgoing.decoded.url, segment.toString()))
       telemetry.add(connection);
     if (outgoing === undefined || telemetry.has(connection)) return undefined;
     const { label, nth } = log.add(connection, outgoing);
     if (trap?.call.label !== label || trap.call.nth !== nth) return undefined;
-    if (!replyActions.has(trap.action)) return spring(trap);
+    if (!replyActions.has(trap.action)) return spring(trap, message);
     awaitedConnection = connection;
     return undefined;
   };
-  return { calls: log.calls, sprung, isHolding: () => world.scheduler.nowMicros < heldUntilMicros };
+  return { calls: log.calls, sprung, hold, isDelaying: () => world.scheduler.nowMicros < heldUntilMicros };
 }

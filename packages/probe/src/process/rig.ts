@@ -1,0 +1,158 @@
+// The running parts of the process back end, and the operations that the survey and the scripts share.
+import type { Socket } from "node:net";
+import { subtractRows } from "../data/effects.ts";
+import type { Effect, Row } from "../data/effects.ts";
+import type { Fakes } from "../outside/fakes.ts";
+import { Fleet } from "./fleet.ts";
+import type { Member } from "./fleet.ts";
+import { IdleClock } from "./idle-clock.ts";
+import { Stubs } from "./proxy/stubs.ts";
+import { Wire } from "./proxy/wire.ts";
+import type { Sandbox, StoreSnapshot } from "./sandbox.ts";
+
+export interface ProcessOptions {
+  readonly fakes: Fakes;
+  /** The idle time to wait for a request's late work. The default is 2 s. */
+  readonly settleMs?: number;
+  /** The idle time after which a request counts as hung. The default is 35 s. */
+  readonly hangMs?: number;
+}
+
+/** The idle time after which an ordinary request is over. It outlasts a delayed TCP acknowledgment. */
+export const briefMs = 50;
+
+const compareRows = (before: readonly Row[], after: readonly Row[]): Effect => ({
+  added: subtractRows(after, before),
+  removed: subtractRows(before, after),
+});
+
+export const compare = (before: Omit<StoreSnapshot, "restore">, after: StoreSnapshot): Effect => ({
+  ...compareRows(before.rows, after.rows),
+  expiring: compareRows(before.expiring, after.expiring),
+});
+
+/** A request that has no response yet. */
+export interface Flight {
+  readonly controller: AbortController;
+  socket?: Socket;
+}
+
+interface Delivery {
+  readonly port: number;
+  readonly signal: AbortSignal;
+  readonly onSocket: (socket: Socket) => void;
+}
+
+export class Rig {
+  readonly wire = new Wire();
+  readonly flights = new Set<Flight>();
+  readonly sandbox: Sandbox;
+  readonly stubs: Stubs;
+  readonly fleet: Fleet;
+  readonly clock: IdleClock;
+  readonly settleMs: number;
+  /** The rare long wait, for a retry or a redelivery. */
+  readonly lateMs: number;
+  readonly hangMs: number;
+  #fail: ((error: unknown) => void) | undefined;
+
+  constructor(sandbox: Sandbox, { fakes, settleMs = 2000, hangMs = 35_000 }: ProcessOptions) {
+    const [{ wire }, onFailure] = [this, (error: unknown) => this.fail(error)];
+    this.sandbox = sandbox;
+    this.settleMs = settleMs;
+    this.lateMs = 5 * settleMs;
+    this.hangMs = hangMs;
+    this.stubs = new Stubs(fakes);
+    this.fleet = new Fleet(sandbox, wire, this.stubs, onFailure);
+    this.clock = new IdleClock({ wire, stores: sandbox.stores, listPids: () => this.fleet.listPids(), onFailure });
+  }
+
+  /** Runs some work until it ends, or until `fail` is called, as it is when the service crashes. */
+  async supervise<Value>(work: () => Promise<Value>): Promise<Value> {
+    const { promise: failed, reject } = Promise.withResolvers<never>();
+    this.#fail = reject;
+    try {
+      return await Promise.race([work(), failed]);
+    } finally {
+      this.#fail = undefined;
+      this.clock.clear();
+    }
+  }
+
+  fail(error: unknown): void {
+    this.#fail?.(error);
+  }
+
+  /** Starts the processes that aren't running. They take turns, because each may run migrations. */
+  async startAll(): Promise<void> {
+    for (const member of this.fleet.members) {
+      if (member.process !== undefined) continue;
+      await this.fleet.start(member);
+      // A worker has no port to show that it's ready, but waiting for a job shows it too.
+      const isReady = (): boolean =>
+        !member.isWorker ||
+        this.wire.links.values().some(({ sender, state }) => sender === member.name && state === "blocking");
+      await this.clock.until(({ quietMs, idleMs }) => (quietMs >= 2 * briefMs && isReady()) || idleMs >= this.settleMs);
+      member.pids = this.#listPids(member);
+    }
+  }
+
+  /** Kills processes, and waits until the stores have rolled back their transactions. */
+  async stop(members = this.fleet.members): Promise<void> {
+    await this.fleet.stop(members);
+    this.wire.release();
+    await this.clock.untilStill();
+  }
+
+  /** Waits until the service has made no call for some idle time. Returns false if it keeps making calls. */
+  async settle(ms: number): Promise<boolean> {
+    let isQuiet = false;
+    await this.clock.until(({ quietMs, idleMs }) => (isQuiet = quietMs >= ms) || idleMs >= ms + this.lateMs);
+    return isQuiet;
+  }
+
+  async snapshot(): Promise<StoreSnapshot> {
+    const parts = await Promise.all(this.sandbox.stores.map((store) => store.snapshot()));
+    const restoreStubs = this.stubs.save();
+    return {
+      rows: [...parts.flatMap(({ rows }) => rows), ...this.stubs.services.rows],
+      expiring: parts.flatMap(({ expiring }) => expiring),
+      restore: async () => void (await Promise.all([...parts.map((part) => part.restore()), restoreStubs()])),
+    };
+  }
+
+  /** Has a client talk to an instance, and aborts it after `hangMs` of idle time in which nothing was held. */
+  async deliver<Value>(
+    member: Member,
+    talk: (delivery: Delivery) => Promise<Value>,
+    hangMs = this.hangMs,
+  ): Promise<Value> {
+    const flight: Flight = { controller: new AbortController() };
+    let heldUntilMs = 0;
+    member.isUsed = true;
+    this.flights.add(flight);
+    void this.clock.until(({ idleMs }) => {
+      if (this.wire.isHolding) heldUntilMs = idleMs;
+      if (this.flights.has(flight) && idleMs - heldUntilMs >= hangMs) flight.controller.abort();
+      return !this.flights.has(flight);
+    });
+    try {
+      const onSocket = (socket: Socket) => void (flight.socket = socket);
+      return await talk({ port: member.port, signal: flight.controller.signal, onSocket });
+    } finally {
+      this.flights.delete(flight);
+      this.wire.activity++;
+    }
+  }
+
+  resetClients(): void {
+    for (const { socket, controller } of this.flights) {
+      if (socket === undefined) controller.abort();
+      else if (!socket.destroyed) socket.resetAndDestroy();
+    }
+  }
+
+  #listPids({ process }: Member): number[] {
+    return process?.pids() ?? [];
+  }
+}

@@ -1,0 +1,93 @@
+// Runs scripts against real processes, starting from the state that the survey saved.
+import { NoVerdict } from "../backend.ts";
+import type { Attempt, Script, Session } from "../backend.ts";
+import type { Effect } from "../data/effects.ts";
+import { drawDiagram } from "./diagram.ts";
+import { Crash } from "./fleet.ts";
+import type { Rig } from "./rig.ts";
+import type { StoreSnapshot } from "./sandbox.ts";
+import type { FirstRun, Survey } from "./survey.ts";
+import { ProcessTools } from "./tools.ts";
+
+const maxRuns = 3;
+
+export class ProcessSession implements Session {
+  readonly firstEffect: Effect | undefined;
+  readonly #rig: Rig;
+  readonly #survey: Survey;
+  readonly #firstRun: FirstRun | undefined;
+  /** The data once the service had started. It's missing if the service needs a restart. */
+  #start: StoreSnapshot | undefined;
+  #hasConfirmedHang = false;
+
+  constructor(rig: Rig, survey: Survey, index: number) {
+    this.#rig = rig;
+    this.#survey = survey;
+    this.#firstRun = survey.runs[index];
+    this.firstEffect = this.#firstRun?.effect;
+    // A process may have loaded the data when it started, and this request starts from other data.
+    for (const member of rig.fleet.members) member.isUsed = true;
+  }
+
+  /** A run that didn't go as planned is discarded. */
+  async attempt<Value>(script: Script<Value>, isFresh = false): Promise<Attempt<Value>> {
+    for (let runs = 1; ; runs++) {
+      const attempt = await this.#run(script, isFresh);
+      const problem = this.#rig.wire.disturbance;
+      if (problem === undefined) return attempt;
+      if (runs === maxRuns) return { ...attempt, value: undefined, problem };
+    }
+  }
+
+  /** The processes are killed when the next attempt starts, because those that were never used can stay. */
+  async close(): Promise<void> {
+    this.#start = undefined;
+  }
+
+  async #run<Value>(script: Script<Value>, isFresh: boolean): Promise<Attempt<Value>> {
+    const [rig, survey] = [this.#rig, this.#survey];
+    const { wire, fleet } = rig;
+    const isWarm = !isFresh && this.#start !== undefined && fleet.members.every(({ process }) => process);
+    // Once a hang is a finding, the full wait would only add more of its causes.
+    const hangMs = isWarm && this.#hasConfirmedHang ? Math.min(rig.hangMs, rig.lateMs) : rig.hangMs;
+    let tools: ProcessTools | undefined;
+    let [value, crash, problem]: [Value?, string?, string?] = [];
+    try {
+      value = await rig.supervise(async () => {
+        const start = await this.#reset(isWarm);
+        wire.timeline = [];
+        wire.disturbance = undefined;
+        tools = new ProcessTools({ rig, survey, start, isWarm, hangMs });
+        return script(tools);
+      });
+    } catch (error) {
+      if (error instanceof Crash) crash = error.message;
+      else if (error instanceof NoVerdict) problem = error.message;
+      else throw error;
+    }
+    if (tools) tools.isOver = true;
+    if (tools?.hasHung && !isWarm) this.#hasConfirmedHang = true;
+    const own = wire.timeline.filter(({ call, action }) => action ?? !wire.background.has(call?.label ?? ""));
+    for (const member of fleet.members) member.isUsed ||= own.some(({ from }) => from === member.name);
+    // An open transaction's locks would block the restore.
+    const hasLeftovers = rig.flights.size > 0 || wire.links.values().some(({ hasOpenWrites }) => hasOpenWrites);
+    if ((crash ?? problem) !== undefined || tools?.isRestless || tools?.hasHung || hasLeftovers) await this.close();
+    const endMs = (crash === undefined && wire.timeline[tools?.diagramEnd ?? -1]?.timeMs) || Infinity;
+    const draw = (): string => drawDiagram(own.filter(({ timeMs }) => timeMs < endMs));
+    return { value, crash, problem, isWarm, wasSprung: tools?.wasSprung ?? false, log: fleet.log, drawDiagram: draw };
+  }
+
+  /** Puts the data back, and returns it. */
+  async #reset(isWarm: boolean): Promise<StoreSnapshot> {
+    const [rig, firstRun] = [this.#rig, this.#firstRun];
+    if (firstRun === undefined) throw new NoVerdict(this.#survey.rejection);
+    firstRun.restoreClient();
+    if (!isWarm) await rig.stop(rig.fleet.members.filter(({ isUsed, process }) => isUsed || !process));
+    rig.wire.watch();
+    await (isWarm ? this.#start! : firstRun.start).restore();
+    await rig.startAll();
+    const start = await rig.snapshot();
+    if (!isWarm) this.#start = start;
+    return start;
+  }
+}

@@ -1,0 +1,136 @@
+// Sends the whole file once, to save each request's starting state and to learn what the service does on its own.
+import { NoVerdict } from "../backend.ts";
+import { mayTouch } from "../calls.ts";
+import type { Call } from "../calls.ts";
+import { Client } from "../client/client.ts";
+import type { Effect } from "../data/effects.ts";
+import type { Normalizer } from "../data/normalizer.ts";
+import { describeRejection } from "../responses.ts";
+import type { SearchPlan } from "../types.ts";
+import type { TimelineEntry } from "./diagram.ts";
+import { briefMs, compare } from "./rig.ts";
+import type { Rig } from "./rig.ts";
+import type { StoreSnapshot } from "./sandbox.ts";
+
+/** The calls and changes in some period. */
+interface Period {
+  readonly entries: readonly (TimelineEntry & { readonly call: Call })[];
+  readonly effect: Effect;
+}
+
+/** One request's first run. */
+export interface FirstRun extends Period {
+  readonly start: StoreSnapshot;
+  readonly restoreClient: () => void;
+  readonly respondedAtMs: number;
+}
+
+export interface Survey {
+  readonly client: Client;
+  /** They end before the first request that failed. */
+  readonly runs: readonly FirstRun[];
+  readonly rejection: string | undefined;
+  readonly idle: { readonly calls: readonly Call[]; readonly effect: Effect };
+  /** The idle time after which each route's work is over. */
+  readonly quietMs: ReadonlyMap<string, number>;
+}
+
+async function observe(rig: Rig, work: () => Promise<unknown>): Promise<Period & { start: StoreSnapshot }> {
+  rig.wire.timeline = [];
+  const [start, startedAtMs] = [await rig.snapshot(), Date.now()];
+  await work();
+  const effect = { ...compare(start, await rig.snapshot()), startedAtMs };
+  return { start, effect, entries: rig.wire.timeline.flatMap(({ call, ...rest }) => (call ? { ...rest, call } : [])) };
+}
+
+async function observeIdle(rig: Rig, ms: number): Promise<Period> {
+  const period = await observe(rig, () => rig.clock.until(({ idleMs }) => idleMs >= ms));
+  for (const { call } of period.entries) rig.wire.background.add(call.label);
+  return period;
+}
+
+/** Watches for rare jobs. A table that changes once and never again was changed by a request's late work instead. */
+async function observeLongIdle(rig: Rig, normalizer: Normalizer, first: Period): Promise<Period[]> {
+  const long = await observeIdle(rig, rig.lateMs);
+  // Without a write, the only possible change is that a key expired.
+  if (!long.entries.some(({ call }) => call.isWrite)) return [{ ...long, effect: { added: [], removed: [] } }];
+  const listTables = ({ effect }: Period) => new Set(normalizer.listTouchedTables(effect));
+  const unexplained = listTables(long).difference(listTables(first));
+  if (unexplained.size === 0) return [long];
+  const again = await observeIdle(rig, 2 * rig.lateMs);
+  const late = [...unexplained.difference(listTables(again))];
+  if (late.length === 0) return [long, again];
+  throw new NoVerdict(
+    `${late.join(", ")} changed after the service had been idle for ${rig.settleMs / 1000} s. If that's a request's late work, raise --settle. If it's a scheduled job, add --ignore ${late[0]}.`,
+  );
+}
+
+const findLongestGap = (timesMs: readonly number[]): number =>
+  timesMs.slice(1).reduce((max, timeMs, index) => Math.max(max, timeMs - timesMs[index]!), 0);
+
+/** Whether a background call may pick up what another call wrote. */
+function mayPickUp(poll: Call, { decoded }: Call): boolean {
+  if ("statements" in decoded)
+    return decoded.statements.some(({ targets }) => targets.some((table) => mayTouch(poll, table)));
+  if (decoded.kind !== "redis" || poll.decoded.kind !== "redis") return false;
+  const polled = poll.decoded.commands.flatMap(({ args }) => args);
+  return decoded.commands.some(({ isWrite, args }) => isWrite && polled.includes(args[0] ?? ""));
+}
+
+/** Returns the longest pause that a request's work may have after its response. */
+function findLongestPause({ wire }: Rig, { entries, respondedAtMs }: FirstRun, idle: Period): number {
+  const own = entries.filter(({ call }) => !wire.background.has(call.label));
+  const lateTimes = own.map(({ timeMs }) => timeMs).filter((timeMs) => timeMs > respondedAtMs);
+  const polls = [...Map.groupBy(idle.entries, ({ from, call }) => `${from} ${call.label}`).values()];
+  const periods = polls
+    .filter(([poll]) => own.some(({ call }) => mayPickUp(poll!.call, call)))
+    .map((group) => (group.length > 2 ? findLongestGap(group.map(({ timeMs }) => timeMs)) : Infinity));
+  return Math.max(findLongestGap([respondedAtMs, ...lateTimes]), ...periods);
+}
+
+export async function survey(
+  rig: Rig,
+  plan: SearchPlan,
+  normalizer: Normalizer,
+  onProgress: (text: string) => void,
+): Promise<Survey> {
+  const { steps, schemaHint } = plan;
+  onProgress("starting the service");
+  await rig.startAll();
+  const instance = rig.fleet.members[0]!;
+  const client = new Client({ port: instance.port, secrets: rig.sandbox.secrets });
+  const first = await observeIdle(rig, rig.settleMs);
+  const runs: FirstRun[] = [];
+  let rejection: string | undefined;
+  for (const step of steps) {
+    onProgress(`${step.route}: sending it for the first time`);
+    const restoreClient = client.save();
+    let respondedAtMs = 0;
+    const period = await observe(rig, async () => {
+      const { response, isAccepted } = await rig.deliver(instance, (how) => client.sendEarlier(step, steps, how));
+      respondedAtMs = performance.now();
+      await rig.settle(rig.settleMs);
+      if (!isAccepted) rejection = describeRejection(step, response, rig.fleet.log, schemaHint);
+    });
+    if (rejection !== undefined) break;
+    runs.push({ ...period, restoreClient, respondedAtMs });
+  }
+  onProgress("watching for background work");
+  const hasSubject = steps.slice(0, runs.length).some(({ role }) => role !== "setup");
+  const periods = [first, ...(hasSubject ? await observeLongIdle(rig, normalizer, first) : [])];
+  const quietMs = new Map<string, number>();
+  for (const [index, run] of runs.entries()) {
+    const { route } = steps[index]!;
+    const ms = Math.min(rig.settleMs, briefMs + 2 * findLongestPause(rig, run, periods.at(-1)!));
+    quietMs.set(route, Math.max(ms, quietMs.get(route) ?? briefMs));
+  }
+  const merge = (side: "added" | "removed") => periods.flatMap(({ effect }) => effect[side]);
+  const calls = periods.flatMap(({ entries }) => entries.map(({ call }) => call));
+  return {
+    client,
+    runs,
+    rejection,
+    quietMs,
+    idle: { calls, effect: { added: merge("added"), removed: merge("removed") } },
+  };
+}

@@ -1,0 +1,224 @@
+// Carries out one run of a script on real processes.
+import { setTimeout } from "node:timers/promises";
+import type { Contender, LateWork, Overlapped, Target, Tools, Trap, Watch } from "../backend.ts";
+import { subtractRows } from "../data/effects.ts";
+import type { Effect } from "../data/effects.ts";
+import type { Response, Step } from "../types.ts";
+import { Crash } from "./fleet.ts";
+import type { Member } from "./fleet.ts";
+import { overtake, startTogether } from "./overlap.ts";
+import { Snare } from "./proxy/wire.ts";
+import { briefMs, compare } from "./rig.ts";
+import type { Rig } from "./rig.ts";
+import type { StoreSnapshot } from "./sandbox.ts";
+import type { Survey } from "./survey.ts";
+import { isAlive } from "./threads.ts";
+
+/** The time at which each effect was read. */
+const endTimesMs = new WeakMap<Effect, number>();
+/** Long enough for a WebSocket's handshake and first reply, and shorter than the client's wait before it closes. */
+const abandonSocketMs = 400;
+const never = new Promise<never>(() => {});
+
+interface Setting {
+  readonly rig: Rig;
+  readonly survey: Survey;
+  readonly start: StoreSnapshot;
+  /** A new finding only counts on a fresh service, so a warm one gets shorter waits where they can only add alarms. */
+  readonly isWarm: boolean;
+  readonly hangMs: number;
+}
+
+export class ProcessTools implements Tools {
+  readonly instances: number;
+  wasSprung = false;
+  hasHung = false;
+  /** Whether the service may still be working on this script, and so has to be restarted before the next. */
+  isRestless = false;
+  /** Once it's set, a script that a crash interrupted can't affect the next one. */
+  isOver = false;
+  diagramEnd: number | undefined;
+  readonly #setting: Setting;
+  readonly #rig: Rig;
+  readonly #startedAtMs = Date.now();
+  #baseline: StoreSnapshot["rows"];
+  #quietMs = briefMs;
+  #snare: Snare | undefined;
+  /** The part of a fault that happens outside the proxy, while it's under way. */
+  #fault: Promise<void> | undefined;
+  #wasKilled = false;
+
+  constructor(setting: Setting) {
+    this.#setting = setting;
+    this.#rig = setting.rig;
+    this.#baseline = setting.start.rows;
+    this.instances = setting.rig.sandbox.instanceCount;
+  }
+
+  async send(target: Target, isCutOff = false): Promise<Response> {
+    if (this.isOver) return never;
+    const { rig, survey, hangMs } = this.#setting;
+    const member = rig.fleet.members[target.instance ?? 0]!;
+    const children = member.pids.filter(isAlive);
+    this.#expect(target);
+    rig.wire.record({ from: "client", to: member.name, text: target.route });
+    // A script may not be awaiting this request yet, so an error has to end the run directly.
+    const response = await rig
+      .deliver(member, (how) => survey.client.send(target, { ...how, isCutOff }), hangMs)
+      .catch((error: unknown) => rig.fail(error));
+    if (response === undefined || this.isOver) return never;
+    rig.wire.record({ from: member.name, to: "client", text: String(response.status) });
+    this.hasHung ||= response.status === "hung";
+    if (response.status === "closed" && !this.#wasKilled) await this.#checkChildren(member, children);
+    return response;
+  }
+
+  async abandon(step: Step): Promise<void> {
+    const sent = this.send(step, true);
+    await this.#rig.settle(step.method === "WEBSOCKET" ? abandonSocketMs : briefMs);
+    this.#rig.resetClients();
+    await sent;
+  }
+
+  hasCredentials(step: Step): boolean {
+    return this.#setting.survey.client.hasCredentials(step);
+  }
+
+  async signIn(step: Step): Promise<void> {
+    const { rig, survey } = this.#setting;
+    const before = await rig.snapshot();
+    if (this.isOver) return never;
+    await rig.deliver(rig.fleet.members[0]!, (how) => survey.client.signIn(step, how));
+    await this.pause();
+    const { added, removed } = compare(before, await rig.snapshot());
+    this.#baseline = [...subtractRows(this.#baseline, removed), ...added];
+  }
+
+  watch(trap?: Trap): Watch {
+    if (this.isOver) return { calls: [], sprung: never };
+    if (trap !== undefined && (!("call" in trap) || trap.action === "stall" || trap.action === "delay-reply"))
+      throw new Error(`The "${trap.action}" fault needs virtual time.`);
+    const snare = (this.#snare = trap && new Snare(trap));
+    const sprung = snare?.sprung.promise.then(() => this.#onSpring(snare));
+    return { calls: this.#rig.wire.watch(snare), sprung: sprung ?? never };
+  }
+
+  overlap(first: Target, rival: Contender, trap?: Trap): Promise<Overlapped> {
+    if (this.isOver) return never;
+    const pair = [first, rival.target];
+    for (const target of pair) this.#expect(target);
+    const { calls } = this.watch(trap);
+    const stage = { rig: this.#rig, calls, quietMs: this.#quietMs, send: (target: Target) => this.send(target) };
+    return this.#snare ? overtake(stage, first, rival, this.#snare) : startTogether(stage, pair);
+  }
+
+  pause(): Promise<void> {
+    return this.#awaitQuiet(this.#quietMs);
+  }
+
+  /** Each dead connection in a pool may fail one request, and a circuit breaker may stay open for a minute. */
+  async *backOff(retryAfterMs: number): AsyncIterable<void> {
+    const { rig, isWarm } = this.#setting;
+    // A rejection after a kill is only listed for review, so it isn't worth a long wait.
+    let leftMs = isWarm || this.#wasKilled ? rig.settleMs / 2 : 2 * rig.hangMs;
+    for (let delayMs = Math.max(briefMs, retryAfterMs); leftMs > 0; delayMs *= 2) {
+      const waitMs = Math.min(delayMs, leftMs);
+      leftMs -= waitMs;
+      yield rig.clock.until(({ idleMs }) => idleMs >= waitMs);
+    }
+  }
+
+  async settle(awaited?: LateWork): Promise<Effect> {
+    const { rig, isWarm, start } = this.#setting;
+    // A reset comes after the reply, so there's no failed call to retry.
+    const isLong = awaited !== undefined && !(awaited === "retry" && this.#snare?.trap.action === "reset");
+    const { activity } = rig.wire;
+    await this.#awaitQuiet(isLong ? rig.lateMs : !isWarm && this.#snare ? rig.settleMs : this.#quietMs);
+    this.isRestless ||= isLong && activity !== rig.wire.activity;
+    const effect = {
+      ...compare({ ...start, rows: this.#baseline }, await rig.snapshot()),
+      startedAtMs: this.#startedAtMs,
+    };
+    endTimesMs.set(effect, Date.now());
+    return effect;
+  }
+
+  async watchIdle(): Promise<Survey["idle"]> {
+    return this.#setting.survey.idle;
+  }
+
+  async countHeld(): Promise<number> {
+    const { sandbox, wire } = this.#rig;
+    let held = Infinity;
+    // A background job may be in the middle of a transaction.
+    for (let left = wire.background.size > 0 ? 4 : 1; left > 0 && held > 0; left--) {
+      if (held !== Infinity) await this.#rig.settle(briefMs);
+      const counts = await Promise.all(sandbox.stores.map((store) => store.countHeld()));
+      held = Math.min(
+        held,
+        counts.reduce((sum, count) => sum + count, 0),
+      );
+    }
+    return held;
+  }
+
+  restart(): Promise<void> {
+    return this.#restart(this.#rig.fleet.members.slice(0, 1));
+  }
+
+  async vary(from: Effect): Promise<void> {
+    await Promise.all(this.#rig.sandbox.stores.map((store) => store.skipIds()));
+    // A time in seconds would look stable. Some databases round it, so the next second's start isn't late enough.
+    await setTimeout(Math.max(0, (endTimesMs.get(from) ?? Date.now()) + 1000 - Date.now()));
+  }
+
+  endDiagram(): void {
+    this.diagramEnd = this.#rig.wire.timeline.length;
+  }
+
+  #expect({ route }: Target): void {
+    this.#quietMs = Math.max(this.#quietMs, this.#setting.survey.quietMs.get(route) ?? 0);
+  }
+
+  async #awaitQuiet(ms: number): Promise<void> {
+    do {
+      await this.#fault;
+      if (!(await this.#rig.settle(ms))) this.isRestless = true;
+    } while (this.#fault !== undefined);
+  }
+
+  #onSpring(snare: Snare): void {
+    this.wasSprung = true;
+    this.#fault = this.#finishFault(snare)
+      .catch((error: unknown) => this.#rig.fail(error))
+      .finally(() => (this.#fault = undefined));
+  }
+
+  async #finishFault({ trap: { action }, link, released }: Snare): Promise<void> {
+    const rig = this.#rig;
+    if (action !== "kill" && action !== "disconnect" && action !== "reset") return;
+    // A response that's already on its way gets out first, in every run.
+    await rig.clock.untilStill();
+    if (action === "kill") return this.#restart(rig.fleet.members.filter(({ name }) => name === link!.sender));
+    if (action === "disconnect") {
+      rig.resetClients();
+      await rig.settle(briefMs);
+    }
+    released.resolve();
+  }
+
+  async #restart(members: readonly Member[]): Promise<void> {
+    this.#wasKilled = true;
+    await this.#rig.stop(members);
+    await this.#rig.startAll();
+    // It started with this script's data, and may remember some of it.
+    for (const member of members) member.isUsed = true;
+  }
+
+  /** A server such as gunicorn replaces a worker that dies, so the only signs are a closed connection and a missing PID. */
+  async #checkChildren({ name, process }: Member, children: readonly number[]): Promise<void> {
+    await this.#rig.clock.untilStill();
+    if (process !== undefined && !children.every(isAlive))
+      this.#rig.fail(new Crash(`a child process of ${name} died during the request`, process));
+  }
+}
