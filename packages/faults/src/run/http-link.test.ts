@@ -2,8 +2,8 @@ import { waitFor } from "@fieldbook/harness";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
-import type { ClientHttp2Session, IncomingHttpHeaders } from "node:http2";
-import { connect as connectHttp2, createSecureServer } from "node:http2";
+import type { ClientHttp2Session, IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
+import { connect as connectHttp2, constants, createSecureServer } from "node:http2";
 import { createServer as createHttpsServer, get } from "node:https";
 import type { AddressInfo, Server, Socket } from "node:net";
 import { connect, createServer } from "node:net";
@@ -146,7 +146,7 @@ describe("HTTP/2", () => {
   const { ca, ...identity } = createCertificate();
   const trust: Trust = { identity, upstream: createSecureContext({ ca }), files: {} };
 
-  function openSession({ port }: HttpLink): ClientHttp2Session {
+  function openSession({ port }: { port: number }): ClientHttp2Session {
     const session = connectHttp2(`https://127.0.0.1:${port}`, { ca }).on("error", () => session.destroy());
     onTestFinished(() => session.destroy());
     return session;
@@ -183,6 +183,41 @@ describe("HTTP/2", () => {
     expect((await once(stream, "response"))[0]).toMatchObject({ ":status": status, "set-cookie": ["a", "b"] });
     expect([await text(stream), trailers["x-sum"]]).toEqual([expected, status === 200 ? "7" : undefined]);
     expect(link.calls).toMatchObject([{ name: `${method} /a`, outcome: "served", isHttp2: true }]);
+  });
+
+  describe.each(["before its response", "during its body"])("if the dependency fails %s", (when) => {
+    const codes = ["REFUSED_STREAM", "CANCEL", "INTERNAL_ERROR", "ENHANCE_YOUR_CALM", "HTTP_1_1_REQUIRED"] as const;
+
+    it.each([...codes, "a disconnect"] as const)("%s looks the same as on a direct connection", async (failure) => {
+      const sockets: Socket[] = [];
+      const upstream = createSecureServer(identity).on("secureConnection", (socket: Socket) => sockets.push(socket));
+      const port = await listen(upstream);
+      const observe = async (target: { port: number }) => {
+        const session = openSession(target);
+        const call = session.request();
+        let [body, error] = ["", ""];
+        call.on("data", (chunk) => (body += String(chunk))).on("error", ({ message }: Error) => (error = message));
+        const [stream] = (await once(upstream, "stream")) as [ServerHttp2Stream];
+        stream.on("error", () => stream.destroy());
+        if (when === "during its body") {
+          // Without trailers to wait for, Node would end the body before it resets the stream.
+          stream.respond({ ":status": 200 }, { waitForTrailers: true });
+          stream.write("half");
+          await once(call, "data");
+        }
+        // Closing a socket with unread frames would send a TCP reset instead.
+        for (const side of [session, stream.session!]) await new Promise((resolve) => side.ping(resolve));
+        if (failure === "a disconnect") sockets.at(-1)!.destroy();
+        else stream.close(constants[`NGHTTP2_${failure}`]);
+        await new Promise((resolve) => call.on("close", resolve));
+        return { body, error, code: call.rstCode, isConnected: !session.closed && !session.destroyed };
+      };
+      const direct = await observe({ port });
+      expect(direct.code).not.toBe(0);
+      const link = await startLink(`https://127.0.0.1:${port}`, trust);
+      expect(await observe(link)).toEqual(direct);
+      expect([...link.problems]).toEqual([expect.stringContaining("A call to api failed")]);
+    });
   });
 
   it("sees a canceled stream, and a silent connection ignores pings while a new one works", async () => {

@@ -118,7 +118,10 @@ export class HttpLink implements Link {
       else if (tls) http1.emit("connection", socket);
     };
     const serve = (inbound: InboundCall, socket: Socket): void => {
-      this.#serve(inbound, socket).catch((error: unknown) => this.#abort(inbound.output, error));
+      this.#serve(inbound, socket).catch((error: unknown) => {
+        this.#recordFailure(inbound.output, error);
+        inbound.abort();
+      });
     };
     const ALPNCallback = ({ protocols }: { protocols: string[] }): string | undefined =>
       [...(this.#offersHttp2 === true ? ["h2"] : []), "http/1.1"].find((protocol) => protocols.includes(protocol));
@@ -182,11 +185,15 @@ export class HttpLink implements Link {
     return this.#track(connectUpstream(this.#dependency.address!, this.#trust?.upstream, protocols));
   }
 
-  #abort(stream: Writable, error: unknown): void {
+  #recordFailure(stream: Writable, error: unknown): void {
     const { message } = error as Error;
     const hint = message.includes("certificate") ? " For a private CA, set SSL_CERT_FILE under env." : "";
     if (!stream.destroyed) this.problems.add(`A call to ${this.#dependency.name} failed: ${message}.${hint}`);
-    stream.destroy();
+  }
+
+  #abort(socket: Socket, error: unknown): void {
+    this.#recordFailure(socket, error);
+    socket.destroy();
   }
 
   #findStub({ method, url }: InboundCall["request"]): Stub | undefined {

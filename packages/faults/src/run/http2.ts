@@ -1,7 +1,7 @@
 /** The HTTP/2 side of the proxy. Calls share one connection here, so clients recover differently than on HTTP/1.1. */
 import { once } from "node:events";
-import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from "node:http2";
-import { connect, createServer } from "node:http2";
+import type { ClientHttp2Stream, IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from "node:http2";
+import { connect, constants, createServer } from "node:http2";
 import type { Socket } from "node:net";
 import { Duplex } from "node:stream";
 import type { Readable } from "node:stream";
@@ -32,28 +32,38 @@ function groupHeaders(headers: readonly Header[]): OutgoingHttpHeaders {
   return Object.fromEntries([...groups].map(([name, values]) => [name, values.length === 1 ? values[0] : values]));
 }
 
-function forward(socket: Socket, address: Address, headers: IncomingHttpHeaders, body: Readable): Promise<Reply> {
+/** A call to the real dependency. */
+interface OutboundCall {
+  readonly socket: Socket;
+  readonly stream: ClientHttp2Stream;
+  readonly reply: Promise<Reply>;
+}
+
+function forward(socket: Socket, address: Address, headers: IncomingHttpHeaders, body: Readable): OutboundCall {
   const { ":authority": host = headers.host, ":path": url } = headers;
   const request = { url, headers: { ...headers, host }, rawHeaders: ["Host", host ?? ""] };
   const authority = listRequestHeaders(request, address)[0]![1];
-  return new Promise((resolve, reject) => {
-    // The URL is only a label, because the socket is already connected to the dependency.
-    const session = connect("https://localhost", { createConnection: () => socket }).on("error", reject);
-    // Without a body, the request has to end with its headers, or the dependency would see a body of unknown length.
-    const endStream = body.readableEnded;
-    const stream = session.request({ ...headers, ":authority": authority }, { endStream });
-    const rawTrailers: string[] = [];
-    if (!endStream) body.pipe(stream);
+  // The URL is only a label, because the socket is already connected to the dependency.
+  const session = connect("https://localhost", { createConnection: () => socket });
+  // Without a body, the request has to end with its headers, or the dependency would see a body of unknown length.
+  const endStream = body.readableEnded;
+  const stream = session.request({ ...headers, ":authority": authority }, { endStream });
+  const rawTrailers: string[] = [];
+  if (!endStream) body.pipe(stream);
+  const reply = new Promise<Reply>((resolve, reject) => {
+    session.on("error", reject);
     stream.on("error", reject).on("close", () => reject(new Error("it closed the stream without a response")));
     stream.on("trailers", (trailers: IncomingHttpHeaders) => rawTrailers.push(...listHeaders(trailers).flat()));
-    stream.on("response", (reply) => {
-      const endToEnd = omitHeaders(listHeaders(reply), ":status");
-      resolve({ status: reply[":status"]!, headers: endToEnd, body: Object.assign(stream, { rawTrailers }) });
+    stream.on("response", (head) => {
+      const endToEnd = omitHeaders(listHeaders(head), ":status");
+      resolve({ status: head[":status"]!, headers: endToEnd, body: Object.assign(stream, { rawTrailers }) });
     });
   });
+  return { socket, stream, reply };
 }
 
-function toInboundCall(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): InboundCall {
+function toInboundCall(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, client: Socket): InboundCall {
+  let outbound: OutboundCall | undefined;
   return {
     request: { method: headers[":method"], url: headers[":path"], headers },
     input: stream,
@@ -64,12 +74,21 @@ function toInboundCall(stream: ServerHttp2Stream, headers: IncomingHttpHeaders):
       const endStream = "endAfterHeaders" in body && body.endAfterHeaders === true;
       stream.respond({ ...groupHeaders(list), ":status": status }, { endStream, waitForTrailers: !endStream });
     },
+    abort() {
+      if (stream.destroyed) return;
+      if (outbound?.socket.readable === false) client.destroy();
+      // The code tells a client whether a retry is safe (RFC 9113, section 8.7).
+      else stream.close(outbound?.stream.closed === true ? outbound.stream.rstCode : constants.NGHTTP2_INTERNAL_ERROR);
+    },
     end(rawTrailers = []) {
+      // Node ends a canceled or disconnected stream as if its body were complete.
+      if ((outbound?.stream.rstCode ?? 0) !== 0) throw new Error("its response was cut off");
       stream.once("wantTrailers", () => stream.sendTrailers(groupHeaders(toHeaders(rawTrailers)))).end();
     },
     async forward(socket, address, body) {
       if (stream.endAfterHeaders) await once(body.resume(), "end");
-      return forward(socket, address, headers, body);
+      outbound = forward(socket, address, headers, body);
+      return outbound.reply;
     },
   };
 }
@@ -88,7 +107,7 @@ export function serveHttp2(socket: Socket, isSilent: () => boolean, onCall: (cal
   const server = createServer({ maxSessionMemory: 100 }).on("stream", (stream: ServerHttp2Stream, headers) => {
     // A client that cancels a call resets its stream. The link sees that as the stream's close.
     stream.on("error", () => stream.destroy());
-    onCall(toInboundCall(stream, headers));
+    onCall(toInboundCall(stream, headers, socket));
   });
   server.on("sessionError", () => socket.destroy()).emit("connection", gate);
 }

@@ -31,6 +31,8 @@ export interface InboundCall {
   writeContinue(): void;
   writeHead(reply: Reply): void;
   end(rawTrailers?: readonly string[]): void;
+  /** Fails the call the way the dependency did. */
+  abort(): void;
   /** Streams the request over `socket`, and resolves when the response headers arrive. */
   forward(socket: Socket, address: Address, body: Readable): Promise<Reply>;
 }
@@ -110,6 +112,7 @@ export const toHttp1Call = (response: ServerResponse): InboundCall => ({
     sendHead(response.writeHead(status, reason, headers.flat()));
   },
   end: (rawTrailers) => endWithTrailers(response, rawTrailers),
+  abort: () => void response.destroy(),
   forward: (socket, address, body) => forward(socket, address, response, body),
 });
 
