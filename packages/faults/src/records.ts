@@ -31,6 +31,10 @@ export interface CallRecord {
   end?: number;
   /** `served` is the dependency's own response, `injected` is a fault's, and `abandoned` means there was none. */
   outcome: "open" | "served" | "injected" | "abandoned";
+  /** For a hung TCP write, the times when the service sent the same bytes again on its connection. */
+  resentAt?: number[];
+  /** For a hung TCP write, when the service closed its side of the connection. It may still be reading. */
+  closedAt?: number;
   /** A hash of the idempotency key. */
   key?: string;
   /** The `User-Agent` header, or `h2` for a TCP write that opens an HTTP/2 connection. */

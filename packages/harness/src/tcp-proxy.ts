@@ -16,6 +16,8 @@ export interface ProxyOptions {
   readonly onData?: (connection: ProxyConnection, direction: Direction, chunk: Buffer) => unknown;
 }
 
+const maxWatchedBytes = 65_536;
+
 /** A client's connection and the matching connection to the target. */
 export class ProxyConnection {
   /** The client's source port, which `listSockets` can map to a process. */
@@ -44,6 +46,19 @@ export class ProxyConnection {
     let open!: () => void;
     const opened = new Promise<void>((resolve) => (open = resolve));
     this.#gate = { opened, open };
+  }
+
+  /** Holds the connection, and reports the client's next 64 KiB of writes and its close until it's released. */
+  holdAndWatch(onWrite: (chunk: Buffer) => void, onClose: () => void): void {
+    this.hold();
+    let bytes = 0;
+    const onData = (chunk: Buffer): void => {
+      onWrite(chunk);
+      bytes += chunk.length;
+      if (bytes < maxWatchedBytes) this.#client.resume();
+    };
+    this.#client.on("data", onData).on("end", onClose).on("error", onClose).resume();
+    void this.#gate!.opened.then(() => this.#client.off("data", onData).off("end", onClose).off("error", onClose));
   }
 
   release(): void {

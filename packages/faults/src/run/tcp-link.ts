@@ -6,6 +6,16 @@ import type { CallRecord } from "../records.ts";
 import type { Link } from "./link.ts";
 import { endCall, passThrough } from "./link.ts";
 
+/** Freezes a connection at a write, and records the signs that the service gave up on it. */
+function hang(connection: ProxyConnection, call: CallRecord, chunk: Buffer): void {
+  connection.holdAndWatch(
+    (next) => {
+      if (next.equals(chunk)) (call.resentAt ??= []).push(performance.now());
+    },
+    () => (call.closedAt ??= performance.now()),
+  );
+}
+
 /** Starts a link that only knows how a COMMIT looks. A write is a call, and the next bytes back are its response. */
 export async function startTcpLink({ host, port }: Address): Promise<Link> {
   const states = new WeakMap<
@@ -42,7 +52,7 @@ export async function startTcpLink({ host, port }: Address): Promise<Link> {
       link.calls.push(call);
       open.push(call);
       const action = link.fault(call);
-      if (action === "hang") connection.hold();
+      if (action === "hang") hang(connection, call, chunk);
       return typeof action === "object" && "after" in action ? action.after : undefined;
     },
   });

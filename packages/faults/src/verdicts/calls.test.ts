@@ -62,6 +62,33 @@ describe("a hung call", () => {
   });
 });
 
+describe("a hung TCP write", () => {
+  const conditions = createConditions({ protocol: "tcp", countable: false, deadline: 3000 });
+  const closed = (start: number, closedAt: number) => call(start, undefined, { closedAt });
+  const reconnects = times(15, (index) => closed(320 * index, 320 * index + 300));
+
+  it.each([
+    ["a new connection for each attempt", 4800, reconnects, 300, 15],
+    ["resends on one connection", 900, [call(0, undefined, { resentAt: [1, 300, 600] })], 300, 3],
+    ["parallel queries", 300, [closed(0, 300), closed(2, 300), closed(100, 300)], 300, 1],
+    ["parallel queries that are retried", 600, [0, 1, 300, 301].map((at) => closed(at, at + 300)), 300, 2],
+    ["a pool that reconnects in the background", 305, [closed(0, 300), closed(302, 602), call(604)], 305, 1],
+    ["a client that closes its side and keeps reading", 900, [closed(0, 1), closed(2, 3)], 900, 1],
+  ])("counts the attempts of %s", (_, end, calls, timeoutMs, attempts) => {
+    expect(checkHang({ request: request(503, end), calls }, conditions)).toMatchObject([
+      { facts: { timeoutMs, attempts } },
+    ]);
+  });
+
+  it.each([
+    ["Make fewer attempts", reconnects],
+    ["the last one waited 4.5 s", [closed(0, 300), call(300)]],
+  ])("fails with the advice %j", (advice, calls) => {
+    const { result, hint } = checkHang({ request: request(200, 4800), calls }, conditions)[0]!;
+    expect([result, hint]).toEqual(["failed", expect.stringContaining(advice)]);
+  });
+});
+
 it.each([
   ["a total deadline", 1000, undefined, 2, "passed"],
   ["a gap that a read timeout would catch", 1000, undefined, 900, "unknown"],

@@ -1,11 +1,12 @@
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Verdict } from "../finding.ts";
 import { formatOutcome, formatTime } from "../format.ts";
-import type { Exchange, RequestRecord } from "../records.ts";
+import type { CallRecord, Exchange, RequestRecord } from "../records.ts";
 import { getLatency, computeBackoffs } from "../records.ts";
 import type { Conditions } from "./conditions.ts";
 import { createCrashVerdict, createInconclusiveVerdict, discardIfStalled } from "./conditions.ts";
 import { checkDuplicates } from "./duplicates.ts";
+import { listTcpAttempts } from "./tcp-attempts.ts";
 
 /** The time between the bytes of a slow body. */
 export const byteInterval = 100;
@@ -14,12 +15,34 @@ export const byteInterval = 100;
 export const isFastSuccess = (request: RequestRecord, baseline: number): boolean =>
   request.ok && getLatency(request) < 2 * baseline + 100;
 
+function listAttempts(observation: Exchange, { protocol, countable }: Conditions): readonly CallRecord[] {
+  if (protocol === "tcp") return listTcpAttempts(observation);
+  return countable ? observation.calls : observation.calls.slice(0, 1);
+}
+
 /** Returns how long the service waited for its first attempt, or undefined if the caller gave up first. */
-function measureTimeout({ request, calls }: Exchange, { countable }: Conditions): number | undefined {
-  const first = calls[0]!;
-  const gaveUpAt = Math.min(first.end ?? (countable ? calls[1]?.start : undefined) ?? Infinity, request.end);
+function measureTimeout(request: RequestRecord, attempts: readonly CallRecord[]): number | undefined {
+  const first = attempts[0]!;
+  const gaveUpAt = Math.min(first.end ?? attempts[1]?.start ?? Infinity, request.end);
   // A call that ends when its caller leaves was canceled, not timed out.
   return request.outcome === "timeout" && gaveUpAt >= request.end ? undefined : Math.max(0, gaveUpAt - first.start);
+}
+
+/** Replaces the usual advice, a shorter timeout, if the first attempt already ended in time. */
+function adviseOnAttempts(
+  request: RequestRecord,
+  attempts: readonly CallRecord[],
+  deadline = getLatency(request),
+): Pick<Verdict, "hint"> {
+  const first = measureTimeout(request, attempts);
+  if (attempts.length < 2 || first === undefined || first >= deadline) return {};
+  const { start, end = request.end } = attempts.at(-1)!;
+  return {
+    hint:
+      end - start > 2 * first
+        ? `The first attempt times out, but the last one waited ${formatTime(end - start)}. Give reconnects and retries a timeout too.`
+        : "Each attempt times out, but they add up. Make fewer attempts, or give the whole request a deadline.",
+  };
 }
 
 function checkLimit(
@@ -28,11 +51,12 @@ function checkLimit(
   observation: Exchange,
   conditions: Conditions,
 ): Verdict {
-  const { request, calls } = observation;
-  const { deadline, stall, countable, exit } = conditions;
+  const { request } = observation;
+  const { deadline, stall, exit } = conditions;
   if (exit !== undefined) return createCrashVerdict(check, when, exit);
-  const timeoutMs = measureTimeout(observation, conditions);
-  const attempts = countable ? calls : calls.slice(0, 1);
+  const attempts = listAttempts(observation, conditions);
+  const timeoutMs = measureTimeout(request, attempts);
+  const advice = adviseOnAttempts(request, attempts, deadline);
   const responseMs = request.outcome === "timeout" ? undefined : getLatency(request);
   const facts = { timeoutMs, responseMs, attempts: attempts.length, pausesMs: computeBackoffs(attempts) };
   const margin = stall > Math.max(100, (timeoutMs ?? 0) / 20) ? ` ± ${formatTime(stall)}` : "";
@@ -46,7 +70,7 @@ function checkLimit(
     const waited = getLatency(request);
     const stallLimit = deadline === undefined ? waited / 10 : (waited - deadline) / attempts.length;
     return discardIfStalled(
-      { check, result: "failed", summary: summary + cause + callers, facts },
+      { check, result: "failed", summary: summary + cause + callers, facts, ...advice },
       conditions,
       stallLimit,
     );
@@ -59,7 +83,7 @@ function checkLimit(
   const late = `${summary} Callers only wait ${formatTime(deadline)}.`;
   if (responseMs - deadline < (stall + 20) * (attempts.length + 1))
     return { ...createInconclusiveVerdict(check, late), facts };
-  return { check, result: "failed", summary: late, facts };
+  return { check, result: "failed", summary: late, facts, ...advice };
 }
 
 /** Checks a call that the request doesn't wait for. */

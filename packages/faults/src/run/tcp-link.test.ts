@@ -1,0 +1,30 @@
+import { waitFor } from "@fieldbook/harness";
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { connect, createServer } from "node:net";
+import { text } from "node:stream/consumers";
+import { expect, it, onTestFinished } from "vitest";
+import { passThrough } from "./link.ts";
+import { startTcpLink } from "./tcp-link.ts";
+
+it("sees a resend and a close on a hung connection, and still delivers everything later", async () => {
+  const echo = createServer((socket) => socket.on("error", () => socket.destroy()).pipe(socket));
+  await once(echo.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void echo.close());
+  const { port } = echo.address() as AddressInfo;
+  const link = await startTcpLink({ prefix: "", host: "127.0.0.1", port, suffix: "" });
+  onTestFinished(() => link.close());
+  link.fault = () => "hang";
+  const client = connect(link.port, "127.0.0.1");
+  client.write("GET;");
+  await waitFor("the write arrives", () => link.calls.length === 1);
+  const call = link.calls[0]!;
+  client.write("GET;");
+  await waitFor("the resend arrives", () => call.resentAt !== undefined);
+  client.end("QUIT;");
+  await waitFor("the close arrives", () => call.closedAt !== undefined);
+  expect([call.resentAt!.length, client.bytesRead]).toEqual([1, 0]);
+  link.fault = passThrough;
+  link.release!();
+  expect(await text(client)).toBe("GET;GET;QUIT;");
+});
