@@ -49,6 +49,11 @@ export class PrivateFiles {
     runTool("mount", "-n", "-t", "tmpfs", "tmpfs", scratch);
     for (const dir of [layersDir, this.tempDir]) fs.mkdirSync(dir);
     fs.chmodSync(this.tempDir, 0o1777);
+    if (isBelow(cwd, scratch)) {
+      // The tmpfs hid the project, but it's still our working directory.
+      fs.mkdirSync(cwd, { recursive: true });
+      this.#mountOverlay(cwd, `/proc/${process.pid}/cwd`);
+    }
     // An ordinary user can't write below another user's directory in an overlay, so these get overlays of their own.
     const writable = [cwd, homedir(), tmpdir(), "/var/tmp"].filter(canReach).map((dir) => fs.realpathSync(dir));
     this.#cover("/", 2);
@@ -74,14 +79,14 @@ export class PrivateFiles {
     for (const entry of listEntries(dir)) if (entry.isDirectory()) this.#cover(join(dir, entry.name), depth - 1);
   }
 
-  #mountOverlay(dir: string): boolean {
+  #mountOverlay(dir: string, source = dir): boolean {
     if (this.#layers.has(dir)) return true;
     const stats = readProc(() => fs.statSync(dir));
     if (stats === undefined) return false;
     const layer = fs.mkdtempSync(join(layersDir, "layer-"));
     const [lower, upper, work] = [join(layer, "lower"), join(layer, "upper"), join(layer, "work")];
     // The link keeps commas and colons in the path out of the mount options.
-    fs.symlinkSync(dir, lower);
+    fs.symlinkSync(source, lower);
     for (const path of [upper, work]) fs.mkdirSync(path);
     fs.chmodSync(upper, stats.mode);
     const options = `lowerdir=${lower},upperdir=${upper},workdir=${work}${process.getuid!() === 0 ? "" : ",userxattr"}`;
@@ -112,7 +117,8 @@ export class PrivateFiles {
     const copied = [...this.#layers].flatMap(([dir, upper]) =>
       listChangedFiles(upper, 0).map((path) => dir + path.slice(upper.length)),
     );
-    return [...copied, ...listChangedFiles(scratch, 0).filter((path) => !isBelow(path, layersDir))];
+    const covered = [layersDir, ...this.#layers.keys()];
+    return [...copied, ...listChangedFiles(scratch, 0).filter((path) => !covered.some((dir) => isBelow(path, dir)))];
   }
 }
 

@@ -23,7 +23,7 @@ const listColumns = `select table_name as owner, column_name as name, data_type 
     coalesce(generation_expression, '') <> '' as isGenerated
   from information_schema.columns where table_schema = database() order by table_name, ordinal_position`;
 const listTables = `select table_name as name from information_schema.tables
-  where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED')`;
+  where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED') order by table_name`;
 const listTriggers = `select trigger_name as name, event_object_table as owner from information_schema.triggers
   where trigger_schema = database() and event_manipulation <> 'UPDATE' order by action_order`;
 

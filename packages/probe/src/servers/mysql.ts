@@ -18,7 +18,13 @@ const options = [
   "--performance-schema-instrument=wait/lock/metadata/sql/mdl=ON",
   "--loose-information-schema-stats-expiry=0",
 ];
-const driverOptions = { multipleStatements: true, dateStrings: true, jsonStrings: true, supportBigNumbers: true };
+const driverOptions = {
+  allowPublicKeyRetrieval: true,
+  multipleStatements: true,
+  dateStrings: true,
+  jsonStrings: true,
+  supportBigNumbers: true,
+};
 
 const rowWaits = {
   mysql: `select waiter.processlist_id as session, holder.processlist_id as blocker from performance_schema.data_lock_waits

@@ -1,5 +1,6 @@
 // Commands and Unix sockets can't be simulated, but many services try one at startup and do without it.
 import { basename } from "node:path";
+import { runAdvice } from "./run-advice.ts";
 
 /** A version lookup, or a process manager's socket. */
 const harmless = /^(\S*\/)?git (rev-parse|describe|log|show)\b[^;&|]*$|pm2\/\w+\.sock$/;
@@ -21,7 +22,9 @@ export class Absences {
       const file = basename(/[^\s("'{]+/.exec(name)?.[0] ?? name);
       if (harmless.test(name) || ignored.includes(file)) return [];
       const advice = `Use --env to disable or replace it, or add --ignore ${file} if your requests don't need it.`;
-      return [`"${name}" failed at startup, because commands and Unix sockets can't be simulated. ${advice}`];
+      return [
+        `"${name}" failed at startup, because commands and Unix sockets can't be simulated. ${advice} ${runAdvice}`,
+      ];
     });
   }
 }

@@ -13,8 +13,12 @@ import { killService, listInstances, listProcesses, resetClients, startService }
 import { draw, findCrash, readReason } from "./run-results.ts";
 import { readPostgres, readRedis } from "./stores.ts";
 import { Decoder, watchCalls } from "./traps.ts";
+<<<<<<< Updated upstream
 import type { TrapWatch } from "./traps.ts";
 import { waits } from "./waits.ts";
+=======
+import { runAdvice } from "./run-advice.ts";
+>>>>>>> Stashed changes
 
 /** Long enough for a WebSocket's handshake and first reply, and shorter than the client's wait before it closes. */
 const abandonMs = 700;
@@ -92,7 +96,8 @@ export class Bench implements Session {
       value,
       wasSprung,
       crash,
-      problem,
+      problem:
+        problem !== undefined && this.#dependencies.outside.absences.isStarting ? `${problem}\n${runAdvice}` : problem,
       isWarm,
       log: [...logs.values()].join(""),
       drawDiagram: () => draw(shown),

@@ -4,6 +4,7 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import { UserError } from "@fieldbook/kernel";
 import { splitCommands } from "@fieldbook/probe";
 import type { Plan, Variables } from "@fieldbook/probe";
+import { runAdvice } from "./run-advice.ts";
 
 export interface Manifest {
   readonly main?: string;
@@ -136,5 +137,7 @@ export function findStart(cwd: string, entry: string | undefined, args: readonly
   }
   const script = scripts["start"];
   const problem = script === undefined ? "There's no start script here" : `Can't find the file that "${script}" runs`;
-  throw new UserError(`${problem}. Build the project, or name the entry file: fieldbook probe server.js requests.http`);
+  throw new UserError(
+    `${problem}. Build the project, or name the entry file: fieldbook probe server.js requests.http\n${runAdvice}`,
+  );
 }
