@@ -47,6 +47,8 @@ export interface Watch {
 export interface Contender {
   readonly target: Target;
   readonly alone: CleanRun;
+  /** Whether it's sent again if it's rejected during the hold. It needs virtual time. */
+  readonly retries?: boolean;
 }
 
 export interface Overlapped {

@@ -95,3 +95,6 @@ export function listRewrittenKeys(calls: readonly Call[]): string[] {
   }
   return [...rewrites].filter(([, count]) => count > 1).map(([key]) => key);
 }
+
+export const overwritesKey = ({ decoded }: Call): boolean =>
+  decoded.kind === "redis" && decoded.commands.some(({ name }) => /^(h?m?set|p?setex)$/.test(name));

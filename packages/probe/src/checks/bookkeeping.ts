@@ -1,7 +1,17 @@
 // Tells data from bookkeeping, such as logs and attempt counters, by what the service does with it and never by its name.
-import { listChangedColumns, listLeaves, listRows, listTables, readChange, toNumber } from "../data/effects.ts";
+import { mayTouch } from "../calls.ts";
+import {
+  listChangedColumns,
+  listLeaves,
+  listRows,
+  listTables,
+  readChange,
+  tableOf,
+  toNumber,
+} from "../data/effects.ts";
 import type { Change, Row } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
+import { listValues } from "../requests/values.ts";
 import type { Baseline, CleanRun } from "./runs.ts";
 
 /** Decides whether a column's value may differ. The column is given as `table.column`. */
@@ -116,4 +126,64 @@ export function isData(change: Change, { once, twice }: Baseline, normalizer: No
     isReferenced(table, once, normalizer) ||
     holdsAmount(change, expected)
   );
+}
+
+const collectValues = (value: unknown): Set<string> => new Set(listLeaves(value).map(([, leaf]) => String(leaf)));
+
+/** Lists a row's values that no other table has. A log only repeats what's stored elsewhere. */
+function listOwnValues(change: Change, { added, existing = [] }: CleanRun["effect"]): unknown[] {
+  const [, table, fields] = readChange(change);
+  const elsewhere = collectValues([...existing, ...added].flatMap(([name, row]) => (name === table ? [] : [row])));
+  return Object.values(fields).filter((value) => !elsewhere.has(String(value)));
+}
+
+/** Whether there's evidence that a row from the error path is more than a log entry. Its table gets rows in clean runs. */
+export function isCompensation(change: Change, { once }: Baseline, expected: readonly Change[]): boolean {
+  const table = tableOf(change);
+  const usual = collectValues(listRows(expected, "+", table));
+  const repeatsAmount = listOwnValues(change, once.effect).some(
+    (value) => Math.abs(toNumber(value)) > 1 && usual.has(String(value)),
+  );
+  const isReadBack = once.calls.some(
+    (call) => call.verb === "select" && !call.decoded.isWrite && mayTouch(call, table),
+  );
+  return usual.size > 0 && (repeatsAmount || isReadBack);
+}
+
+/** Whether there's evidence that the data is wrong without a change. For a log entry or a session, there's none. */
+export function isNeeded(change: Change, { step, once }: Baseline, normalizer: Normalizer): boolean {
+  const [sign, table, fields] = readChange(change);
+  const expected = normalizer.apply(once.effect);
+  // An update that only sets a time is bookkeeping.
+  if (sign === "-") {
+    const updated = listRows(expected, "+", table);
+    return (
+      updated.length > 0 && updated.every((row) => listChangedColumns(fields, row).some((key) => row[key] !== "*"))
+    );
+  }
+  if (listRows(expected, "-", table).length > 0) return false;
+  // A row whose primary key comes from another row, as a wallet's or a membership's does, is part of that record.
+  const { added } = (once.varied ?? once).effect;
+  const keys = normalizer.hints.keyColumns.get(table) ?? [];
+  const elsewhere = collectValues(added.flatMap(([name, row]) => (name === table ? [] : [row])));
+  const sharesKey = added.some(([name, row]) => name === table && keys.some((key) => elsewhere.has(String(row[key]))));
+  const inputs = new Set(listValues(step).flatMap(({ part, text }) => (part === "body" ? [text] : [])));
+  return (
+    sharesKey ||
+    holdsAmount(change, expected) ||
+    listOwnValues(change, once.effect).some((value) => inputs.has(String(value)))
+  );
+}
+
+/** Lists the columns that are running totals: their row already exists, and only its numbers change. A job's status would too. */
+export function listTotals(expected: readonly Change[]): string[] {
+  return listTables(expected).flatMap((table) => {
+    const after = listRows(expected, "+", table);
+    return listRows(expected, "-", table).flatMap((old, index) => {
+      const columns = listChangedColumns(old, after[index] ?? {});
+      return columns.every((key) => toNumber(after[index]?.[key]) > toNumber(old[key]))
+        ? columns.map((key) => `${table}.${key}`)
+        : [];
+    });
+  });
 }

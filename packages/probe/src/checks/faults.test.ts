@@ -1,21 +1,27 @@
 import { describe, expect, it } from "vitest";
+import { CallLog } from "../calls.ts";
 import type { Effect, Row } from "../data/effects.ts";
+import { listTotals } from "./bookkeeping.ts";
 import { checkFault, checkIdempotent } from "./faults.ts";
-import { add, both, createNormalizer, createRun, summarize, update } from "./runs.fixture.ts";
+import { add, both, createNormalizer, createRun, createStep, summarize, update } from "./runs.fixture.ts";
 import type { FaultRun } from "./runs.ts";
 import { weigh } from "./weigh.ts";
 
 interface Options extends Partial<FaultRun> {
   readonly twice?: Effect;
+  /** The status of a second request without faults. */
+  readonly secondStatus?: number;
   readonly counters?: string[];
 }
 
+const step = createStep("POST /a", { body: '{"item":"tea"}' });
+
 /** Judges a request that made the changes in `effect` instead of those in `expected`. */
-function judge(expected: Effect, effect: Effect, { twice, counters = [], ...rest }: Options = {}) {
-  const baseline = { once: createRun(expected, 200), twice: twice && createRun(twice, 200, 200) };
+function judge(expected: Effect, effect: Effect, { twice, secondStatus = 200, counters = [], ...rest }: Options = {}) {
+  const baseline = { step, once: createRun(expected, 200), twice: twice && createRun(twice, 200, secondStatus) };
   const run = { response: { status: 200 }, effect, held: 0, wasResent: false, ...rest };
   const columns = new Set(counters);
-  return weigh((view, given) => checkFault(createNormalizer(), baseline, run, view, given), {
+  return weigh((view, given) => checkFault(createNormalizer([], { wallets: ["owner"] }), baseline, run, view, given), {
     ofService: columns,
     ofAnyone: columns,
   });
@@ -160,6 +166,38 @@ describe("a request that fails halfway", () => {
     expect(summarize(judge(expected, actual, options))).toEqual(keys);
   });
 
+  const user = add(["users", { id: 7 }]);
+  const failedCall = new CallLog().add("a", {
+    to: "pay.example",
+    text: "",
+    commits: 0,
+    decoded: { kind: "data", isWrite: true },
+  });
+
+  it.each<[string, Effect, Options, boolean]>([
+    ["a credit", balance(2, 0, 100), {}, true],
+    ["a credit, while the request is still in progress", balance(2, 0, 100), { secondStatus: 200 }, false],
+    ["a row that shares its key", add(["wallets", { owner: 7 }]), {}, true],
+    ["the request's own data", add(order), {}, true],
+    ["a log entry", add(["entries", { user: 7 }]), {}, false],
+    ["a timestamp", update("teams", { seen: null }, { seen: "2033-05-18T03:33:20Z" }), {}, false],
+    ["a call that got a 503", add(charge), { failedCall }, true],
+    ["a call whose outcome is unknown", add(charge), {}, false],
+  ])("judges a retry that's rejected as a duplicate without %s", (_name, missing, options, fails) => {
+    const expected = both(user, missing);
+    const alarms = judge(expected, user, { ...retried(user, 409), twice: expected, secondStatus: 409, ...options });
+    expect(alarms).toMatchObject([{ check: "partial", needsReview: !fails }]);
+  });
+
+  it.each([
+    [{}, "failed duplicate (entries)"],
+    [{ cents: 500 }, "review partial (entries)"],
+  ])("takes an error path's row for a refund if only its table has the amount: %j", (fields, key) => {
+    const expected = add(["entries", { kind: "a", cents: 500 }], ["orders", fields]);
+    const actual = both(expected, add(["entries", { kind: "b", cents: 500 }]));
+    expect(summarize(judge(expected, actual, retried(actual)))).toEqual([key]);
+  });
+
   it("fails on an orphan whose key other rows refer to", () => {
     const [parent, child] = [(id: number): Row => ["a", { n: id }], (id: number): Row => ["b", { parent: id }]];
     const check = (reference: number) => {
@@ -176,7 +214,7 @@ describe("a request that fails halfway", () => {
         wasResent: false,
       };
       return summarize(
-        weigh((...rest) => checkFault(normalizer, { once, twice: undefined }, run as FaultRun, ...rest)),
+        weigh((...rest) => checkFault(normalizer, { step, once, twice: undefined }, run as FaultRun, ...rest)),
       );
     };
     expect([check(508), check(515)]).toEqual([["failed partial (a)"], ["review partial (a)"]]);
@@ -206,7 +244,7 @@ it("checks that a request that's declared idempotent changes nothing the second 
     summarize(
       checkIdempotent(
         createNormalizer(),
-        { once: createRun(add(charge), 200), twice: createRun(twice, 200, 200) },
+        { step, once: createRun(add(charge), 200), twice: createRun(twice, 200, 200) },
         "data",
       ),
     );
@@ -222,4 +260,9 @@ it("shows a difference among many rows, in a null field, or at the end of a long
     [`+ jobs processed="*" text=...${"a".repeat(20)}1" about="x"`, rest],
     [`+ jobs processed=null text=...${"a".repeat(20)}2" about="x"`, rest],
   ]);
+});
+
+it("tells a running total from a job's attempts", () => {
+  const job = update("jobs", { count: 0, state: "new" }, { count: 1, state: "done" });
+  expect(listTotals(createNormalizer().apply(both(job, balance(1, 0, 1))))).toEqual(["accounts.cents"]);
 });

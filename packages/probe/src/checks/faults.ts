@@ -4,11 +4,12 @@ import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listRows, listTables, readChange, subtract, tableOf } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
-import { isAcknowledged } from "../responses.ts";
+import { smtpHost } from "../outside/smtp.ts";
+import { isAcknowledged, isServerError } from "../responses.ts";
 import type { Response } from "../types.ts";
 import { hang, leak, nameTables, raise } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
-import { forgive, isData, isReversal, overshoots } from "./bookkeeping.ts";
+import { forgive, isCompensation, isData, isNeeded, isReversal, overshoots } from "./bookkeeping.ts";
 import type { Baseline, FaultRun } from "./runs.ts";
 import type { Counters } from "./weigh.ts";
 
@@ -24,6 +25,12 @@ interface Facts {
   /** Whether a second copy of an expected change is known to be harmful. */
   isData(change: Change): boolean;
   isOutside(table: string): boolean;
+  isCompensation(change: Change): boolean;
+  isNeeded(change: Change): boolean;
+  /** Whether the client's retry got the rejection that a duplicate of a finished request gets. */
+  readonly isCalledDuplicate: boolean;
+  /** The host of an HTTP call that got a 503. */
+  readonly failedHost: string | undefined;
 }
 
 /** Lists the extra changes that repeat expected work. */
@@ -48,7 +55,7 @@ function isHarmful(change: Change, facts: Facts): boolean {
   if (expected.includes(change)) return facts.isData(change);
   const [, table, { call }] = readChange(change);
   const isNewEndpoint = facts.isOutside(table) && !listRows(expected, "+", table).some((row) => row["call"] === call);
-  return isNewEndpoint || isReversal(change, expected);
+  return isNewEndpoint || isReversal(change, expected) || facts.isCompensation(change);
 }
 
 /** The service's own retry or error handling repeated a side effect. */
@@ -101,6 +108,16 @@ function areLeftoversWrong(leftovers: readonly Change[], facts: Facts): boolean 
   return others.some((change) => isReversal(change, expected));
 }
 
+/** Whether the service considers the request done, although work that it needs is missing. */
+function isStranded(facts: Facts, unfinished: readonly Change[]): boolean {
+  // An extra change, such as a pending status, leaves a way to finish the work later.
+  if (!facts.isCalledDuplicate || facts.extra.length > 0 || unfinished.length === 0) return false;
+  // No transaction covers an outside call. If its outcome is unknown, never repeating it is a valid choice.
+  if (listTables(facts.expected).some((table) => table !== smtpHost && facts.isOutside(table)))
+    return unfinished.every((change) => tableOf(change) === facts.failedHost);
+  return unfinished.some((change) => tableOf(change) !== smtpHost && facts.isNeeded(change));
+}
+
 /** The request failed halfway, and the client's retry didn't repair the data. */
 function findPartial(facts: Facts): Alarm | undefined {
   const { expected, actual, missing, retry } = facts;
@@ -126,7 +143,7 @@ function findPartial(facts: Facts): Alarm | undefined {
   const alarm = raise("partial", `fails halfway, and ${summary}`, own.length > 0 ? own : difference);
   const repeatsCall = own.some((change) => expected.includes(change) && facts.isOutside(tableOf(change)));
   const fix = repeatsCall ? "Give the outside call an idempotency key that a retry of the request reuses." : undefined;
-  return { ...alarm, needsReview: !isWrong, formerKeys, fix };
+  return { ...alarm, needsReview: !isWrong && !isStranded(facts, unfinished), formerKeys, fix };
 }
 
 /** @throws NoVerdict if the retry never reached the code under test. */
@@ -167,6 +184,14 @@ export function checkFault(
       if (!dataTables.has(tableOf(change))) dataTables.set(tableOf(change), isData(change, baseline, normalizer));
       return dataTables.get(tableOf(change))!;
     },
+    isCompensation: (change) => isCompensation(change, baseline, expected),
+    isNeeded: (change) => isNeeded(change, baseline, normalizer),
+    isCalledDuplicate:
+      retry !== undefined &&
+      !isOk(retry.response) &&
+      !isServerError(retry.response) &&
+      retry.response.status === baseline.twice?.responses[1]?.status,
+    failedHost: run.failedCall?.to,
     isOutside: (table) => normalizer.hints.outsideHosts.has(table),
   };
   const drained: Alarm = {

@@ -107,3 +107,42 @@ it("lists a rejected request's log entry for review", () => {
   const twice = createRun(both(seat, log, log), 200, 200);
   expect(judgeCopy(both(seat, log), twice, createRun(twice.effect, 200, 409))).toEqual(["review (responses)"]);
 });
+
+it.each([
+  ["POST /a", { id: 7 }, "failed"],
+  ["POST /a/7/b", { id: 7 }, "review"],
+  ["POST /a", { id: 7, title: "Hello" }, "review"],
+])("lets a record's count be read back, but not a sequence's number: %s %j", (route, fields, status) => {
+  const raise = (value: number) => update("counters", { ...fields, value: 0 }, { value });
+  const run = (...values: number[]) => createRun(raise(2), ...values.map((value) => ok({ value })));
+  expect(judgeCopy(raise(1), run(1, 2), run(2, 2), createStep(route))).toEqual([`${status} (responses)`]);
+});
+
+it("finds a generated value that the other request overwrote", () => {
+  const toUuid = (digit: number): string => `00000000-0000-4000-a000-00000000000${digit}`;
+  const run = (first: number, second: number) =>
+    createRun(add(["keys", { key: toUuid(first) }]), ok(toUuid(first)), ok(toUuid(second)));
+  const twice = { ...run(1, 1), varied: run(2, 2) };
+  expect([run(3, 3), run(3, 4)].map((overlap) => judgeCopy(twice.effect, twice, overlap))).toEqual([
+    [],
+    ["failed (responses)"],
+  ]);
+});
+
+it("doesn't fail on mixed values from a changed copy that's taken for a redelivery", () => {
+  const write = (stored: number, sent: number) => add(["events", { stored }], ["pay.example", { sent }]);
+  const check = (secondStatus: number, effect: Effect) => {
+    const race: Race = {
+      kind: "changed",
+      pair: [createStep("POST /a"), createStep("POST /a")],
+      alone: [createRun(write(5, 5), 200), createRun(write(6, 6), 200)],
+      orders: [createRun(write(5, 5), 200, secondStatus), createRun(write(6, 6), secondStatus, 200)],
+    };
+    return judge(race, createRun(effect, 200, 200))[0]!.needsReview;
+  };
+  expect([check(200, write(5, 6)), check(409, write(5, 6)), check(200, both(write(5, 5), write(6, 6)))]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});

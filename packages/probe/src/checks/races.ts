@@ -3,6 +3,9 @@ import { describeRuns, shorten } from "../data/describe-changes.ts";
 import { differ, listLeaves, listRows, listTables } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
+import { time } from "../data/times.ts";
+import { listReferences } from "../requests/references.ts";
+import { listValues } from "../requests/values.ts";
 import { isAcknowledged, isDenied, isServerError } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
@@ -19,6 +22,8 @@ export interface Race {
   readonly alone: readonly [CleanRun, CleanRun];
   /** Both serial orders, each with its responses in the pair's order. */
   readonly orders: readonly [CleanRun, CleanRun];
+  /** The copies of the first request that precede the pair in every run, on their own. */
+  readonly lead?: Run;
 }
 
 export interface Overlap extends Run {
@@ -45,6 +50,7 @@ type Problem = Pick<Alarm, "needsReview" | "fix"> & { readonly says: string };
 
 /** The SQLSTATEs with which a database rejects one of two requests: a serialization failure, or a lock or statement timeout. */
 const databaseRejections = new Set(["40001", "55P03", "57014"]);
+const deadlock = "40P01";
 
 /** A race is one finding, whichever of its requests was held back. */
 export const sortByRoute = ([a, b]: Race["pair"]): Race["pair"] => (a.route <= b.route ? [a, b] : [b, a]);
@@ -85,6 +91,11 @@ function findServerError({ race, run }: Facts): Problem | undefined {
   const fails = (index: number) => (given: Run) => isServerError(given.responses[index]!);
   const isNew = [0, 1].some((index) => fails(index)(run) && !race.orders.some(fails(index)));
   if (!isNew || run.hasTimedOut) return undefined;
+  if (run.calls.some(({ sqlState }) => sqlState === deadlock)) {
+    // The data is intact, and no real client may ever send the changed copy.
+    const fix = "Lock rows in the same order in every transaction, or retry the one that's rolled back.";
+    return { says: "they deadlock", needsReview: race.kind === "changed", fix };
+  }
   const needsReview = run.calls.some(({ sqlState = "" }) => databaseRejections.has(sqlState));
   const fix = "Handle the conflict: retry the request's work, or reject it with a 409.";
   return { says: "one gets a server error", needsReview, fix };
@@ -99,14 +110,47 @@ function readStableFields({ responses, varied }: CleanRun, index: number): Map<s
   return new Map([...fields!].filter(([path, value]) => again!.get(path) === value));
 }
 
-/** Whether two values are consecutive numbers from a counter in the data, as ticket or invoice numbers are. */
-function isIssuedNumber(values: readonly unknown[], effect: Effect): boolean {
+/**
+ * Whether two values are consecutive numbers from a sequence in the data, as ticket or invoice numbers are. A count of
+ * something, such as a post's likes, may be read back with the other request's increment.
+ */
+function isIssuedNumber(values: readonly unknown[], { added, removed }: Effect, step: Step): boolean {
   const [first, second] = values.map((value) => Number(/(?<!\d)\d+$/.exec(String(value))?.[0]));
-  const updated = new Set(effect.removed.map(([table]) => table));
-  const rows = effect.added.filter(([table]) => updated.has(table)).map(([, fields]) => fields);
-  // A counter holds either the last number or the next one.
-  const isStored = listLeaves(rows).some(([, leaf]) => [second, second! + 1].includes(Number(leaf)));
-  return Math.abs(second! - first!) === 1 && isStored;
+  const updated = new Set(removed.map(([table]) => table));
+  // A sequence holds either the last number or the next one.
+  const holdsNumber = (row: unknown) =>
+    listLeaves(row).some(([, leaf]) => [second, second! + 1].includes(Number(leaf)));
+  const row = added.find(([table, fields]) => updated.has(table) && holdsNumber(fields))?.[1];
+  if (second! - first! !== 1 || row === undefined) return false;
+  const isFormatted = /^[a-z#][\w/-]*$|^0\d/i.test(String(values[1]));
+  // A count belongs to a record that has other fields, that the request selects, or that it adds rows for.
+  const inputs = new Set(
+    listValues(step)
+      .slice(1)
+      .map(({ text }) => text),
+  );
+  const words = listLeaves(row).flatMap(([, leaf]) => String(leaf).split(":"));
+  const isSelected = listReferences([step.path, step.body]).length > 0 || words.some((word) => inputs.has(word));
+  return isFormatted || (listLeaves(row).length <= 2 && added.length === 1 && !isSelected);
+}
+
+/** In series, both copies get the same generated value, such as an API key. Here, one got a value that was overwritten. */
+function findOverwrittenValue({ race, run }: Facts): Problem | undefined {
+  if (race.kind !== "copy") return undefined;
+  const [order] = race.orders;
+  const [first, second] = order.responses.map(readFields);
+  const stable = readStableFields(order, 0);
+  const isStored = (value: unknown, { effect }: Run): boolean =>
+    listLeaves(effect.added).some(([, leaf]) => leaf === value);
+  for (const [path, value] of first!) {
+    const isGenerated =
+      typeof value === "string" && !stable.has(path) && value.search(time) < 0 && !/^\d{10,13}$/.test(value);
+    if (!isGenerated || second!.get(path) !== value || !isStored(value, order)) continue;
+    const given = run.responses.map((response) => readFields(response).get(path));
+    if (given.some((item) => typeof item === "string" && !isStored(item, run)))
+      return { says: `one gets a value for ${path.replace("body.", "")} that isn't stored` };
+  }
+  return undefined;
 }
 
 /** Two copies of a request got the same value, where they get different ones in series. */
@@ -122,7 +166,8 @@ function findSharedValue({ race, run }: Facts): Problem | undefined {
     if (serial.includes(undefined) || serial[0] === serial[1] || other!.get(path) !== value) return [];
     // In words or flags, each was told that it came first.
     const areBothFirst = value === serial[0] && (typeof value === "boolean" || /^\D{1,40}$/.test(String(value)));
-    const isWrong = !isView && path !== "status" && (areBothFirst || isIssuedNumber(serial, order.effect));
+    const isWrong =
+      !isView && path !== "status" && (areBothFirst || isIssuedNumber(serial, order.effect, race.pair[0]));
     const says = `both get ${path.replace("body.", "")}=${shorten(JSON.stringify(value), 40)}`;
     return [
       { says, needsReview: !isWrong, fix: "Respond with the result of the write itself, for example with RETURNING." },
@@ -149,9 +194,29 @@ function findUnseenValue({ race, run }: Facts): Problem | undefined {
 function findResponseProblem(facts: Facts): Problem | undefined {
   if (facts.run.isStalled) return undefined;
   const haveAllSucceeded = [facts.run, ...facts.race.orders].every((run) => !facts.listOks(run).includes(false));
-  const checks = [findWrongWinners, findServerError, ...(haveAllSucceeded ? [findSharedValue, findUnseenValue] : [])];
+  const checks = [
+    findWrongWinners,
+    findServerError,
+    ...(haveAllSucceeded ? [findSharedValue, findOverwrittenValue, findUnseenValue] : []),
+  ];
   const problems = checks.flatMap((check) => check(facts) ?? []);
   return problems.find(({ needsReview }) => !needsReview) ?? problems[0];
+}
+
+/**
+ * Whether the data only mixes the values of a request and a changed copy that the service takes for a redelivery. That
+ * copy kept an event's ID with other contents, which no real sender does.
+ */
+function isMixedRedelivery(facts: Facts): boolean {
+  const { kind, pair, orders, alone } = facts.race;
+  const ignoresSecond = (order: CleanRun, index: number): boolean =>
+    (pair[0].isIdempotent === true || !facts.listOks(order).includes(false)) &&
+    differ(facts.read(order), facts.read(alone[index]!)).length === 0;
+  return (
+    kind === "changed" &&
+    orders.every(ignoresSecond) &&
+    (pair[0].isIdempotent === true || facts.changes.length <= facts.read(alone[0]).length)
+  );
 }
 
 function describeRace({ pair, kind }: Race, detail: string, says?: string): Alarm {
@@ -177,7 +242,7 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
       : differ(expected, changes);
   // A request may be rejected because of the other one, as long as it then has no effect.
   const oks = listOks(run);
-  const nothing = oks.includes(true) ? [] : [[]];
+  const nothing = oks.includes(true) ? [] : [race.lead ? read(race.lead) : []];
   const rejections = [...alone.filter((_run, index) => !oks[1 - index]).map(read), ...nothing];
   const differences = [...orders.map(read), ...rejections].map(compare);
   const [closest] = differences.toSorted((a, b) => a.length - b.length);
@@ -196,5 +261,6 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
     describe("Overlapping", run),
   ]);
   const alarm = describeRace(race, problem ? "(responses)" : nameTables(closest!), problem?.says);
-  return [{ ...alarm, states, changes: closest!, needsReview: problem?.needsReview, fix: problem?.fix }, ...leaks];
+  const needsReview = problem ? problem.needsReview : isMixedRedelivery(facts);
+  return [{ ...alarm, states, changes: closest!, needsReview, fix: problem?.fix }, ...leaks];
 }

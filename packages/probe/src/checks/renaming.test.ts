@@ -62,7 +62,7 @@ function judge(
   const race: Race = { kind: "copy", pair: [step, step], alone: [once, once], orders: [twice, flip(twice)] };
   const overlap = createRun(wasResent ? faulty! : second!, statuses[0], statuses[1]);
   return [
-    ...weigh((...rest) => checkFault(normalizer, { once, twice }, run, ...rest), {
+    ...weigh((...rest) => checkFault(normalizer, { step, once, twice }, run, ...rest), {
       ofService: raised,
       ofAnyone: raised,
     }),

@@ -1,7 +1,7 @@
 // The records that the checks read.
 import type { Call } from "../calls.ts";
 import type { Effect } from "../data/effects.ts";
-import type { Response } from "../types.ts";
+import type { Response, Step } from "../types.ts";
 
 /** A run of one request, or of two in series or overlapping. */
 export interface Run {
@@ -24,6 +24,7 @@ export interface CleanRun extends Run {
 
 /** What a request does without faults. */
 export interface Baseline {
+  readonly step: Step;
   readonly once: CleanRun;
   /** The request followed by a copy of itself. */
   readonly twice: CleanRun | undefined;
@@ -35,6 +36,8 @@ export interface FaultRun {
   readonly held: number;
   /** Whether the service sent the faulted call more often than it does without a fault. */
   readonly wasResent: boolean;
+  /** The HTTP call that got a 503, so the service knows that it had no effect. */
+  readonly failedCall?: Call;
   /** Whether a request hung after the fault was repeated. */
   readonly isDrained?: boolean;
   /** The client's retry, if the request failed before its work was done. Its effect includes the first attempt's. */

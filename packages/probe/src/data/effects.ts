@@ -10,6 +10,8 @@ export interface Effect {
   readonly removed: readonly Row[];
   /** The changes to Redis keys that expire, if there's also a database. They may be data or a cache. */
   readonly expiring?: Effect;
+  /** Every row at the start of the run. */
+  readonly existing?: readonly Row[];
   /** The service's time when the run started, in milliseconds since the epoch. */
   readonly startedAtMs?: number;
 }

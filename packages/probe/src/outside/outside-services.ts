@@ -110,7 +110,9 @@ export class OutsideServices {
     const inHeader = findIdempotencyKey(headers, "");
     // A key in a body may belong to one item of a batch, so only an identical call counts as a repeat.
     const key = inHeader ?? (findIdempotencyKey({}, `${url} ${text}`) && `${url} ${text}`);
-    this.#writes.set(key ? `${host} ${path} ${key}` : this.#writes.size, [host, fields]);
+    const slot = key ? `${host} ${path} ${key}` : this.#writes.size;
+    // A provider keeps the first call with a key.
+    if (!this.#writes.has(slot)) this.#writes.set(slot, [host, fields]);
   }
 
   /** A fake counts the same way in every run, so comparing fault-free runs doesn't reveal its IDs. */

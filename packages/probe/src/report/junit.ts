@@ -1,11 +1,12 @@
 import { formatJunitXml } from "@fieldbook/kernel/printable";
-import { formatFinding } from "./report.ts";
+import { formatFinding, listSkips } from "./report.ts";
 import type { Report } from "./report.ts";
 
 type TestCase = readonly [name: string, element?: "failure" | "error" | "skipped", text?: string];
 
-/** Formats one test case for each finding, each missing verdict, and each request that has neither. */
-export function formatJunit({ findings, coverage, unknown }: Report): string {
+/** Formats one test case for each finding, missing verdict, and skipped case, and for each request that passed. */
+export function formatJunit(report: Report): string {
+  const { findings, coverage, unknown } = report;
   const cases: TestCase[] = [
     ...findings.map((finding): TestCase => [
       finding.key,
@@ -16,6 +17,7 @@ export function formatJunit({ findings, coverage, unknown }: Report): string {
       if (reasons.length > 0) return [[route, "error", `No verdict: ${reasons.join("\n")}`]];
       return findings.some((finding) => finding.route === route) ? [] : [[route]];
     }),
+    ...listSkips(report).map((note): TestCase => [note.split(": ", 1)[0]!, "skipped", note]),
     ...unknown.map((reason): TestCase => ["setup", "error", `No verdict: ${reason}`]),
   ];
   const count = (wanted: string): number => cases.filter(([, element]) => element === wanted).length;

@@ -52,6 +52,7 @@ it("doesn't end on a bare pass if there's something to review", () => {
 it("doesn't end on a bare pass if a case was skipped", () => {
   const report = { ...build([]), notes: ["Skipped for GET /a: the service didn't restart."] };
   expect(formatText(report, false)).toContain("! Passed, but some cases were skipped: 0 new findings.");
+  expect(formatJunit(report)).toMatch(/skipped="1".*name="Skipped for GET \/a"><skipped.*restart/s);
 });
 
 it("accepts a finding by the key that an earlier release gave it", () => {

@@ -121,7 +121,10 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
   ].join("\n");
 }
 
-function formatVerdict({ verdict, findings, coverage, notes }: Report): string {
+export const listSkips = ({ notes }: Report): string[] => notes.filter((note) => note.startsWith("Skipped "));
+
+function formatVerdict(report: Report): string {
+  const { verdict, findings, coverage } = report;
   const count = (status: string): number => findings.filter((finding) => finding.status === status).length;
   const sum = (key: "tried" | "total"): number => coverage.reduce((total, counts) => total + counts[key], 0);
   const parts = [
@@ -131,7 +134,7 @@ function formatVerdict({ verdict, findings, coverage, notes }: Report): string {
   ];
   const summary = `${parts.filter((part) => part !== false).join(", ")}. Tried ${sum("tried")} of ${pluralize(sum("total"), "case")}.`;
   if (verdict !== "passed") return verdict === "failed" ? `✕ Failed: ${summary}` : `? No verdict: ${summary}`;
-  const hasSkips = notes.some((note) => note.startsWith("Skipped "));
+  const hasSkips = listSkips(report).length > 0;
   const cleanLead = hasSkips ? "! Passed, but some cases were skipped" : "✓ Passed";
   const lead = count("review") > 0 ? "! Passed, but needs review" : cleanLead;
   return `${lead}: ${summary}\nThis isn't proof. It only covers these requests, with one fault or two overlapping requests at a time.`;

@@ -33,7 +33,6 @@ export interface Case {
 /** The request that's being probed. */
 export interface Subject extends Baseline {
   readonly references: References;
-  readonly step: Step;
   /** Finds the columns that count failed attempts. It runs more cases the first time. */
   findCounters(): Promise<Counters>;
 }

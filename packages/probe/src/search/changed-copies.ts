@@ -1,4 +1,6 @@
 // Makes copies of a request that differ in one value. An exact copy can't reveal an update that overwrites another.
+import { listValues, replaceValues } from "../requests/values.ts";
+import type { RequestValue } from "../requests/values.ts";
 import type { Step } from "../types.ts";
 
 export interface ChangedCopy {
@@ -10,7 +12,7 @@ export interface ChangedCopy {
 const maxPerPart = 6;
 
 /** Returns a similar value in the same format, so that it's likely to be valid. */
-function changeValue(text: string): string {
+export function changeValue(text: string): string {
   if (text === "true" || text === "false") return String(text === "false");
   return text.replace(/[\da-z]+/i, (word) => {
     if (/^\d{1,15}$/.test(word)) return String(Number(word) + 1).padStart(word.length, "0");
@@ -20,34 +22,30 @@ function changeValue(text: string): string {
   });
 }
 
-/** Changes each match of the pattern's first group, one at a time. */
-function changeEach(text: string, pattern: RegExp): { text: string; value: string }[] {
-  // References to earlier responses have to stay as they are.
-  const searched = text.replaceAll(/\{\{[^{}]*\}\}/g, ({ length }) => "\0".repeat(length));
-  return [...searched.matchAll(pattern)].flatMap(({ 1: old, indices }) => {
-    if (old === undefined || old.includes("\0") || changeValue(old) === old) return [];
-    const [[start, end], value] = [indices![1]!, changeValue(old)];
-    return [{ value, text: text.slice(0, start) + value + text.slice(end) }];
+function changeEach(step: Step, isWanted: (part: RequestValue["part"]) => boolean): ChangedCopy[] {
+  return listValues(step).flatMap((old) => {
+    const text = changeValue(old.text);
+    if (!isWanted(old.part) || text === old.text) return [];
+    const isQuoted = old.part === "body" && step.body[old.start - 1] === '"';
+    return [{ value: isQuoted ? `"${text}"` : text, step: replaceValues(step, [[old, text]]) }];
   });
 }
 
-/** A key is matched without the group, so that it's skipped. */
-const jsonValue = /"(?:[^"\\]|\\.)*"\s*:|("(?:[^"\\]|\\.)*"|[\d.]+|true|false)/dg;
-const formValue = /=([^&]+)/dg;
-const pathValue = /[/=]([^/?&=]+)/dg;
-
 /** Lists the copies to try. Values from the body and the URL alternate, with the end of the URL first. */
 export function listChangedCopies(step: Step): ChangedCopy[] {
-  const isJson = /^\s*[[{]/.test(step.body);
-  const isForm = /^[^\s=]+=\S*$/.test(step.body);
-  const bodies = (isJson || isForm ? changeEach(step.body.slice(0, 10_000), isJson ? jsonValue : formValue) : [])
-    // An escape such as \n would no longer be one.
-    .filter(({ value }) => !value.includes("\\"))
-    .slice(0, maxPerPart)
-    .map(({ text, value }) => ({ value, step: { ...step, body: text + step.body.slice(10_000) } }));
-  const paths = changeEach(step.path, pathValue)
-    .toReversed()
-    .map(({ text, value }) => ({ value, step: { ...step, path: text } }));
+  const bodies = changeEach(step, (part) => part === "body");
+  const paths = changeEach(step, (part) => part === "path").toReversed();
   const pairs = Array.from({ length: maxPerPart }, (_item, index) => [bodies[index], paths[index]]);
   return pairs.flat().filter((copy) => copy !== undefined);
+}
+
+/** With the same idempotency key, every other copy is only a retry. A header may be secret, so only its name is shown. */
+export function listHeaderCopies(step: Step): ChangedCopy[] {
+  const copies = step.headers.flatMap(([name], index) =>
+    // Wrong credentials could lock the account.
+    name === "authorization" || name === "cookie"
+      ? []
+      : changeEach(step, (part) => part === index).map((copy) => ({ step: copy.step, value: `another ${name}` })),
+  );
+  return copies.slice(0, maxPerPart);
 }

@@ -6,11 +6,13 @@ import type { CleanRun } from "../checks/runs.ts";
 import { listTables } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
 import type { Coverage, SearchPlan, Result, Step } from "../types.ts";
+import { listCacheCases } from "./cache-cases.ts";
 import { lazy } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { findCounters } from "./counters.ts";
 import { listFaultCases } from "./fault-cases.ts";
 import { Findings } from "./findings.ts";
+import { listLimitCases } from "./limit-cases.ts";
 import { listRaceCases, obstacles } from "./race-cases.ts";
 import type { Rival } from "./race-cases.ts";
 import { References } from "./references.ts";
@@ -101,17 +103,17 @@ class Explorer {
       this.#checkEffect(step, references, once, counts);
       const runTwice = async () => references.repeat([step, step], await references.run([step, step]));
       const twice = counts.tables.length > 0 ? await runTwice().catch(this.#record(counts, "races: ")) : undefined;
-      const baseline = { once, twice };
+      const baseline = { step, once, twice };
       const subject = {
         ...baseline,
         references,
-        step,
-        findCounters: lazy(() => findCounters(references, step, baseline)),
+        findCounters: lazy(() => findCounters(references, baseline)),
       };
       const turn = { index, subject, counts, deadlineMs };
       const copyCases = twice === undefined ? [] : await this.#listCopyCases(turn);
       await this.#runCases(turn, [...listFaultCases(subject), ...copyCases], 0);
       if (twice !== undefined) await this.#raceOthers(turn);
+      await this.#raceLimitsAndCaches(turn);
       if (!references.hasVirtualTime) await this.#finishRealRuns(turn);
       for (const path of references.normalizer.maskedPaths) this.#maskedPaths.add(path);
       return true;
@@ -200,7 +202,8 @@ class Explorer {
 
   async #listCopyCases(turn: Turn): Promise<Case[]> {
     const cases = await this.#listCasesWith(turn, turn.subject.step);
-    for (const rival of await findChangedCopies(turn.subject)) cases.push(...(await this.#listTwinCases(turn, rival)));
+    for (const rival of await findChangedCopies(turn.subject, this.#plan.steps.slice(0, turn.index)))
+      cases.push(...(await this.#listTwinCases(turn, rival)));
     return cases;
   }
 
@@ -224,6 +227,17 @@ class Explorer {
           `for ${counts.route}: no overlap with ${other.route}, because they never both work from one state.`,
         );
     }
+  }
+
+  async #raceLimitsAndCaches(turn: Turn): Promise<void> {
+    const { subject, counts, deadlineMs } = turn;
+    const { steps, only } = this.#plan;
+    const offset = (steps.length + 1) * casesPerRival;
+    const isOutOfBudget = readCpuMs() > deadlineMs && counts.unknown.length > 0;
+    if (only === undefined ? isOutOfBudget : Number(only.split(".")[1]) < offset) return;
+    const limits = await listLimitCases(subject).catch(this.#record(counts, "races at a limit: ", true));
+    const caches = await listCacheCases(subject, steps).catch(this.#record(counts, "races with a cache: ", true));
+    await this.#runCases(turn, [...(limits ?? []), ...(caches ?? [])], offset);
   }
 
   async #runCases({ index, subject, counts, deadlineMs }: Turn, cases: readonly Case[], offset: number): Promise<void> {

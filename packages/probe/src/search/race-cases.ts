@@ -1,7 +1,7 @@
 // Lists the ways to overlap a request with one rival.
 import { NoVerdict } from "../backend.ts";
 import type { Action, Overlapped, Target, Tools, Trap } from "../backend.ts";
-import { isHttp, listRewrittenKeys, mayTouch } from "../calls.ts";
+import { isDurable, isHttp, listRewrittenKeys, mayTouch, overwritesKey } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { inheritKeys } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
@@ -28,7 +28,7 @@ export interface Rival {
 }
 
 /** The clean runs for a race, from the cheapest to the most reliable. The later ones are only made after an alarm. */
-interface Stages {
+export interface Stages {
   readonly first: Race;
   /** With the fields that vary masked. */
   learned(): Promise<Race>;
@@ -93,8 +93,21 @@ async function judgeRace(subject: Subject, stages: Stages, run: Overlap, isWarm:
   return isWarm || !hasRace(alarms) ? alarms : inheritKeys(check(await stages.fresh(), counters), alarms);
 }
 
-async function runOverlap(tools: Tools, { pair, alone }: Race, trap: Trap | undefined): Promise<Overlap & Overlapped> {
-  const run = await tools.overlap(pair[0], { target: pair[1], alone: alone[1] }, trap);
+export async function sendCopies(tools: Tools, target: Target, count: number): Promise<void> {
+  for (let left = count; left > 0; left--) {
+    await tools.send(target);
+    await tools.pause("next-request");
+  }
+}
+
+async function runOverlap(
+  tools: Tools,
+  { pair, alone, lead }: Race,
+  trap: Trap | undefined,
+  retries = false,
+): Promise<Overlap & Overlapped> {
+  await sendCopies(tools, pair[0], lead?.responses.length ?? 0);
+  const run = await tools.overlap(pair[0], { target: pair[1], alone: alone[1], retries }, trap);
   const effect = await tools.settle();
   return { ...run, effect, isStalled: trap?.action === "stall", calls: [...run.calls], held: await tools.countHeld() };
 }
@@ -137,7 +150,13 @@ function shareData({ references }: Subject, { alone }: Race): boolean {
 }
 
 /** Holds back each write of the race's first request while its second request runs. */
-function listOverlaps(subject: Subject, stages: Stages, rival: string, isReversed: boolean, hasTwin = false): Case[] {
+export function listOverlaps(
+  subject: Subject,
+  stages: Stages,
+  rival: string,
+  isReversed: boolean,
+  hasTwin = false,
+): Case[] {
   const { references } = subject;
   const { pair, alone } = stages.first;
   const create = (when: string, trap?: Trap): Case => ({
@@ -157,9 +176,9 @@ function listOverlaps(subject: Subject, stages: Stages, rival: string, isReverse
   if (!shareData(subject, stages.first)) return holds.slice(0, 1);
   const lastWrite = calls.findLastIndex(({ isWrite }) => isWrite);
   // Redis clients share one connection, so holding a write would hold the rival's reads too.
-  const redisReads = calls
+  const beforeRedisWrites = calls
     .slice(0, Math.max(0, lastWrite))
-    .filter(({ decoded }) => decoded.kind === "redis" && !decoded.isWrite);
+    .filter(({ decoded }, index) => (decoded.kind === "redis" ? !decoded.isWrite : overwritesKey(calls[index + 1]!)));
   // The response may come from a read that follows the last write.
   const readBacks = calls.slice(lastWrite + 1, lastWrite + 2).filter(({ decoded }) => decoded.kind !== "http");
   const together = create(`${rival === "the second request" ? "both requests start" : `${rival} starts`} at once`);
@@ -178,10 +197,30 @@ function listOverlaps(subject: Subject, stages: Stages, rival: string, isReverse
       ),
     ),
     ...[
-      ...each(redisReads, "hold-reply", (call) => `runs just after ${call}`),
+      ...each(beforeRedisWrites, "hold-reply", (call) => `runs just after ${call}`),
       ...each(readBacks, "hold", (call) => `runs just before ${call}`),
     ].map((item) => ({ ...item, isOptional: true })),
   ];
+}
+
+/** A rejected rival may release a lock that it doesn't own, and then its retry gets in. */
+function listRetryOverlaps(subject: Subject, stages: Stages): Case[] {
+  const { references, step, once } = subject;
+  const writes = references.listOwnCalls(once).filter(({ isWrite }) => isWrite);
+  const lock = writes.findIndex(isDurable);
+  if (lock < 0 || !references.hasVirtualTime) return [];
+  return writes.slice(lock + 1, -1).map((call) => ({
+    step,
+    when: `the second request runs before ${quote(call)}, and retries if it's rejected`,
+    isWrite: true,
+    hasTrap: true,
+    isOptional: true,
+    async script(tools) {
+      const run = await runOverlap(tools, stages.first, { action: "hold", call }, true);
+      // No clean run has two rejections to compare with.
+      return async (isWarm) => (isSuccess(run.responses[1]!) ? judgeRace(subject, stages, run, isWarm) : []);
+    },
+  }));
 }
 
 export async function listRaceCases(subject: Subject, rival: Rival): Promise<Case[]> {
@@ -194,6 +233,7 @@ export async function listRaceCases(subject: Subject, rival: Rival): Promise<Cas
   const ownName = rival.target.route === subject.step.route ? "the first request" : subject.step.route;
   const cases = [
     ...listOverlaps(subject, stages, rival.name, false, rival.hasTwin),
+    ...(rival.kind === "copy" ? listRetryOverlaps(subject, stages) : []),
     // A copy makes the same calls, so holding it back instead would repeat these cases.
     ...(rival.kind === "other" ? listOverlaps(subject, reversed, ownName, true, rival.hasTwin) : []),
   ];

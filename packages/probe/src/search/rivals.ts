@@ -1,14 +1,16 @@
 // Chooses the requests that a request is overlapped with.
+import { NoVerdict } from "../backend.ts";
 import type { Target } from "../backend.ts";
 import { differ, listTables } from "../data/effects.ts";
 import { listReferences } from "../requests/requests-file.ts";
 import { isSuccess } from "../responses.ts";
 import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
-import { listChangedCopies } from "./changed-copies.ts";
+import { listChangedCopies, listHeaderCopies } from "./changed-copies.ts";
+import type { ChangedCopy } from "./changed-copies.ts";
+import { listFieldCopies } from "./field-copies.ts";
+import { listPeerCopies } from "./peer-copies.ts";
 import type { Rival } from "./race-cases.ts";
-
-const maxChangedCopies = 3;
 
 export const describeCopy = ({ step, once }: Subject): Rival => ({
   target: step,
@@ -18,18 +20,36 @@ export const describeCopy = ({ step, once }: Subject): Rival => ({
   isOptional: false,
 });
 
-/** Keeps the copies that the service accepts, and that leave other data than the original does. */
-export async function findChangedCopies({ references, step, once }: Subject): Promise<Rival[]> {
+/** Keeps a few copies of each kind that the service accepts, and that leave other data than the earlier ones do. */
+export async function findChangedCopies(
+  { references, step, once }: Subject,
+  earlier: readonly Step[],
+): Promise<Rival[]> {
   const { normalizer } = references;
   const rivals: Rival[] = [];
-  for (const { step: target, value } of listChangedCopies(step)) {
-    if (rivals.length === maxChangedCopies) break;
-    const { value: alone } = await references.attempt(references.createScript([target]));
-    if (alone === undefined || !isSuccess(alone.responses[0]!)) continue;
-    const changes = normalizer.apply(alone.effect);
-    if (changes.length > 0 && differ(changes, normalizer.apply(once.effect)).length > 0)
+  const seen = [[], normalizer.apply(once.effect)];
+  const take = async (copies: readonly ChangedCopy[], count: number): Promise<void> => {
+    const limit = rivals.length + count;
+    for (const { step: target, value } of copies) {
+      if (rivals.length === limit) return;
+      const attempt = await references.attempt(references.createScript([target])).catch((error: unknown) => {
+        // A copy is a guess, and may refer to a value that its response doesn't have.
+        if (error instanceof NoVerdict) return undefined;
+        throw error;
+      });
+      const alone = attempt?.value;
+      if (alone === undefined || !isSuccess(alone.responses[0]!)) continue;
+      const changes = normalizer.apply(alone.effect);
+      if (seen.some((other) => differ(changes, other).length === 0)) continue;
+      seen.push(changes);
       rivals.push({ target, alone, kind: "changed", name: `a copy with ${value}`, isOptional: true });
-  }
+    }
+  };
+  // A peer goes first, because it may leave the same data as a changed ID does, but it also has other credentials.
+  await take(listPeerCopies(step, earlier, once.effect.existing ?? []), 2);
+  await take(listChangedCopies(step), 3);
+  await take(listHeaderCopies(step), 2);
+  await take(listFieldCopies(step, once), 1);
   return rivals;
 }
 

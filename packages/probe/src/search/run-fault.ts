@@ -74,7 +74,8 @@ export async function runFault(tools: Tools, request: Request, trap: Trap, drain
   }
   tools.watch();
   tools.endDiagram();
-  const run = { response, effect, held, wasResent: wasResent() };
+  const failedCall = trap.action === "reject" ? call : undefined;
+  const run = { failedCall, response, effect, held, wasResent: wasResent() };
   if (response.status === "hung") return run;
   const changes = normalizer.apply(effect);
   const isFinished = isOk(response) || (changes.length > 0 && differ(changes, expected).length === 0);

@@ -201,7 +201,12 @@ export class Bench implements Session {
       const leftMs = (world.faultsEndMicros - world.scheduler.nowMicros) / 1000 + ms;
       if (leftMs > 0) await sim.sleep(leftMs);
       const { rows, expiring } = await this.#read();
-      return { ...compare(baseline, rows), expiring: compare(initial.expiring, expiring), startedAtMs };
+      return {
+        ...compare(baseline, rows),
+        expiring: compare(initial.expiring, expiring),
+        existing: initial.rows,
+        startedAtMs,
+      };
     };
     const tools: Tools = {
       instances: listInstances(world, port).length,

@@ -48,7 +48,11 @@ export async function overlap(
   });
   if (trap) await Promise.race([watch.sprung, pending.then(() => sim.sleep(waits.quiet))]);
   if (trap?.action === "stall") await sim.sleep(stallHeadStartMs);
-  const second = send(rival.target);
+  const second = send(rival.target).then(async (response) => {
+    if (!rival.retries || isSuccess(response)) return response;
+    await sim.sleep(deliveryMs);
+    return hold.isActive ? send(rival.target) : response;
+  });
   // Virtual time is exact, so a rival that takes longer than it does on its own is waiting for something.
   const limitMs = isBrief ? 0 : (rival.alone.durationMs ?? 0);
   const wasLong = hold.isActive && (await awaitRival(stage, rival, second, limitMs));

@@ -62,6 +62,12 @@ describe.skipIf(isMissing)("textbook bugs (needs postgres and redis-server)", { 
       args: [...withDatabase, "--redis"],
       keys: ["race POST /cart with itself (redis:cart)"],
     },
+    {
+      name: "a limit, and a lock that's released by its rival",
+      requests: post("locked", "reserve"),
+      args: [...withDatabase, "--redis"],
+      keys: ["race POST /locked with itself (accounts)", "race POST /reserve with itself (accounts)"],
+    },
   ])("finds $name, and passes the fix", async ({ name, requests, env = "", args, keys }) => {
     const run = (rest: string) =>
       probe(
@@ -76,6 +82,15 @@ describe.skipIf(isMissing)("textbook bugs (needs postgres and redis-server)", { 
       buggy.stdout,
     ).toEqual(keys.map((key) => `failed ${key}`));
     expect(fixed.exitCode, fixed.stdout).toBe(0);
+  });
+
+  it.each([
+    ["", ["review race GET /seat with POST /take (responses)"]],
+    ["FIXED=1", []],
+  ])("lists a stale cache fill for review: %s", async (env, expected) => {
+    const files = { "requests.http": `curl localhost/seat\n${post("take")}`, ".env.example": env };
+    const { keys, exitCode, stdout } = await probe(`cache-${expected.length}`, files, ...withDatabase, service);
+    expect([exitCode, keys], stdout).toEqual([0, expected]);
   });
 
   it("finds a crash when the client disconnects", async () => {

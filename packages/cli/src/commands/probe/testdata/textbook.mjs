@@ -12,6 +12,7 @@ const read = async (sql) => Object.values((await query(sql)).rows[0])[0];
 const retry = (work) => work().catch(() => new Promise((resolve) => setTimeout(resolve, 1000)).then(() => retry(work)));
 const call = (method, url, body) =>
   fetch(url, { method, body: JSON.stringify(body) }).then(({ ok }) => ok || Promise.reject(new Error("503")));
+let cache = {};
 let queue = Promise.resolve();
 const serialize = (work) => (queue = queue.catch(() => {}).then(work));
 if (process.env.EXTENSION) await query('create extension if not exists "uuid-ossp"');
@@ -88,6 +89,27 @@ const routes = {
   "/order": () => retry(() => call("POST", "http://orders.example/", { reference: "a" })).then(() => {}),
   "/uuid": () => query("insert into notes (text) values (uuid_generate_v4()) returning text").then(({ rows }) => rows[0]),
   "/copy": (body) => query("update documents set data = $1", JSON.stringify({ body: body.replaceAll("-", "") })).then(() => {}),
+  // The limit only breaks after two earlier requests.
+  async "/reserve"() {
+    if ((await read("select cents from accounts where id = 1")) < 30) return 409;
+    const { rowCount } = await query(`update accounts set cents = cents - 30 where id = 1 ${FIXED ? "and cents >= 30" : ""}`);
+    return rowCount === 1 ? 200 : 409;
+  },
+  // A rejected request releases the other one's lock.
+  async "/locked"() {
+    const isOwner = (await redis("SET lock 1 NX EX 30"))[0] === "+OK";
+    if (isOwner) await query("update accounts set cents = $1 where id = 2", await read("select cents + 1 from accounts where id = 2"));
+    if (isOwner || !FIXED) await redis("DEL lock");
+    return isOwner ? 200 : 409;
+  },
+  // The fix only fills the cache if nothing has invalidated it.
+  async "/seat"() {
+    const entry = cache;
+    const taken = entry.taken ?? (await read("select taken from seats"));
+    (FIXED ? entry : cache).taken = taken;
+    return { taken };
+  },
+  "/take": () => query("update seats set taken = true").finally(() => (cache = {})).then(() => {}),
   async "/abort"() {
     const client = await pool.connect();
     client.on("error", console.error);

@@ -1,0 +1,45 @@
+import { expect, it } from "vitest";
+import { createRun, createStep, update } from "../checks/runs.fixture.ts";
+import type { Row } from "../data/effects.ts";
+import { listHeaderCopies } from "./changed-copies.ts";
+import { listFieldCopies } from "./field-copies.ts";
+import { listPeerCopies } from "./peer-copies.ts";
+
+const users = ["ann", "bob", "eve"].map((name, index): Row => ["users", { id: index + 1, name, role: "admin" }]);
+
+it("swaps two rows that a request names, in whichever columns", () => {
+  const step = createStep("DELETE /admin/3", { headers: [["authorization", "Bearer ann"]] });
+  expect(listPeerCopies(step, [], users)[0]!.step).toMatchObject({
+    path: "/admin/1",
+    headers: [["authorization", "Bearer eve"]],
+  });
+});
+
+it("replaces the only row that a request names", () => {
+  const step = createStep("POST /leave", { body: '{"bob":"bob"}' });
+  expect(listPeerCopies(step, [], users).map((copy) => copy.step.body)).toEqual(['{"bob":"ann"}']);
+});
+
+it("swaps references to two requests on one route", () => {
+  const earlier = ["a", "b"].map((name) => createStep("POST /users", { name }));
+  const step = createStep("DELETE /{{b.response.body.id}}", { body: "{{a.response.body.token}}" });
+  expect(listPeerCopies(step, earlier, [])).toMatchObject([
+    { step: { path: "/{{a.response.body.id}}", body: "{{b.response.body.token}}" } },
+  ]);
+});
+
+it("sets another field of the same record", () => {
+  const step = createStep("PATCH /users", { body: '{"id":1,"firstName":"Bo"}' });
+  const run = createRun(update("users", { id: 1, first_name: "Al", is_admin: false }, { first_name: "Bo" }), 200);
+  expect(listFieldCopies(step, run).map((copy) => copy.step.body)).toEqual([
+    '{"id":1,"isAdmin":true}',
+    '{"id":1,"firstNamf":"Bp"}',
+  ]);
+});
+
+it("changes a header without printing its value", () => {
+  const headers = Object.entries({ accept: "a", authorization: "a", "idempotency-key": "k1" });
+  expect(listHeaderCopies(createStep("POST /a", { headers }))).toMatchObject([
+    { value: "another idempotency-key", step: { headers: headers.with(2, ["idempotency-key", "k2"]) } },
+  ]);
+});

@@ -1,0 +1,59 @@
+// A limit, such as five keys per account, only breaks when two requests compete for the last slot.
+import { flip } from "../checks/races.ts";
+import type { Race } from "../checks/races.ts";
+import type { CleanRun } from "../checks/runs.ts";
+import { differ } from "../data/effects.ts";
+import { isAcknowledged } from "../responses.ts";
+import { lazy } from "./case.ts";
+import type { Case, Subject } from "./case.ts";
+import { listOverlaps, sendCopies } from "./race-cases.ts";
+import { readValue } from "./references.ts";
+
+const maxLimit = 10;
+
+/** Returns how many copies succeed in a row, if that's at least two and the next one is rejected. */
+async function findLimit({ references, step, once, twice }: Subject): Promise<number | undefined> {
+  const { normalizer } = references;
+  const good = once.responses[0]!;
+  if (twice === undefined || !isAcknowledged(twice.responses[1]!, good)) return undefined;
+  if (differ(normalizer.apply(once.effect), normalizer.apply(twice.effect)).length === 0) return undefined;
+  const attempt = await references.attempt(references.createScript(Array.from({ length: maxLimit + 1 }, () => step)));
+  const { responses } = readValue(attempt);
+  const limit = responses.findIndex((response) => !isAcknowledged(response, good));
+  const status = Number(responses[limit]?.status);
+  // A rate limit or an expired session depends on the time.
+  return limit >= 2 && status < 500 && status !== 429 && status !== 401 ? limit : undefined;
+}
+
+export async function listLimitCases(subject: Subject): Promise<Case[]> {
+  const { references, step } = subject;
+  const limit = await findLimit(subject);
+  if (limit === undefined) return [];
+  const keepLast = (run: CleanRun): CleanRun => ({
+    ...run,
+    responses: run.responses.slice(limit - 1),
+    varied: run.varied && { ...run.varied, responses: run.varied.responses.slice(limit - 1) },
+  });
+  const build = async (isFresh: boolean): Promise<Race> => {
+    const send = async (count: number): Promise<CleanRun> => {
+      const copies = Array.from({ length: count }, () => step);
+      return references.repeat(copies, await references.run(copies, isFresh));
+    };
+    const [lead, full, over] = [await send(limit - 1), await send(limit), keepLast(await send(limit + 1))];
+    // The traps go on the last request's calls, which may differ from the first one's.
+    const last = await references.attempt(async (tools) => {
+      await sendCopies(tools, step, limit - 1);
+      return references.createScript([step])(tools);
+    });
+    const alone = { ...readValue(last), effect: full.effect, responses: keepLast(full).responses };
+    const rival = { ...step, instance: references.instances > 1 ? 1 : 0 };
+    return { kind: "copy", pair: [step, rival], lead, alone: [alone, alone], orders: [over, flip(over)] };
+  };
+  const first = await build(false);
+  const stages = { first, learned: async () => first, fresh: lazy(() => build(true)) };
+  return listOverlaps(subject, stages, "the second request", false).map((item) => ({
+    ...item,
+    when: `there's room for one more of ${limit} requests, and ${item.when}`,
+    isOptional: true,
+  }));
+}
