@@ -281,24 +281,24 @@ tracks:
   # In priority order.
   manager:
     - chapter: operate/ducks-in-a-row
-      ask: "Can we meet our SLO, given what we depend on?"
-      do: "List the hard dependencies."
+      ask: "What will run out or expire next?"
+      do: "List each one, with an owner and a date."
     - chapter: operate/error-budgets
       ask: "How much error budget is left this month?"
       do: "Agree on what happens when it runs out."
     - chapter: change/configuration-rollout
       ask: "Would we catch a bad config before everyone has it?"
-      do: "Measure how long a rollback takes."
+      do: "Give the first wave its own alert."
     - chapter: operate/on-call-incidents
-      ask: "Is our on-call rotation big enough?"
-      do: "Count last month’s pages."
+      ask: "May on-call roll back without asking?"
+      do: "Put the rule and its exceptions in writing."
     - chapter: robust/metastable-failure
       ask: "Could ten bad seconds keep us down?"
       do: "Set a retry budget."
   # Also in priority order. The note under each comes from the chapter's brief or decision.
   executive:
     - chapter: change/configuration-rollout
-      ask: "How fast can we undo a bad change?"
+      ask: "Which changes reach every customer at once?"
     - chapter: robust/regions-and-recovery
       ask: "When did we last test losing a data center?"
     - chapter: robust/failure-domains
@@ -306,4 +306,4 @@ tracks:
     - chapter: robust/metastable-failure
       ask: "Who can turn off retries, and have we tried it?"
     - chapter: operate/ducks-in-a-row
-      ask: "Which dependencies can we run without?"
+      ask: "What runs out next, and who owns it?"

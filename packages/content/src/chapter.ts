@@ -95,7 +95,7 @@ export interface LensBlock extends BlockBase {
   readonly bars?: TwoBars;
   /** A calculator for the manager's own numbers. */
   readonly sum?: Calculator;
-  /** The question that a decision's calculator answers. */
+  /** The calculator's question, if it isn't the box's. */
   readonly sumTitle?: string;
   /** A brief's picture. */
   readonly comparison?: Comparison;

@@ -11,6 +11,8 @@ export interface CalculatorInput {
   readonly value: number;
   readonly min: number;
   readonly max: number;
+  /** Replaces the example, once the reader has entered the numbers that decisions share. */
+  readonly from?: Formula;
 }
 
 /** A labeled bar segment. */

@@ -4,6 +4,7 @@ import type { Code } from "mdast";
 import * as v from "valibot";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
+import { sharedInputs } from "../leaders/model.ts";
 import { isLinted } from "../parse/book-lint.ts";
 import { readYaml } from "../yaml-data.ts";
 import { evaluate, collectNames } from "./formula.ts";
@@ -29,6 +30,7 @@ const calculatorSchema = v.strictObject({
         value: v.number(),
         min: v.number(),
         max: v.number(),
+        from: v.optional(formulaSchema),
       }),
     ),
     v.check(
@@ -112,13 +114,27 @@ export function readCalculator(code: Code, location: SourceLocation): Calculator
     }));
   const [limit] = readBar("limit");
   const calculator: Calculator = {
-    numbers: Object.entries(data.numbers).map(([name, number]) => ({ name, ...number })),
+    numbers: Object.entries(data.numbers).map(([name, { from, ...number }]) => ({
+      name,
+      ...number,
+      from: readSharedFormula(from, locate(["numbers", name])),
+    })),
     let: derived,
     answers,
     bar: limit && { parts: readBar("parts"), limit },
   };
   assertEvaluates(calculator, fail);
   return calculator;
+}
+
+/** Parses a formula over the numbers that decisions share. */
+function readSharedFormula(source: string | number | undefined, location: SourceLocation): Formula | undefined {
+  if (source === undefined) return undefined;
+  const formula = readFormula(source, location, "servers * busy / 100");
+  const shared = sharedInputs.map(({ name }) => name);
+  const unknown = [...collectNames(formula)].find((name) => !shared.includes(name));
+  if (unknown === undefined) return formula;
+  throw new ContentError(location, `Decisions don't share a number named "${unknown}".`, suggestNames(unknown, shared));
 }
 
 /** The number of values tested per input, including the minimum and maximum. */

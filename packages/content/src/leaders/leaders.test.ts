@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { assemble, findChapter, paths, pin, useEdition, writeEdition } from "../editions/edition.fixture.ts";
 import { collectChapterChecks } from "../extract/chapter-checks.ts";
+import { renderChapter } from "../render/render-chapter.ts";
 import { renderLensBox } from "../render/render-lens-box.ts";
 import { catchContentError, fixtureOptions, parseFixture, readFixture } from "../small-book.fixture.ts";
 
@@ -66,6 +67,27 @@ it.each([
   [decision, "id: buy", "id: wait", "used twice"],
 ])("rejects an invalid block (%#)", (block, passage, replacement, problem) => {
   expect(catchContentError(() => parse(block.replace(passage, replacement))).message).toContain(problem);
+});
+
+const withCalculator = (meta: string, from = "servers"): string =>
+  brief.replace(
+    check,
+    `\n\`\`\`yaml ${meta}
+numbers:
+  fleet: { ask: Servers, value: 2, min: 1, max: 9, from: ${from} }
+answers: [{ say: "{fleet} servers." }]
+\`\`\`\n\n${check}`,
+  );
+
+it("folds a brief's calculator away only if it has its own question", () => {
+  const options = { ...fixtureOptions, renderClaim: () => "", renderCalculator: () => "CALCULATOR" };
+  const render = (meta: string): string => renderChapter(parse(withCalculator(meta)), options).html;
+  expect(render('calculator="How many?"')).toMatch(/<summary>How many\?<\/summary><div[^>]*>CALCULATOR/);
+  expect(render("")).toMatch(/brief-calculator[^>]*>CALCULATOR/);
+});
+
+it("rejects a calculator input that starts from a number that decisions don't share", () => {
+  expect(catchContentError(() => parse(withCalculator("", "server"))).message).toContain('a number named "server"');
 });
 
 describe("an edition written for two boxes", () => {

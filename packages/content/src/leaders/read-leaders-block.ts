@@ -50,6 +50,9 @@ function sortParts(children: readonly RootContent[], path: string): Parts {
   };
 }
 
+const readCalculatorTitle = (code: Code | undefined): string | undefined =>
+  /^calculator="(.+)"$/.exec(code?.meta ?? "")?.[1];
+
 function readBriefParts(node: ContainerDirective, parts: Parts, path: string, { claims }: Vocabulary) {
   const location = locateNode(node, path);
   if (Object.keys(node.attributes ?? {}).length > 0) {
@@ -67,6 +70,7 @@ function readBriefParts(node: ContainerDirective, parts: Parts, path: string, { 
   return {
     text: [...paragraphs, readLabeledLines(lines, briefLines, path)],
     sum: calculator && readCalculator(calculator, locateNode(calculator, path)),
+    sumTitle: readCalculatorTitle(calculator),
     comparison: picture && readComparison(picture, locateNode(picture, path), claims),
   };
 }
@@ -78,7 +82,7 @@ function readDecisionParts(node: ContainerDirective, parts: Parts, path: string,
     throw new ContentError(location, `Invalid ID "${attributes.id}".`, "Use lowercase words joined by hyphens.");
   }
   const [definition, calculator, extra] = parts.code;
-  const sumTitle = /^calculator="(.+)"$/.exec(calculator?.meta ?? "")?.[1];
+  const sumTitle = readCalculatorTitle(calculator);
   const hasExtra = extra !== undefined || parts.lines !== undefined || (calculator !== undefined && !sumTitle);
   if (definition === undefined || parts.paragraphs.length !== 2 || hasExtra) {
     const hint =

@@ -31,18 +31,23 @@ const fold = (title: string, name: string, children: ElementContent[]): Element 
 const renderSum = ({ sum }: LensBlock, { renderCalculator }: LeadersOptions): ElementContent[] =>
   sum === undefined || renderCalculator === undefined ? [] : [raw(renderCalculator(sum))];
 
+/** A calculator with its own question is folded away, so that the page keeps to one subject. */
+const renderRelatedSum = (box: LensBlock, options: LeadersOptions): Element[] =>
+  box.sumTitle === undefined ? [] : [fold(box.sumTitle, "decision-calculator", renderSum(box, options))];
+
 function renderBrief(box: LensBlock, parts: Element[], chapter: Chapter, options: LeadersOptions): Element[] {
   const { comparison } = box;
   const picture =
     comparison === undefined
       ? renderRunLink(box)
       : [raw(options.renderComparison?.(comparison, chapter) ?? ""), ...parts.slice(1, 2)];
-  const calculator = renderSum(box, options);
+  const calculator = box.sumTitle === undefined ? renderSum(box, options) : [];
   return [
     column("brief-answer", [...parts.slice(0, 1), ...picture]),
     column("brief-lines", parts.slice(-2, -1)),
     ...(calculator.length === 0 ? [] : [column("brief-calculator", calculator)]),
     column("brief-checks", [label("lens-checks-title", checksTitle), ...parts.slice(-1)]),
+    ...renderRelatedSum(box, options),
   ];
 }
 
@@ -54,7 +59,7 @@ function renderDecision(box: LensBlock, parts: Element[], chapter: Chapter, opti
     raw(html?.options ?? ""),
     fold("What this leaves out, and where the numbers come from", "decision-sources", sources),
     ...(box.checks.length === 0 ? [] : [fold(checksTitle, "decision-checks", parts.slice(2))]),
-    ...(box.sumTitle === undefined ? [] : [fold(box.sumTitle, "decision-calculator", renderSum(box, options))]),
+    ...renderRelatedSum(box, options),
   ];
 }
 

@@ -5,6 +5,8 @@ import { make } from "../../shared/dom.ts";
 import { formatUnitLabel } from "../../drawing/figures/unit-label.ts";
 import { storeItem, loadItem } from "../../shared/storage.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { decisionsKey, parseEntries } from "../decision/entry-keys.ts";
+import { deriveInputs } from "./derive-inputs.ts";
 import { createSlider } from "./slider.ts";
 import { renderResult } from "./calculator-view.ts";
 
@@ -25,7 +27,7 @@ class CalculatorElement extends HTMLElement {
     const result = this.querySelector(".calculator-result");
     const list = this.querySelector(".calculator-inputs");
     if (result === null || list === null) return;
-    const stored = loadSaved(calculator);
+    const stored = { ...deriveInputs(calculator, parseEntries(loadItem(decisionsKey))), ...loadSaved(calculator) };
     const inputs: Record<string, number> = { ...getExampleValues(calculator), ...stored };
     const show = (): void => {
       result.innerHTML = renderResult(calculator, inputs);
