@@ -60,14 +60,14 @@ function formatTable(rows: readonly Row[]): string {
 
 /** Formats the results as Markdown that also reads well in a terminal. */
 export function formatResults({ machine, version, commit, date, rows, missing, earlier = {} }: Results): string {
-  const earlierRuns = Map.groupBy(Object.keys(earlier), (bench) => earlier[bench]!);
+  const latest = `version ${version} (commit \`${commit}\`) on ${date}`;
+  const runs = Map.groupBy(new Set(rows.map(({ bench }) => bench)), (bench) => earlier[bench] ?? latest);
   const targets = rows.flatMap((row) => meetsTarget(row) ?? []);
   return [
-    `Version ${version} (commit \`${commit}\`), measured on ${date}. ${machine.processor}, ${machine.cores} cores, Node ${machine.node}, ` +
-      `load average ${machine.load.toFixed(2)} at the start. ` +
-      `${targets.filter((met) => met).length} of ${targets.length} targets met.\n`,
+    `${targets.filter((met) => met).length} of ${targets.length} targets met. The latest run used ${machine.processor}, ` +
+      `${machine.cores} cores, and Node ${machine.node}, with a load average of ${machine.load.toFixed(2)} at the start.\n`,
+    ...[...runs].map(([run, benches]) => `From ${run}: ${benches.join(", ")}.\n`),
     formatTable(rows),
-    ...[...earlierRuns].map(([run, benches]) => `From ${run}: ${benches.join(", ")}.\n`),
     ...missing.map((reason) => `Not measured: ${reason}\n`),
   ].join("\n");
 }

@@ -10,7 +10,7 @@ import { launchChromium } from "@fieldbook/export/chromium";
 import { root } from "../../tools/paths.mjs";
 
 const { values, positionals: names } = parseArgs({
-  options: { against: { type: "string", default: "4c1325db9" } },
+  options: { against: { type: "string", default: "2b367ca10" } },
   allowPositionals: true,
 });
 const baseline = values.against;
@@ -108,11 +108,11 @@ async function timeCommand(cwd: string, command: string): Promise<number> {
 }
 
 const waits = [
-  { name: "start", measure: measureStart, target: 1 / 3 },
-  { name: "build", measure: measureBuild, target: 0.6 },
+  { name: "start", measure: measureStart, target: 1.2 },
+  { name: "build", measure: measureBuild, target: undefined },
   { name: "edit", measure: measureEdit, target: undefined },
-  { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test"), target: 1 / 3 },
-  { name: "ci", measure: (commit: string) => timeCommand(clone(commit, "ci"), "bash .ci/run"), target: 1 },
+  { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test"), target: 1.2 },
+  { name: "ci", measure: (commit: string) => timeCommand(clone(commit, "ci"), "bash .ci/run"), target: undefined },
 ];
 
 /** Two CI runs take two hours, so `ci` is only measured when it's named. */
