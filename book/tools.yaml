@@ -1,5 +1,5 @@
-# Tools that apply the book to your own system. They appear in the Tools menu and on /tools/, and each chapter links to the
-# tools that list it. Unlisted chapters link to the first tool.
+# Tools that apply the book to your own system. They appear on /tools/, where those with `outputLines` come first and show
+# their guide's output. Each chapter links to the tools that list it, and unlisted chapters link to the first tool.
 - title: Readiness review
   url: /readiness-review/
   says: A launch checklist for your team
@@ -8,6 +8,17 @@
     - change/schema-api-change
     - secure/tenants-personal-data-audit
     - secure/supply-chain-firmware-updates
+- title: Find races and lost writes
+  url: /docs/guides/probe/
+  command: fieldbook probe
+  outputLines: 8
+  says: Send a few sample requests to your service with faults and overlaps, and see which data ends up wrong
+  chapters:
+    - physics/partial-failure
+    - physics/transactions-and-sagas
+    - physics/leases-locks-and-fencing
+    - robust/timeouts-retries-idempotency
+    - robust/testing
 - title: Playground
   url: /playground/
   says: Sketch your architecture, break it, and find its weak spots
@@ -55,6 +66,7 @@
 - title: Inject faults
   url: /docs/guides/faults/
   command: fieldbook faults
+  outputLines: 4
   says: Measure how your HTTP service times out, retries, and recovers
   chapters:
     - robust/timeouts-retries-idempotency
@@ -95,6 +107,7 @@
 - title: Backtest your alerts
   url: /docs/guides/slo/
   command: fieldbook slo
+  outputLines: 10
   says: See whether your alerts would have caught past incidents
   chapters: [operate/error-budgets, operate/measuring]
 - title: Measure delivery

@@ -36,6 +36,8 @@ const rowSchemas = {
     url: v.pipe(textSchema, v.regex(/^\/[a-z]/, "expected a path on the site, such as /check/")),
     /** Absent for tools that run in the browser. */
     command: v.optional(textSchema),
+    /** Features the tool on /tools/, with this many lines of the first output in its guide. */
+    outputLines: v.optional(v.number()),
     says: textSchema,
     chapters: v.array(textSchema, "expected a list of chapters"),
   }),

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { buildCoursePage } from "../pages/course-page.ts";
 import { buildUnitPages } from "../pages/unit-pages.ts";
 import { groupChaptersByUnit } from "./course.ts";
-import { renderChapterTools } from "../pages/docs-pages.ts";
+import { buildToolsPage, renderChapterTools } from "../pages/docs-pages.ts";
 import { listManuals, repositoryRoot } from "./manuals.ts";
 import { readSiteBook } from "./site-book.ts";
 import { renderStepEnd } from "../sections/step-html.ts";
@@ -51,6 +51,13 @@ it("links every chapter to a tool, and every command-line tool to a manual", () 
   const manuals = listManuals().map(({ url }) => url);
   const commands = book.lookups.tools.filter(({ command }) => command !== undefined);
   expect(commands.map(({ url }) => url).filter((url) => !manuals.includes(url))).toEqual([]);
+});
+
+it("leads the Tools page with real output, and links to every tool", () => {
+  const { html } = buildToolsPage(book);
+  expect(html.match(/(?<=<figcaption>\$ fieldbook )\w+/g)).toEqual(["probe", "faults", "slo"]);
+  expect(html).toContain("POST /checkout does its work twice");
+  for (const { url } of book.lookups.tools) expect(html).toContain(`href="${url}"`);
 });
 
 it("follows the example edition's order and leaves out what it hides or removes", async () => {

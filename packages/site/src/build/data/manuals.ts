@@ -46,6 +46,14 @@ const listNames = (root: string): readonly string[] =>
 
 const readSource = (root: string, name: string): string => readFileSync(join(root, "docs", `${name}.md`), "utf8");
 
+/** Returns the first output that a manual shows. Tests compare it with a real run. */
+export function readFirstOutput(url: string): string {
+  const name = posix.relative("/docs", url);
+  const output = /^```text\n(.*?)\n```/ms.exec(readSource(repositoryRoot, name))?.[1];
+  if (output === undefined) throw new Error(`docs/${name}.md has no output to show. Add a \`\`\`text block.`);
+  return output;
+}
+
 const createLink = (name: string, title = posix.basename(name)): ManualLink => ({
   name: name.toLowerCase(),
   title,

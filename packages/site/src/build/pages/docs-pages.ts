@@ -4,6 +4,7 @@ import { groupManuals } from "../data/manuals.ts";
 import type { Manual } from "../data/manuals.ts";
 import type { Page } from "./page.ts";
 import type { SiteBook } from "../data/site-book.ts";
+import { renderToolOutput } from "../sections/tool-output.ts";
 
 type Tool = Lookups["tools"][number];
 
@@ -43,18 +44,36 @@ ${groups.join("\n")}`,
   return [index, ...pages];
 }
 
-export const buildToolsPage = ({ lookups: { tools } }: SiteBook): Page => ({
-  id: "tools",
-  title: "Tools",
-  description: "Apply the book to your own system, in your browser or on the command line.",
-  html: `<p>Apply the book to your own system.</p>
+function renderToolList(tools: readonly Tool[]): string {
+  const items = tools.map(({ url, title, says, command }) => {
+    const name = command === undefined ? "" : ` (<code>${escapeHtml(command)}</code>)`;
+    return `<li><a href="${escapeHtml(url)}">${escapeHtml(title)}</a>${name}. ${escapeHtml(says)}.</li>`;
+  });
+  return `<ul>${items.join("\n")}</ul>`;
+}
+
+const renderFeaturedTool = ({ url, title, says, command = title, outputLines }: Tool): string =>
+  `<h2>${escapeHtml(title)}</h2>
+<p>${escapeHtml(says)}. <a href="${escapeHtml(url)}">Get started with <code>${escapeHtml(command)}</code></a>.</p>
+${renderToolOutput(url, command, outputLines)}`;
+
+export function buildToolsPage({ lookups: { tools } }: SiteBook): Page {
+  const featured = tools.filter((tool) => tool.outputLines !== undefined);
+  const others = tools.filter((tool) => !featured.includes(tool));
+  return {
+    id: "tools",
+    title: "Tools",
+    description: "Apply the book to your own system, in your browser or on the command line.",
+    html: `<p>Apply the book to your own system. Start with one of these, or <a href="/docs/reference/which-tool/">pick a tool by your question</a>.</p>
+${featured.map(renderFeaturedTool).join("\n")}
+<h2 id="on-the-command-line">More on the command line</h2>
+${renderToolList(others.filter(({ command }) => command !== undefined))}
 <h2 id="in-your-browser">In your browser</h2>
-${renderToolCards(tools.filter(({ command }) => command === undefined))}
-<h2 id="on-the-command-line">On the command line</h2>
-${renderToolCards(tools.filter(({ command }) => command !== undefined))}`,
-  headings: [],
-  hasToc: false,
-});
+${renderToolList(others.filter(({ command }) => command === undefined))}`,
+    headings: [],
+    hasToc: false,
+  };
+}
 
 /** Links a chapter to the tools that apply it, and to the drills that are based on it. */
 export function renderChapterTools(chapter: string, { lookups: { tools } }: SiteBook): string {

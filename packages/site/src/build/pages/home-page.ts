@@ -21,6 +21,7 @@ import { probeLab } from "../data/probe-lab.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { renderResumePanel, renderStepAttributes } from "../sections/step-html.ts";
 import { renderFrontStage } from "../sections/front-stage.ts";
+import { renderToolOutput } from "../sections/tool-output.ts";
 import { drawUnitGlyph } from "../sections/unit-glyphs.ts";
 
 const renderArrowLink = (url: string, text: string, id?: string): string =>
@@ -113,6 +114,15 @@ function renderUnitColumn({ title, chapters, unit }: ChapterGroup, book: SiteBoo
 <h3>${escapeHtml(title)}</h3><ol>${chapters.map(renderEntry).join("\n")}</ol></li>`;
 }
 
+const probeGuide = "/docs/guides/probe/";
+
+const renderProbeSection = (): string =>
+  `<section><div class="section-header"><h2 id="probe">Find a bug in your own service</h2>${renderArrowLink("/tools/", "All tools")}</div>
+<div class="front-probe"><div><p>Give <code>fieldbook probe</code> a few sample requests. It overlaps them, loses replies, and kills your service between writes, then shows the data that came out wrong.</p>
+<p>You don’t write a test. On Linux, it works with any language that uses PostgreSQL, MySQL, or Redis.</p>
+<p class="front-links">${renderArrowLink(probeGuide, "Probe your service")} ${renderArrowLink(probeLab.url, "Try the lab")}</p></div>
+${renderToolOutput(probeGuide, "fieldbook probe")}</div></section>`;
+
 const renderEditionLine = ({ edition }: SiteBook): string =>
   edition === undefined
     ? ""
@@ -137,6 +147,7 @@ ${renderResumePanel(course, false)}
 <ol class="front-contents" data-search-ignore>${groups.map((group) => renderUnitColumn(group, book)).join("\n")}</ol></section>
 <section><div class="section-header"><h2 id="learn-by-doing">Learn by doing</h2><p>Break a protocol, fix a bug, take the pager.</p></div>
 <div class="front-tiles" data-search-ignore>${renderTiles(book)}</div></section>
+${renderProbeSection()}
 <div class="front-more" id="look-up">
 <div><h2>Managing a team?</h2><p>One-page checks that use your own numbers, ranked by what to do first.</p>${renderArrowLink("/checklist/", "The manager’s top five")}</div>
 <div><h2>Accountable for uptime?</h2><p>The questions to ask your teams, and what’s at stake in each.</p>${renderArrowLink("/summary/", "The executive’s top five")}</div>
