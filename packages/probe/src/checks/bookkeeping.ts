@@ -1,5 +1,5 @@
 // Tells data from bookkeeping, such as logs and attempt counters, by what the service does with it and never by its name.
-import { mayTouch } from "../calls.ts";
+import { readsFrom } from "../calls.ts";
 import {
   listChangedColumns,
   listLeaves,
@@ -144,9 +144,7 @@ export function isCompensation(change: Change, { once }: Baseline, expected: rea
   const repeatsAmount = listOwnValues(change, once.effect).some(
     (value) => Math.abs(toNumber(value)) > 1 && usual.has(String(value)),
   );
-  const isReadBack = once.calls.some(
-    (call) => call.verb === "select" && !call.decoded.isWrite && mayTouch(call, table),
-  );
+  const isReadBack = once.calls.some((call) => readsFrom(call, table));
   return usual.size > 0 && (repeatsAmount || isReadBack);
 }
 

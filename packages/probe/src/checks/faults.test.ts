@@ -179,6 +179,7 @@ describe("a request that fails halfway", () => {
     ["a credit, while the request is still in progress", balance(2, 0, 100), { secondStatus: 200 }, false],
     ["a row that shares its key", add(["wallets", { owner: 7 }]), {}, true],
     ["the request's own data", add(order), {}, true],
+    ["a change in another store", update("redis:a", { value: 1 }, { value: 2 }), {}, false],
     ["a log entry", add(["entries", { user: 7 }]), {}, false],
     ["a timestamp", update("teams", { seen: null }, { seen: "2033-05-18T03:33:20Z" }), {}, false],
     ["a call that got a 503", add(charge), { failedCall }, true],

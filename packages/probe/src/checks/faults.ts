@@ -115,7 +115,12 @@ function isStranded(facts: Facts, unfinished: readonly Change[]): boolean {
   // No transaction covers an outside call. If its outcome is unknown, never repeating it is a valid choice.
   if (listTables(facts.expected).some((table) => table !== smtpHost && facts.isOutside(table)))
     return unfinished.every((change) => tableOf(change) === facts.failedHost);
-  return unfinished.some((change) => tableOf(change) !== smtpHost && facts.isNeeded(change));
+  // Nor does one cover both Redis and the database.
+  const isRedis = (change: Change): boolean => tableOf(change).startsWith("redis:");
+  const stores = new Set(facts.actual.map(isRedis));
+  return unfinished.some(
+    (change) => tableOf(change) !== smtpHost && stores.has(isRedis(change)) && facts.isNeeded(change),
+  );
 }
 
 /** The request failed halfway, and the client's retry didn't repair the data. */

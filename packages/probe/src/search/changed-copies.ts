@@ -1,4 +1,5 @@
 // Makes copies of a request that differ in one value. An exact copy can't reveal an update that overwrites another.
+import type { Effect } from "../data/effects.ts";
 import { listValues, replaceValues } from "../requests/values.ts";
 import type { RequestValue } from "../requests/values.ts";
 import type { Step } from "../types.ts";
@@ -7,6 +8,8 @@ export interface ChangedCopy {
   readonly step: Step;
   /** The new value, as it appears in the request. */
   readonly value: string;
+  /** Whether a run stored the new value. A service may accept a field and ignore it. */
+  readonly isApplied?: (effect: Effect) => boolean;
 }
 
 const maxPerPart = 6;

@@ -30,11 +30,13 @@ it("swaps references to two requests on one route", () => {
 
 it("sets another field of the same record", () => {
   const step = createStep("PATCH /users", { body: '{"id":1,"firstName":"Bo"}' });
-  const run = createRun(update("users", { id: 1, first_name: "Al", is_admin: false }, { first_name: "Bo" }), 200);
-  expect(listFieldCopies(step, run).map((copy) => copy.step.body)).toEqual([
-    '{"id":1,"isAdmin":true}',
-    '{"id":1,"firstNamf":"Bp"}',
-  ]);
+  const run = createRun(
+    update("users", { id: 1, team: 1, first_name: "Al", is_admin: false }, { first_name: "Bo" }),
+    200,
+  );
+  const copies = listFieldCopies(step, run, ["team", "id"]);
+  expect([run.effect, update("users", {}, { is_admin: true })].map(copies[0]!.isApplied!)).toEqual([false, true]);
+  expect(copies.map((copy) => copy.step.body)).toEqual(['{"id":1,"isAdmin":true}', '{"id":1,"firstNamf":"Bp"}']);
 });
 
 it("changes a header without printing its value", () => {

@@ -29,7 +29,8 @@ const toCamelCase = (key: string): string => key.replaceAll(/_(\w)/g, (_match, c
 const holds = (record: Fields, [key, value]: [string, unknown]): boolean =>
   Object.entries(record).some(([name, item]) => item === value && (name === key || toCamelCase(name) === key));
 
-export function listFieldCopies(step: Step, { effect, responses }: Run): ChangedCopy[] {
+/** @param keyColumns The columns that identify a record, which no client would set. */
+export function listFieldCopies(step: Step, { effect, responses }: Run, keyColumns: readonly string[]): ChangedCopy[] {
   if (effect.removed.length === 0) return [];
   const body = parseBody(step.body);
   const [before, after] = [listObjects(effect.removed), listObjects([responses[0]!.body, effect.added])];
@@ -48,16 +49,25 @@ export function listFieldCopies(step: Step, { effect, responses }: Run): Changed
         .filter((record) => holds(record, first))
         .flatMap((record) => Object.entries(record).filter((entry) => before.some((old) => holds(old, entry))))
         .map(([key, value]) => [/[A-Z]/.test(first[0]) ? toCamelCase(key) : key, value] as const)
-        .filter(([key, value]) => !Object.hasOwn(kept, key) && changeField(value) !== undefined);
+        .filter(
+          ([key, value]) =>
+            !Object.hasOwn(kept, key) &&
+            !keyColumns.map(toCamelCase).includes(toCamelCase(key)) &&
+            changeField(value) !== undefined,
+        );
       // A free-form document accepts a key that it doesn't have yet.
       const fields = [
         ...[...new Map([...siblings, ...updates.slice(1)])].slice(0, maxSiblings),
         [changeValue(first[0]), first[1]] as const,
       ];
-      return fields.map(([key, old]) => {
+      return fields.map(([key, old]): ChangedCopy => {
         const field = { [key]: changeField(old) };
         const text = JSON.stringify(body, (_key, item: unknown) => (item === sent ? { ...kept, ...field } : item));
-        return { step: { ...step, body: text }, value: shorten(JSON.stringify(field), 60) };
+        return {
+          step: { ...step, body: text },
+          value: shorten(JSON.stringify(field), 60),
+          isApplied: ({ added }) => listObjects(added).some((record) => holds(record, [key, field[key]])),
+        };
       });
     });
 }

@@ -30,7 +30,7 @@ export async function findChangedCopies(
   const seen = [[], normalizer.apply(once.effect)];
   const take = async (copies: readonly ChangedCopy[], count: number): Promise<void> => {
     const limit = rivals.length + count;
-    for (const { step: target, value } of copies) {
+    for (const { step: target, value, isApplied } of copies) {
       if (rivals.length === limit) return;
       const attempt = await references.attempt(references.createScript([target])).catch((error: unknown) => {
         // A copy is a guess, and may refer to a value that its response doesn't have.
@@ -38,7 +38,7 @@ export async function findChangedCopies(
         throw error;
       });
       const alone = attempt?.value;
-      if (alone === undefined || !isSuccess(alone.responses[0]!)) continue;
+      if (alone === undefined || !isSuccess(alone.responses[0]!) || isApplied?.(alone.effect) === false) continue;
       const changes = normalizer.apply(alone.effect);
       if (seen.some((other) => differ(changes, other).length === 0)) continue;
       seen.push(changes);
@@ -49,7 +49,8 @@ export async function findChangedCopies(
   await take(listPeerCopies(step, earlier, once.effect.existing ?? []), 2);
   await take(listChangedCopies(step), 3);
   await take(listHeaderCopies(step), 2);
-  await take(listFieldCopies(step, once), 1);
+  const keyColumns = once.effect.removed.flatMap(([table]) => normalizer.hints.keyColumns.get(table) ?? []);
+  await take(listFieldCopies(step, once, [...new Set(keyColumns)]), 1);
   return rivals;
 }
 
