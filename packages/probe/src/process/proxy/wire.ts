@@ -12,7 +12,7 @@ const maxEntries = 100_000;
 
 /** A trap that's been set. */
 export class Snare {
-  readonly trap: Trap & { readonly call: Call };
+  readonly trap: Extract<Trap, { call: Call }>;
   readonly sprung = Promise.withResolvers<void>();
   readonly released = Promise.withResolvers<void>();
   /** The connection that it caught. */
