@@ -50,7 +50,7 @@ describe("the quorum scene", () => {
   });
 });
 
-describe("the deposed leader scene", () => {
+describe("the deposed leader recording, which an edition's scene can draw", () => {
   it("counts the same stale reads as the claim", () => {
     expectRecount("a-deposed-leader-gives-old-answers", "staleReads", (events) => {
       const [stale, reads] = readLast(events, "stale")!.split(" of ").map(Number);

@@ -50,6 +50,7 @@ export const raftConfig: RaftConfig = {
   snapshotEvery: 100,
   lease: 0,
   quorumTimeout: 0,
+  alwaysVotes: false,
 };
 
 /** Clients that read and write continuously. */

@@ -8,7 +8,6 @@ import {
   slowDisks,
 } from "../scenarios/consensus.scenario.ts";
 import { identicalTimeouts } from "../scenarios/partial-failure.scenario.ts";
-import { deposedLeaderScene } from "../scenes/consensus.scene.ts";
 
 /** A single server is down 10% of the time and takes about 1.5 s to become leader after each of about ten restarts. */
 const singleServerDowntime = { value: 115, formula: "1,000 s × 0.1 + 10 restarts × 1.5 s", seeds: 60 } as const;
@@ -150,7 +149,6 @@ const deposedLeaderReads = claim({
     expect: agrees("staleReads", { ...noStaleReads, within: 0.01 }),
   },
   figure: { kind: "bars", metrics: ["staleReads"], runs: 5 },
-  scene: deposedLeaderScene,
   sources: ["ongaro-2014"],
   leavesOut: "Clients that stay connected to one server, as they do in most products. Here they pick any server.",
   breaksWhen: "The leader checks with a majority first, or it holds a lease and can trust its clock.",

@@ -249,7 +249,11 @@ export const logShipping = defineSystem<ServerState, Requests, Replies, Config>(
       id: "acknowledged-is-kept",
       says: "The primary has every acknowledged write.",
       judge({ history, nodes }) {
-        const surviving = new Set(nodes.flatMap(({ state }) => (state.role === "primary" ? state.log : [])));
+        const primaries = nodes.filter(({ up, state }) => up && state.role === "primary");
+        if (primaries.length === 0) {
+          return { verdict: "unknown", says: "There’s no live primary, so the outcome depends on who takes over." };
+        }
+        const surviving = new Set(primaries.flatMap(({ state }) => state.log));
         const lost = history.findIndex(({ outcome, input }) => outcome === "ok" && !surviving.has(Number(input)));
         if (lost < 0) return { verdict: "holds", says: "No acknowledged write was lost." };
         return { verdict: "violated", says: `Write ${String(history[lost]!.input)} was lost.`, operations: [lost] };

@@ -1,4 +1,5 @@
 import type { Microseconds } from "@fieldbook/kernel";
+import type { Body } from "./message.ts";
 
 /** The latency of each copy of a message. Empty if the message is lost. */
 export type CopyLatencies = readonly Microseconds[];
@@ -8,6 +9,19 @@ export type CopyLatencies = readonly Microseconds[];
  * that the shrinker can undo it alone. Keys stay valid when the number of nodes changes.
  */
 export type DeliverySchedule = ReadonlyMap<number, CopyLatencies>;
+
+/** A message that's about to cross the network. */
+export interface RoutedMessage {
+  /** Its key in the delivery schedule. */
+  readonly key: number;
+  readonly from: string;
+  readonly to: string;
+  readonly body: Body;
+  readonly sentAt: Microseconds;
+}
+
+/** Decides a message's latencies, or returns undefined to leave them to the network model. */
+export type Router = (message: RoutedMessage) => CopyLatencies | undefined;
 
 const firstClientCode = 1 << 10;
 const maxEndpoints = 1 << 11;

@@ -3,7 +3,7 @@ import { copyPlain, hashText } from "@fieldbook/kernel";
 import type { Causes } from "../simulation/causes.ts";
 import type { Origin, PendingEvent } from "../simulation/event.ts";
 import { EventKind, createLocalEvent, untracked } from "../simulation/event.ts";
-import type { DeliverySchedule } from "./delivery-schedule.ts";
+import type { CopyLatencies, DeliverySchedule, Router } from "./delivery-schedule.ts";
 import { endpointCode, toDeliveryKey } from "./delivery-schedule.ts";
 import type { Partitions } from "../faults/partitions.ts";
 import type { Body } from "./message.ts";
@@ -52,6 +52,8 @@ export class Transport {
   readonly #indexes: ReadonlyMap<string, number>;
   readonly #network: Network;
   readonly #fixedSchedule: DeliverySchedule | undefined;
+  readonly #router: Router | undefined;
+  readonly #isScripted: boolean;
   readonly #hasDeliverySchedule: boolean;
   /** Whether messages carry their origin. If not, they take the fast path while no link fault is active. */
   readonly #isTracked: boolean;
@@ -71,6 +73,7 @@ export class Transport {
     input: {
       readonly network: NetworkModel;
       readonly fates?: DeliverySchedule;
+      readonly route?: Router;
       readonly schedule?: PrioritySchedule;
       readonly recovery?: { readonly from: Microseconds };
     },
@@ -86,7 +89,9 @@ export class Transport {
     this.#ordered = input.network.ordered;
     this.#fixedSchedule = input.fates;
     this.#faultFreeFrom = input.recovery?.from ?? Infinity;
-    this.#hasDeliverySchedule = input.fates !== undefined || host.recordsDeliveries;
+    this.#router = input.route;
+    this.#isScripted = input.fates !== undefined || input.route !== undefined;
+    this.#hasDeliverySchedule = this.#isScripted || host.recordsDeliveries;
     this.#isTracked = this.#hasDeliverySchedule || input.schedule !== undefined;
     this.#schedule = input.schedule;
     this.#waiting = input.schedule === undefined ? undefined : new PriorityQueue(random, input.schedule);
@@ -200,23 +205,25 @@ export class Transport {
   }
 
   /** Returns the arrival times of a link's k-th message, which departs at `departure`. */
-  #arrivals(
-    link: Link,
-    k: number,
-    departure: Microseconds,
-    { a: from, b: to, body, origin: { key, sentAt } }: PendingEvent,
-  ): readonly Microseconds[] {
+  #arrivals(link: Link, k: number, departure: Microseconds, event: PendingEvent): readonly Microseconds[] {
+    const { a: from, b: to, body } = event;
+    const { sentAt } = event.origin;
     const { conditions } = this.#host;
-    const delays = sentAt < this.#faultFreeFrom ? this.#fixedSchedule?.get(key) : undefined;
+    const delays = sentAt < this.#faultFreeFrom ? this.#findScriptedLatencies(event) : undefined;
     const baseArrivals = delays === undefined ? link.decide(k, departure) : delays.map((delay) => sentAt + delay);
     // The link doesn't know about scripted arrival times, so it can't enforce ordering alone.
     const arrivals =
-      delays === undefined && this.#fixedSchedule !== undefined
-        ? this.#enforceOrder(from, to, baseArrivals)
-        : baseArrivals;
+      delays === undefined && this.#isScripted ? this.#enforceOrder(from, to, baseArrivals) : baseArrivals;
     if (conditions.isFaultFree) return arrivals;
     const changed = conditions.apply(from, to, k, departure, arrivals, () => JSON.stringify(body).length);
     return conditions.reorders ? changed : this.#enforceOrder(from, to, changed);
+  }
+
+  #findScriptedLatencies({ a, b, body, origin: { key, sentAt } }: PendingEvent): CopyLatencies | undefined {
+    return (
+      this.#fixedSchedule?.get(key) ??
+      this.#router?.({ key, from: this.#endpoints[a]!, to: this.#endpoints[b]!, body: body!, sentAt })
+    );
   }
 
   /** On ordered links, only a reordering fault lets a message overtake another. */

@@ -242,7 +242,7 @@ export class NodeRunner<
     // Don't blame the node for an error in a watcher.
     this.#current = -1;
     if (!this.watch.active) return;
-    if (node.up) this.#runWatchers(node);
+    if (node.up) this.#runWatchers(node, event);
     this.watch.resetEvent();
   }
 
@@ -287,7 +287,8 @@ export class NodeRunner<
     return pause.until - this.#services.queue.now;
   }
 
-  #runWatchers(node: Process<State, Requests, Replies, Config>): void {
+  #runWatchers(node: Process<State, Requests, Replies, Config>, event: number): void {
+    this.watch.event.handled = this.#services.causes?.handled[event];
     const { now } = this.#services.queue;
     this.watch.event.clock = node.host.clock.timeOfDay(now);
     this.watch.check(node, this.nodes, now, this.#recordViolation);

@@ -8,6 +8,7 @@ import type { Plan } from "../plans/plan.ts";
 import { getFaultWindow, PlanError } from "../plans/plan.ts";
 import { findLatencyViolation, promptProperty } from "./timeliness.ts";
 import type { Run, RunOptions } from "../simulation/run.ts";
+import type { Router } from "../network/delivery-schedule.ts";
 import type { Observed, WatchedEvent, Watcher } from "../simulation/observed.ts";
 import type { Property, SystemDefinition } from "../system/system.ts";
 import { createViolation, toFinding } from "./violation.ts";
@@ -40,6 +41,11 @@ export interface SystemRunOptions extends RunOptions {
   readonly violated?: string;
   /** Collects measurements during the run. */
   readonly observe?: Observer;
+  /**
+   * Decides the messages that `plan.fates` doesn't list, until faults end. To replay the run without it, record `fates`
+   * and put them in the plan.
+   */
+  readonly route?: Router;
   /** The event limit. Default: 200,000. */
   readonly maxEvents?: number;
 }

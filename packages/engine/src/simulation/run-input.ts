@@ -1,6 +1,6 @@
 import type { Microseconds } from "@fieldbook/kernel";
 import type { ClockError } from "../nodes/clock.ts";
-import type { DeliverySchedule } from "../network/delivery-schedule.ts";
+import type { DeliverySchedule, Router } from "../network/delivery-schedule.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Body } from "../network/message.ts";
 import type { NetworkModel } from "../network/network.ts";
@@ -45,6 +45,8 @@ export interface RunInput<State extends object, Requests extends Body, Replies e
    * latency and aren't lost. Messages sent after faults end (see `recovery`) are never late or lost.
    */
   readonly fates?: DeliverySchedule;
+  /** Decides the messages that `fates` doesn't list. */
+  readonly route?: Router;
   /** Orders deliveries by priority instead of latency. See `PrioritySchedule`. */
   readonly schedule?: PrioritySchedule;
   readonly faults: readonly Fault[];

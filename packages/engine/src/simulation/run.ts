@@ -3,7 +3,7 @@ import type { Microseconds, TraceEntry } from "@fieldbook/kernel";
 import type { DeliverySchedule } from "../network/delivery-schedule.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Body } from "../network/message.ts";
-import type { Observed } from "./observed.ts";
+import type { HandledEvent, Observed } from "./observed.ts";
 import type { Violation } from "../properties/violation.ts";
 
 export interface TimedOperation extends Operation {
@@ -32,38 +32,7 @@ export interface Mark {
   readonly of: number;
 }
 
-/** A handled event, with its cause. */
-export interface HandledEvent {
-  /** Index of the node or client; nodes first. */
-  readonly endpoint: number;
-  readonly time: Microseconds;
-  readonly kind:
-    | "start"
-    | "message"
-    | "answer"
-    | "timer"
-    | "disk"
-    | "operator"
-    | "call"
-    | "return"
-    | "timeout"
-    | "crash";
-  /** The event's name. */
-  readonly label: string;
-  /** The message body, if the event was a delivery. */
-  readonly body: Body | undefined;
-  /** Whether the node sent this message to itself. */
-  readonly inner: boolean;
-  /** The index of the event that sent the message, set the timer, or started the disk operation, or −1. */
-  readonly cause: number;
-  /** Whether the event changed the state of its endpoint. */
-  readonly changed: boolean;
-  /** The delivered message's key and copy number, or −1 for other events. */
-  readonly fate: number;
-  readonly copy: number;
-  /** Any lines that the node logged during the event. */
-  readonly logged?: readonly string[];
-}
+export type { HandledEvent };
 
 /** The first protocol deviation in a run that continued past it. */
 export interface BrokenStep {

@@ -2,7 +2,7 @@ import type { Value } from "@fieldbook/check";
 import type { Microseconds } from "@fieldbook/kernel";
 import type { Body, Message } from "../network/message.ts";
 import type { Run } from "./run.ts";
-import type { Observed, Watcher } from "./observed.ts";
+import type { HandledEvent, Observed, Watcher } from "./observed.ts";
 import { WatcherError } from "./watcher-error.ts";
 import { toFinding } from "../properties/violation.ts";
 import type { Violation } from "../properties/violation.ts";
@@ -23,6 +23,7 @@ export class Watch<State> {
     sent: [] as Message[],
     clock: 0,
     deviation: undefined as string | undefined,
+    handled: undefined as HandledEvent | undefined,
   };
   readonly #all: readonly Watcher<State>[];
   readonly #lenient: ReadonlySet<Watcher<State>>;

@@ -271,6 +271,7 @@ function runPlan<State extends object, Requests extends Body, Replies extends Bo
       absent: plan.absent,
       network: buildNetwork(definition, plan),
       fates: plan.fates,
+      route: options.route,
       schedule: plan.schedule,
       faults: plan.faults,
       leads: definition.measures?.leads,

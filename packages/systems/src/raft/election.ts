@@ -43,7 +43,7 @@ function hasWon({ votes, members }: RaftState): boolean {
 
 /** Figure 2, RequestVote. */
 export function onRequestVote(state: RaftState, { src, body }: RequestVote, ctx: Ctx): void {
-  if (hasLiveLeader(state, ctx)) return;
+  if (!state.config.alwaysVotes && hasLiveLeader(state, ctx)) return;
   observeTerm(state, body.term, ctx);
   const { ballot, log } = state;
   const canVote = ballot.vote === null || ballot.vote === src;

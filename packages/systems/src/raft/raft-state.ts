@@ -25,6 +25,11 @@ export interface RaftConfig {
    * If 0, it remains leader until it sees a higher term.
    */
   readonly quorumTimeout: Microseconds;
+  /**
+   * Whether a server considers every vote request, as in the paper's figure 2, even if it has just started or heard from
+   * a leader. That's unsafe with `lease`.
+   */
+  readonly alwaysVotes: boolean;
 }
 
 /** The messages in figures 2 and 13. Replies are separate messages, so late or duplicate replies must be harmless. */
@@ -79,8 +84,8 @@ export interface Progress {
 
 /** The state in figure 2, plus the dissertation's additions. */
 export interface RaftState {
-  /** `quorumTimeout` is only present when it's in use. */
-  readonly config: Omit<RaftConfig, "quorumTimeout"> & Partial<RaftConfig>;
+  /** `quorumTimeout` and `alwaysVotes` are only present when they're in use. */
+  readonly config: Omit<RaftConfig, "quorumTimeout" | "alwaysVotes"> & Partial<RaftConfig>;
   /** The latest term seen and the vote cast in it. One record on disk, because a vote must not outlive its term. */
   readonly ballot: { term: number; vote: string | null };
   /** On disk. */

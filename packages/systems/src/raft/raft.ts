@@ -47,10 +47,10 @@ import { raftLabels, withFormerLabels } from "../released/former-wording.ts";
 export const raft = defineNode<RaftState, RaftRequest, RaftReply, RaftConfig>({
   name: "raft",
   durable: ["ballot", "log"],
-  init: ({ quorumTimeout, ...config }, _self, nodes) => {
+  init: ({ quorumTimeout, alwaysVotes, ...config }, _self, nodes) => {
     const members = nodes.slice(0, nodes.length - config.spares);
     return {
-      config: quorumTimeout > 0 ? { ...config, quorumTimeout } : config,
+      config: { ...config, ...(quorumTimeout > 0 && { quorumTimeout }), ...(alwaysVotes && { alwaysVotes }) },
       ballot: { term: 0, vote: null },
       log: { snapshot: { index: 0, term: 0, members, store: new Map(), sessions: new Map() }, entries: [] },
       role: "follower",
@@ -155,6 +155,7 @@ export const correctSystem: CorrectSystem<RaftState, RaftRequest, RaftReply, Raf
     snapshotEvery: 4,
     lease: 0,
     quorumTimeout: 0,
+    alwaysVotes: false,
   },
   nodes: {
     default: 5,

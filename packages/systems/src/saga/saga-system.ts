@@ -268,7 +268,7 @@ export const correctSystem: CorrectSystem<State, SagaRequest, BookReply | LookRe
   source: "Garcia-Molina and Salem, Sagas, ACM SIGMOD 1987",
   node: saga,
   config: defaultConfig,
-  nodes: { default: 4, min: 3, max: 7 },
+  nodes: { default: 4, min: 3, max: 7, fewest: 2 },
   clients: 3,
   operations: 8,
   workload: createWorkload,

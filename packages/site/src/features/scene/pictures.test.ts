@@ -50,14 +50,6 @@ describe("a picture agrees with its run once the sliders have moved", () => {
     expect(read().match(/check \w+/g)).toEqual(["check passes", "check fails"]);
     expect(sumMatches(read(), /(\d+) down/g) / 2).toBe(Number.parseInt(result));
   });
-
-  it("leaves a partitioned leader in its old term, where reads are stale or time out", () => {
-    const id = "a-deposed-leader-gives-old-answers";
-    const labels = open(id, 0, { writes: 40 }).read();
-    expect(labels.match(/term \d/g)).toEqual(["term 1", "term 2", "term 2", "term 2", "term 2"]);
-    expect(labels).toMatch(/term 1\|(v\d+\|)+(write\||…\|)+v\d+ stale/);
-    expect(open(id, 1).read()).toMatch(/term 1\|(v\d+\||write\|)+(waiting|timed out)/);
-  });
 });
 
 describe("two sliders show a chapter's rule", () => {
