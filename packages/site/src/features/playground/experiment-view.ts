@@ -108,11 +108,16 @@ export function drawRecordingChart(
   });
 }
 
+/** Counts the requests that ended in a second. Comparing with those sent would make any still in flight look failed. */
+export function describeResponses({ run, outcome }: Recording, second: number): string {
+  const failed = outcome.sources.reduce((total, { name }) => total + run.sources[name]!.series.failures[second]!, 0);
+  return `At ${second} s: ${pluralize(outcome.goodput[second]!, "request")} succeeded, ${failed} failed`;
+}
+
 export function renderExperimentChart({ recording, before, second, isPlaying }: Experiment): Content {
   if (recording === undefined) return undefined;
-  const { offered, goodput } = recording.outcome;
   const chart = drawRecordingChart(recording, second, before && { recording: before, name: "before your change" });
-  const now = `At ${second} s: ${offered[second]} requests sent, ${goodput[second]} successful responses`;
+  const now = describeResponses(recording, second);
   const band = recording.faults.map(({ label }) => `. Shaded: ${label}.`);
   return markup`<div class="pg-scrub">${chart}<input id="pg-second" type="range" min="0" max="${timeline.end - 1}" value="${second}" aria-label="Time shown in the diagram" aria-valuetext="${now}"></div>
 <p class="pg-row"><button type="button" data-action="play">${isPlaying ? "Pause" : "Play"}</button><span class="pg-muted">${now}${band}</span></p>`;
