@@ -52,7 +52,7 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
       const items = page.locator(".site-contents details[open] [data-step]");
       const steps = await Promise.all((await items.all()).map((item) => item.getAttribute("data-step")));
       for (const step of steps) {
-        const end = page.locator(`.step-end[data-step="${step!}"]`);
+        const end = page.locator(`.step-end[data-step="${step!}"]:visible`);
         const next = end.locator('[rel="next"]');
         if ((await next.getAttribute("data-completes")) === null) await end.getByRole("checkbox").check();
         const url = site.url + (await next.getAttribute("href"))!;

@@ -31,6 +31,38 @@ describe.skipIf(whyNoChromium !== undefined)("a chapter", () => {
     },
   );
 
+  it("leads from the lesson to practice, its answers, and Next without JavaScript", async () => {
+    await site.visit("/physics/partial-failure/", { javaScriptEnabled: false }, async (page) => {
+      await page.locator('#lesson .step-end [href="#practice"]').click();
+      const answer = page.locator(".question details p").first();
+      expect(await answer.isVisible()).toBe(false);
+      await page.locator(".question summary").first().press("Enter");
+      expect(await answer.isVisible()).toBe(true);
+      await page.locator('#practice [rel="next"]').click();
+      await page.waitForURL(/timeouts-retries-idempotency/);
+    });
+  });
+
+  it("shows a question on its figure, and runs the answer's number", async () => {
+    await site.visit("/operate/on-call-incidents/#practice", {}, async (page) => {
+      await page.getByRole("link", { name: "Try it on the figure" }).first().press("Enter");
+      const figure = page.locator("#claim-a-second-phone-on-the-same-network");
+      await figure.locator(".knobs").waitFor();
+      await page.reload();
+      await figure.locator(".question summary").click();
+      await figure.locator(".question .claim-number").last().click();
+      await page.waitForURL(/people=5/);
+      expect(await figure.getByLabel("people on call").inputValue()).toBe("5");
+    });
+  });
+
+  it("forwards a link to an exercise's former heading", async () => {
+    await site.visit("/robust/rate-limiting/", {}, async (page) => {
+      await page.evaluate('location.hash = "token-bucket-title"');
+      await page.waitForURL(/\/exercises\/token-bucket\/$/);
+    });
+  });
+
   it("switches tabs by keyboard, and returns to the same place with Back or the tab", async () => {
     await site.visit(chapter, {}, async (page) => {
       await page.evaluate("scrollTo(0, 2000)");

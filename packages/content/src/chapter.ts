@@ -58,6 +58,7 @@ export interface TextBlock extends BlockBase {
     | Table
     | Code
     | Blockquote
+    | RootContentMap["question"]
     | ThematicBreak
     | RootContentMap["htmlElement" | "incident"];
 }

@@ -12,6 +12,7 @@ import type { Vocabulary } from "../parse/inline.ts";
 import { readPageMarkdown } from "../pages/page-markdown.ts";
 import { buildChapter } from "../parse/parse-chapter.ts";
 import type { ChapterDraft, DraftNode } from "../parse/parse-chapter.ts";
+import { resolveQuestions } from "../parse/question.ts";
 import type { BaseTexts } from "./base-texts.ts";
 import { parseAction } from "./edition-file.ts";
 import type { BlockEntry, EditionPlan } from "./edition-file.ts";
@@ -183,6 +184,7 @@ function readCustomText(
   vocabulary: Vocabulary,
 ): readonly RootContent[] {
   const tree: Root = readPageMarkdown(`${"\n".repeat(location.line - 1)}${text}`);
+  resolveQuestions(tree, location.path, vocabulary);
   resolveInline(tree, location.path, chapterId, vocabulary);
   resolveAttachments(tree, location.path, chapterId, vocabulary);
   visit(tree, (node) => {

@@ -24,6 +24,7 @@ const textKinds = {
   thematicBreak: "rule",
   htmlElement: "paragraph",
   incident: "paragraph",
+  question: "quote",
 } as const;
 
 type TextNode = TextBlock["content"];
@@ -52,6 +53,8 @@ export class BlockReader {
   }
 
   read(node: RootContent): Block {
+    if (node.type === "question")
+      return this.#readText({ ...node, isRerun: this.#vocabulary.rerunClaims?.has(node.claim ?? "") === true });
     if (isTextNode(node)) return this.#readText(node);
     if (node.type === "heading") return this.#readHeading(node);
     if (node.type === "leafDirective" && node.name === "claim") return this.#readClaim(node);
@@ -72,7 +75,7 @@ export class BlockReader {
     throw new ContentError(
       locateNode(node, this.#path),
       `Unsupported ${description}.`,
-      'A chapter can contain text, ::claim{id="…"}, ::step, ::guess, ::recipe, :::tabs, :::brief, :::decision, and :::lens.',
+      'A chapter can contain text, ::claim{id="…"}, ::step, ::guess, ::recipe, :::tabs, :::question, :::brief, :::decision, and :::lens.',
     );
   }
 

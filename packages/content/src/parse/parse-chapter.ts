@@ -17,6 +17,7 @@ import type { Vocabulary } from "./inline.ts";
 import { dropReplacedChecklist } from "../leaders/leaders-blocks.ts";
 import { checkBoxes } from "./check-boxes.ts";
 import { locateNode, readMarkdown } from "./markdown.ts";
+import { resolveQuestions } from "./question.ts";
 import type { QuotedNumber } from "./quoted-number.ts";
 import type { Source } from "../assemble/sources.ts";
 
@@ -58,6 +59,7 @@ export function draftChapter(text: string, options: ParseOptions): ChapterDraft 
   const id = options.id ?? path.replace(/\.md$/, "").split("/").slice(-2).join("/");
   const { frontMatter, body } = splitFrontMatter(text, path);
   const tree = readMarkdown(body);
+  resolveQuestions(tree, path, options);
   resolveInline(tree, path, id, options);
   resolveAttachments(tree, path, id, options);
   return { id, path, frontMatter, nodes: tree.children.map((node) => ({ node })) };

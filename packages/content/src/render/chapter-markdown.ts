@@ -41,6 +41,11 @@ function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
       const value = context.getEditionNumber?.({ text: toCanonicalText(node), claim, of, side });
       return [...convertChildren(), ...(value === undefined ? [] : [textNode(` (in this edition: ${value})`)])];
     }
+    case "question": {
+      const [prompt, ...answer] = convertChildren();
+      return [prompt!, { type: "blockquote", children: [paragraph(strong("Answer")), ...answer] } as Nodes];
+    }
+    case "questionResult":
     case "sourceNumber":
     case "termReference":
     case "colorKey":

@@ -44,6 +44,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "breach/client.ts": [has('data-subject="breach"')],
   "hunt/client.ts": [has('data-subject="hunt"')],
   "guess/client.ts": [has("<fieldbook-guess")],
+  "practice/client.ts": [has('class="question-figure"')],
   "incident/client.ts": [has("<fieldbook-incident")],
   "diagram/client.ts": [has(" data-diagram=")],
   "course/client.ts": [is("index"), is("course")],

@@ -10,7 +10,7 @@ import { createCodeNoteRenderer } from "../sections/code-note.ts";
 import { createCueRenderer } from "../sections/cues.ts";
 import { renderPlaygroundLink } from "../sections/playground-link.ts";
 import { renderClaim, renderOptions } from "../sections/render-options.ts";
-import { renderCard, renderLensEnd, renderLessonEnd } from "../sections/step-html.ts";
+import { renderCard, renderLensEnd, renderLessonEnd, renderPracticeEnd } from "../sections/step-html.ts";
 import { renderChapterTools } from "./docs-pages.ts";
 import { renderEditionHeader } from "./edition-page.ts";
 import { listExercises } from "./exercises-page.ts";
@@ -67,7 +67,10 @@ export function buildChapterPage(chapter: Chapter, book: SiteBook): Page {
     renderTab(
       "practice",
       labels.practice,
-      renderPractice(chapter, book) + tabs.practice + renderChapterTools(chapter.id, book),
+      tabs.practice +
+        renderPractice(chapter, book) +
+        renderChapterTools(chapter.id, book) +
+        renderPracticeEnd(book.course, chapter),
     ),
     renderTab("production", labels.inProduction, tabs.production),
     renderTab("for-leaders", labels.forLeaders, leaders.join("")),

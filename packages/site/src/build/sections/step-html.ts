@@ -57,7 +57,12 @@ function renderBackLink(step: Step, unit: Unit, units: readonly Unit[]): string 
 }
 
 /** Renders Next, with a line of links below it. Empty if an edition removed the step from the course. */
-function renderEnd({ units }: Course, key: string, renderLinks: (step: Step, unit: Unit) => string): string {
+function renderEnd(
+  { units }: Course,
+  key: string,
+  renderLinks: (step: Step, unit: Unit) => string,
+  firstCard = "",
+): string {
   const unit = units.find(({ steps }) => steps.some((step) => step.key === key));
   if (unit === undefined) return "";
   const index = unit.steps.findIndex((step) => step.key === key);
@@ -66,7 +71,7 @@ function renderEnd({ units }: Course, key: string, renderLinks: (step: Step, uni
   // Exercises and drills only count once they're solved or played.
   const completes = step.kind === "chapter" || step.kind === "lab" ? " data-completes" : "";
   return `\n<div class="step-end not-content" ${renderStepAttributes(step)}>
-${renderCard(next === undefined ? review : toNext(next), ` rel="next"${completes}`)}
+${firstCard}${renderCard(next === undefined ? review : toNext(next), ` rel="next"${completes}`)}
 <p>${renderLinks(step, unit)}</p></div>`;
 }
 
@@ -80,14 +85,21 @@ export const renderStepEnd = (course: Course, kind: StepKind, id: string): strin
 <label class="needs-script"><input type="checkbox" class="step-done" autocomplete="off"> ${labels.done}<span class="sr-only">: ${escapeHtml(step.title)}</span></label>`,
   );
 
-/** The end of a lesson: one Next, and links to the chapter's other tabs. */
-export const renderLessonEnd = (course: Course, { id, sources }: Chapter): string =>
-  renderEnd(
-    course,
-    toStepKey("chapter", id),
-    () => `${labels.goDeeper} <a href="#production">${labels.inProduction}</a> <a href="#for-leaders">${labels.forLeaders}</a>
-${sources.length === 0 ? "" : `<a href="#sources">${labels.sources}</a>`}`,
-  );
+const renderOtherTabs = ({ sources }: Chapter): string =>
+  `${labels.goDeeper} <a href="#production">${labels.inProduction}</a> <a href="#for-leaders">${labels.forLeaders}</a>
+${sources.length === 0 ? "" : `<a href="#sources">${labels.sources}</a>`}`;
+
+/** The end of a lesson: its practice questions, Next, and links to the chapter's other tabs. */
+export function renderLessonEnd(course: Course, chapter: Chapter): string {
+  const hasQuestions = chapter.blocks.some(({ id }) => id === "try-it-yourself");
+  const practice = hasQuestions
+    ? renderCard({ url: "#practice", lead: labels.practice, title: labels.checkYourself })
+    : "";
+  return renderEnd(course, toStepKey("chapter", chapter.id), () => renderOtherTabs(chapter), practice);
+}
+
+export const renderPracticeEnd = (course: Course, chapter: Chapter): string =>
+  renderEnd(course, toStepKey("chapter", chapter.id), () => renderOtherTabs(chapter));
 
 /** Next for a manager or an executive: through their top five first, and otherwise by chapter. */
 export function renderLensEnd(chapter: Chapter, book: SiteBook, lens: "manager" | "executive"): string {

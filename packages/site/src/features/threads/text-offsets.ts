@@ -4,7 +4,8 @@
  */
 
 const letter = /[\p{L}\p{N}]/gu;
-const ignoredSelector = ".citation-name, .edition-number, .incident > :not(figcaption), [data-thread-ui]";
+const ignoredSelector =
+  ".citation-name, .edition-number, .incident > :not(figcaption), [data-question-label], [data-thread-ui]";
 
 const countLetters = (text: string): number => text.match(letter)?.length ?? 0;
 

@@ -1,0 +1,53 @@
+import type { Nodes, Root } from "mdast";
+import { visit } from "unist-util-visit";
+import { ContentError } from "../content-error.ts";
+import type { SourceLocation } from "../content-error.ts";
+import { parseAttributes, resolveClaimId } from "./inline.ts";
+import type { Vocabulary } from "./inline.ts";
+import { locateNode } from "./markdown.ts";
+import type { Question, QuestionResult } from "./markdown.ts";
+
+type ContainerDirective = Extract<Nodes, { type: "containerDirective" }>;
+type TextDirective = Extract<Nodes, { type: "textDirective" }>;
+
+function readResult(node: TextDirective, claim: string | undefined, location: SourceLocation): QuestionResult {
+  const { of, side = "claim", with: changes } = parseAttributes(node, ["of"], location, ["with", "side"]);
+  if (claim === undefined)
+    throw new ContentError(location, "A result needs a claim to run.", 'Write :::question{claim="…"}.');
+  if (side !== "claim" && side !== "control")
+    throw new ContentError(location, `A claim has no side "${side}".`, "Write side=control, or omit it.");
+  const pairs = (changes?.trim().split(/\s+/) ?? []).map((pair) => {
+    const [, name, value] = /^(\w+)=([\w.-]+)$/.exec(pair) ?? [];
+    if (name !== undefined && value !== undefined) return [name, value] as const;
+    throw new ContentError(location, `Invalid parameter "${pair}".`, 'Write with="NAME=VALUE NAME=VALUE".');
+  });
+  const { children, position } = node;
+  return { type: "questionResult", of, side, parameters: Object.fromEntries(pairs), children, position };
+}
+
+function readQuestion(node: ContainerDirective, path: string, { claims }: Vocabulary): Question {
+  const location = locateNode(node, path);
+  const { claim: name, goal } = parseAttributes(node, [], location, ["claim", "goal"]);
+  const claim = name === undefined ? undefined : resolveClaimId(claims, name, location);
+  const { children, position } = node;
+  if (children.length < 2 || children.some(({ type }) => type !== "paragraph")) {
+    const hint = "Write the question as one paragraph, followed by the answer's paragraphs.";
+    throw new ContentError(location, "A question needs an answer, and can only contain paragraphs.", hint);
+  }
+  visit(node, "textDirective", (directive, index, parent) => {
+    if (directive.name !== "result" || parent === undefined || index === undefined) return;
+    parent.children[index] = readResult(directive, claim, locateNode(directive, path));
+  });
+  return { type: "question", claim, goal, children, position };
+}
+
+/**
+ * Converts a tree's `:::question` blocks and their `:result` numbers to model nodes, in place.
+ *
+ * @throws ContentError
+ */
+export function resolveQuestions(tree: Root, path: string, vocabulary: Vocabulary): void {
+  tree.children = tree.children.map((node) =>
+    node.type === "containerDirective" && node.name === "question" ? readQuestion(node, path, vocabulary) : node,
+  );
+}

@@ -1,0 +1,53 @@
+import type { Chapter, ClaimBlock } from "@fieldbook/content";
+import type { Question, QuestionResult } from "@fieldbook/content/internal";
+import { runChunk } from "@fieldbook/lab";
+import { describe, expect, it } from "vitest";
+import { buildClaimData, getPropertyName } from "../../features/claim/claim-data.ts";
+import { matchesSide } from "../../features/claim/comparison.ts";
+import { parseRunLink } from "../../features/claim/run-link.ts";
+import { readSiteBook } from "./site-book.ts";
+
+const book = await readSiteBook("");
+
+const listQuestions = ({ blocks }: Chapter): Question[] =>
+  blocks.flatMap((block) => (block.kind === "quote" && block.content.type === "question" ? block.content : []));
+
+function listResults(node: Question["children"][number]): QuestionResult[] {
+  if (node.type === "questionResult") return [node];
+  return "children" in node ? node.children.flatMap((child) => listResults(child)) : [];
+}
+
+/** Returns the number that the figure shows when a reader follows the result's link. */
+function measure({ claim: id, view }: ClaimBlock, { of, side, parameters }: QuestionResult): number | undefined {
+  const claim = book.claims.get(id)!;
+  const data = buildClaimData(claim, book.evidence.get(id), view);
+  const query = new URLSearchParams({ claim: id, side, ...parameters });
+  const { values, seed, problems } = parseRunLink(`http://localhost/?${query.toString()}`, data)!;
+  expect(problems).toEqual([]);
+  if (matchesSide(data, side, values)) {
+    const stored = data.results![side === "claim" ? 0 : 1];
+    return of === "violations" ? stored.violations : stored.means[of];
+  }
+  const property = getPropertyName(data);
+  const tally = runChunk(claim.experiment, values, seed, data.liveRuns, property === undefined ? [] : [property]);
+  return of === "violations" ? tally.properties[property!]?.violated : tally.metrics[of]?.mean;
+}
+
+describe.each(book.parts.flatMap(({ chapters }) => chapters))("$path", (chapter) => {
+  it("has practice answers whose numbers match their figures", { timeout: 120_000 }, () => {
+    const questions = listQuestions(chapter);
+    expect(questions.length).toBeGreaterThanOrEqual(2);
+    for (const question of questions.filter(({ claim }) => claim !== undefined)) {
+      const figure = chapter.blocks.find(
+        (block): block is ClaimBlock => block.kind === "claim" && block.claim === question.claim,
+      );
+      expect(figure, `${question.claim} must be on the page`).toBeDefined();
+      for (const result of listResults(question)) {
+        const text = result.children.map((child) => ("value" in child ? child.value : "")).join("");
+        const [quoted, fraction = ""] = /^\d+(?:\.(\d+))?/.exec(text.replaceAll(",", "")) ?? [text];
+        const location = `${chapter.path}:${result.position?.start.line}: ${text}`;
+        expect.soft(quoted, location).toBe(measure(figure!, result)?.toFixed(fraction.length));
+      }
+    }
+  });
+});
