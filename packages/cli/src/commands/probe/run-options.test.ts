@@ -1,0 +1,18 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
+
+const requests = useTempDir().writeTempFile("requests.http", "POST /orders");
+
+it.each([
+  ["linux", ["--instances", "1"], "--instances only works with --run"],
+  ["linux", ["--run", "gunicorn", "app:wsgi"], "quote the command"],
+  ["linux", ["--run", " "], "--run is empty"],
+  ["linux", ["--run", "true", "--database", "sqlite"], "postgres, mysql, mariadb, none"],
+  ["linux", ["--run", "docker --version"], "Use the command that the container runs"],
+  ["darwin", ["--run", "true"], "reference/probe-run#run-it-in-a-container"],
+] as const)("on %s, rejects %j", async (platform, args, message) => {
+  const spy = vi.spyOn(process, "platform", "get").mockReturnValue(platform);
+  onTestFinished(() => spy.mockRestore());
+  const { code, err } = await runFieldbook("probe", requests, ...args);
+  expect([code, err]).toEqual([2, expect.stringContaining(message)]);
+});

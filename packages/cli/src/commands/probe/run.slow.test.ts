@@ -1,0 +1,141 @@
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createServer } from "node:net";
+import type { AddressInfo } from "node:net";
+import { dirname, join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { runProgram, waitFor } from "@fieldbook/harness";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { useTempDir } from "../../fieldbook.fixture.ts";
+import { post } from "./probe.fixture.ts";
+
+const lab = join(import.meta.dirname, "../../../../../docs/examples/probe/lab");
+const stray = `"${process.execPath}" "${join(import.meta.dirname, "testdata/stray.mjs")}"`;
+const command = [process.execPath, join(import.meta.dirname, "../../main.ts"), "probe", "requests.http"];
+const noDatabase = ["--database", "none", "--instances", "1"];
+const { dir, writeTempFile } = useTempDir();
+writeTempFile("requests.http", post("pay"));
+
+const works = (program: string, ...args: string[]): boolean => spawnSync(program, args).status === 0;
+const canIsolate = works("unshare", "--map-root-user", "--net", "ip", "link", "set", "lo", "up");
+
+async function probe(args: readonly string[], { cwd = dir, prefix = [] as string[] } = {}) {
+  const { exitCode, stdout, stderr } = await runProgram("env", [...prefix, ...command, ...args], { cwd, timeout: 280 });
+  return { exitCode, output: stdout + stderr };
+}
+
+/** Sets up a port, a socket, and a SQLite file that stand for a developer's own databases. */
+async function createRealData() {
+  // The tests' usual directory is in /dev/shm, which the service doesn't see at all.
+  const realDir = mkdtempSync("/var/tmp/fieldbook, real:");
+  let connections = 0;
+  const servers = [{ host: "127.0.0.1", port: 0 }, { path: join(realDir, ".s.PGSQL.5432") }].map((address) =>
+    createServer(() => connections++).listen(address),
+  );
+  await Promise.all(servers.map((server) => once(server, "listening")));
+  const database = new DatabaseSync(join(realDir, "real.db"));
+  database.exec("create table orders (id); insert into orders values (1)");
+  onTestFinished(() => {
+    for (const resource of [...servers, database]) resource.close();
+    rmSync(realDir, { recursive: true });
+  });
+  const upload = writeTempFile("upload.txt", "original");
+  const env = writeTempFile(
+    "real.env",
+    `REAL_DIR=${realDir}\nREAL_PORT=${(servers[0]!.address() as AddressInfo).port}`,
+  );
+  return {
+    args: [
+      ...noDatabase,
+      "--env",
+      env,
+      "--migrate",
+      stray,
+      "--run",
+      `${stray} serve`,
+      "--settle",
+      "1",
+      "--case",
+      "1.1",
+    ],
+    inspect: () => ({
+      connections,
+      orders: database.prepare("select * from orders").all().length,
+      upload: readFileSync(upload, "utf8"),
+    }),
+  };
+}
+
+describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 290_000 }, () => {
+  const untouched = { connections: 0, orders: 1, upload: "original" };
+
+  it("keeps a service away from real data, and doesn't pass it", async () => {
+    const real = await createRealData();
+    const { exitCode, output } = await probe(real.args);
+    expect(output).toMatch(/was refused.*--ignore other-ports/);
+    expect(output).toMatch(/used the SQLite file .*--ignore real\.db/);
+    expect(output).toContain("Refused during --migrate");
+    expect([exitCode, real.inspect()]).toEqual([2, untouched]);
+  });
+
+  it("isolates an ordinary user's service too, and passes once its strays are ignored", async () => {
+    const real = await createRealData();
+    const prefix = process.getuid!() === 0 ? ["unshare", "--map-user=1000", "--map-group=1000"] : [];
+    const { exitCode, output } = await probe([...real.args, "--ignore", "other-ports", "--ignore", "real.db"], {
+      prefix,
+    });
+    expect([exitCode, real.inspect()], output).toEqual([0, untouched]);
+  });
+
+  it("only runs without namespaces if the user opts out", async () => {
+    const real = await createRealData();
+    const unshare = writeTempFile("bin/unshare", "#!/bin/sh\necho 'Operation not permitted' >&2; exit 1");
+    chmodSync(unshare, 0o755);
+    const prefix = [`PATH=${dirname(unshare)}:${process.env["PATH"]}`];
+    const refused = await probe(real.args, { prefix });
+    expect(refused.output).toMatch(/Operation not permitted.*apparmor_restrict_unprivileged_userns=0.*--no-isolation/s);
+    expect([refused.exitCode, real.inspect()]).toEqual([2, untouched]);
+
+    const { output } = await probe([...real.args, "--no-isolation"], { prefix });
+    expect(output).toContain("Not isolated");
+    expect(real.inspect()).toMatchObject({ orders: 0, upload: "changed" });
+    expect(real.inspect().connections).toBeGreaterThanOrEqual(4);
+  });
+
+  it("leaves no process behind after SIGKILL, not even a daemon", async () => {
+    const count = () => Number(spawnSync("pgrep", ["-cfx", `sleep 200.${process.pid}`]).stdout);
+    const run = `setsid --fork sleep 200.${process.pid}; sleep 200.${process.pid}`;
+    const child = spawn("env", [...command, ...noDatabase, "--run", run], { cwd: dir, stdio: "ignore" });
+    await waitFor("both are running", () => count() === 2).finally(() => child.kill("SIGKILL"));
+    await expect.poll(count, { timeout: 60_000 }).toBe(0);
+  });
+
+  it.each([
+    ["no-such-server", /exited with code 127 before it listened.*command not found.*Install its dependencies/s],
+    ["sleep 9 &", /Run the server in the foreground/],
+  ])("explains why %s didn't start", async (run, message) => {
+    expect(await probe([...noDatabase, "--run", run])).toEqual({
+      exitCode: 2,
+      output: expect.stringMatching(message) as string,
+    });
+  });
+
+  const hasLabPrograms =
+    works("postgres", "--version") && works("/usr/bin/python3", "-c", "import flask, gunicorn, psycopg");
+
+  it.skipIf(!hasLabPrograms)(
+    "finds the same bugs in the Python lab as the simulator does in Node's (needs postgres and Flask)",
+    async () => {
+      const findKeys = async (...args: string[]) => {
+        const { output } = await probe(["--schema", "schema.sql", ...args], { cwd: lab });
+        expect(output).not.toMatch(/no verdict/i);
+        return output.match(/(?<=Key: ).*/g) ?? [];
+      };
+      const run = (name: string) => findKeys("--run", `/usr/bin/gunicorn -b 127.0.0.1:$PORT ${name}:app`);
+      const [simulated, real, solved] = await Promise.all([findKeys(), run("server"), run("solution")]);
+      expect(simulated).toHaveLength(3);
+      expect([real, solved]).toEqual([simulated, []]);
+    },
+  );
+});
