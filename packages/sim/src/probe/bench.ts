@@ -13,12 +13,9 @@ import { killService, listInstances, listProcesses, resetClients, startService }
 import { draw, findCrash, readReason } from "./run-results.ts";
 import { readPostgres, readRedis } from "./stores.ts";
 import { Decoder, watchCalls } from "./traps.ts";
-<<<<<<< Updated upstream
 import type { TrapWatch } from "./traps.ts";
 import { waits } from "./waits.ts";
-=======
 import { runAdvice } from "./run-advice.ts";
->>>>>>> Stashed changes
 
 /** Long enough for a WebSocket's handshake and first reply, and shorter than the client's wait before it closes. */
 const abandonMs = 700;
