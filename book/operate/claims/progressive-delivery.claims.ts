@@ -33,7 +33,7 @@ const wavesNeedGate = claim({
   knobs: ["waves", "gate", "failing", "noticed"],
   sources: ["sre-workbook-canary", "argo-analysis"],
   leavesOut: "This gate sees each failure instantly. Real gates use metrics that are a minute or two old.",
-  breaksWhen: "The error rate is below 2%, so this gate doesn't notice. Try setting the slider to 0.",
+  breaksWhen: "The error rate is below 2%, so this gate doesn't notice.",
 });
 
 const missRate = { value: 43.2, formula: "at most 3 failures out of 200, at 2% each", seeds: 30 } as const;

@@ -10,19 +10,39 @@ import type { LinkRules } from "./tree.ts";
 const inColumns = (content: readonly ElementContent[]): Element =>
   element("div", { className: ["back-columns"] }, content);
 
-export const buildProofsSection = ({ content }: Proofs): Section => ({
+const proofsIntro = "Each claim was run many times, along with its control: the same experiment without the mechanism.";
+
+const renderProofsPointer = (): Element[] => [
+  element("p", {}, [
+    `${proofsIntro} Every model leaves something out, so read its evidence before you rely on a number.`,
+  ]),
+  element("p", {}, [
+    "The handbook’s website has the evidence under each claim: the model, what it leaves out, the results with their confidence intervals, the parameters, and the seed. So does this appendix in the EPUB. To serve the website, run ",
+    element("code", {}, ["npm start"]),
+    " in a clone of the repository.",
+  ]),
+  element("p", {}, [
+    "To reproduce a claim, run ",
+    element("code", {}, ["npx fieldbook verify"]),
+    " with the name that’s printed under it.",
+  ]),
+];
+
+const renderProofs = (content: Proofs["content"]): Element[] => [
+  element("p", {}, [
+    `${proofsIntro} Here are the models, what they leave out, the results with their confidence intervals, and the parameters. To reproduce a claim, run `,
+    element("code", {}, ["npx fieldbook verify"]),
+    " with its name.",
+  ]),
+  inColumns(content),
+];
+
+export const buildProofsSection = ({ content, isPrinted }: Proofs): Section => ({
   name: "proofs",
   title: "Evidence for the claims",
   label: "Appendix A",
   kind: "proofs",
-  content: [
-    element("p", {}, [
-      "Each claim was run many times, along with its control: the same experiment without the mechanism. Here are the models, what they leave out, the results with their confidence intervals, and the parameters. To reproduce a claim, run ",
-      element("code", {}, ["npx fieldbook verify"]),
-      " with its name.",
-    ]),
-    inColumns(content),
-  ],
+  content: isPrinted ? renderProofs(content) : renderProofsPointer(),
 });
 
 /** Builds the glossary, which is also an index: each entry lists the chapters that introduce its term. */

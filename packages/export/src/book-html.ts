@@ -8,7 +8,7 @@ import type { Section } from "./section.ts";
 import { buildPrintStylesheet, embedFonts } from "./styles.ts";
 import { element } from "./tree.ts";
 import { renderTitlePage, assembleWholeBook } from "./whole-book.ts";
-import type { WholeBook } from "./whole-book.ts";
+import type { LayoutOptions, WholeBook } from "./whole-book.ts";
 
 /** Page numbers by section name. */
 export type PageNumbers = ReadonlyMap<string, number>;
@@ -21,17 +21,18 @@ const listSections = ({ parts, back }: WholeBook): readonly Section[] => [
 /** Returns the names of all sections in the table of contents. */
 export const listSectionNames = (book: WholeBook): readonly string[] => listSections(book).map(({ name }) => name);
 
+const singleDocument: LayoutOptions = {
+  headingOffset: 1,
+  prefixOf: (name) => `${name}--`,
+  urlOf: (name, fragment) => `#${name}${fragment === undefined ? "" : `--${fragment}`}`,
+};
+
 /** Builds the book as a single document, prefixing each chapter's IDs to keep them unique. */
-export const bookInOne = (book: SiteBook, lens?: Lens): WholeBook =>
-  assembleWholeBook(
-    book,
-    {
-      headingOffset: 1,
-      prefixOf: (name) => `${name}--`,
-      urlOf: (name, fragment) => `#${name}${fragment === undefined ? "" : `--${fragment}`}`,
-    },
-    lens,
-  );
+export const bookInOne = (book: SiteBook, lens?: Lens): WholeBook => assembleWholeBook(book, singleDocument, lens);
+
+/** Like `bookInOne`, but without the claims' evidence, which would take about 50 pages. */
+export const assemblePrintedBook = (book: SiteBook, lens?: Lens): WholeBook =>
+  assembleWholeBook(book, { ...singleDocument, hasProofs: false }, lens);
 
 const renderTocEntry = (
   { name, title, label = "" }: Section,

@@ -39,6 +39,7 @@ export const bookStyles = `
 .piece .drawing > figcaption { margin-bottom: -0.25rem; font-size: 1.04rem; }
 .piece .drawing:not(.sketch) > svg { max-width: 28rem; }
 .piece .claim-note { margin: 0.3rem 0 0; color: var(--ink-muted); font: 0.875rem / 1.35 var(--font-interface); break-before: avoid; }
+.piece .claim-note code { padding: 0; background: none; font-weight: 400; }
 .piece .claim-note > a { font-weight: 620; }
 .piece [data-figure] .claim-note { padding-bottom: 0.5rem; border-bottom: 1px solid var(--line-strong); }
 .piece .claim[data-form="sentence"] { margin-block: 0.7em 0; }
@@ -67,6 +68,8 @@ export const bookStyles = `
 .piece .recipe > p { break-inside: avoid; break-after: avoid; }
 .piece .recipe > pre { margin-top: 0.4rem; }
 .piece .table-frame { margin-block: 1.2rem; overflow: visible; }
+.piece .markdown-file { margin-block: 0.4rem; padding: 0.6rem 0.8rem; background: var(--paper-raised); font: 0.95rem / 1.4 var(--font-interface); break-inside: avoid; }
+.piece .markdown-file > * + * { margin-top: 0.5rem; }
 .piece .table-frame :is(th, td) { padding-block: 0.35rem; }
 
 .piece .lens-box > .lens-box-title { padding-top: 0.75rem; border-top: 3px solid var(--ink); }

@@ -3,6 +3,7 @@ import { createCodeNoteRenderer, renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
 import { numberSources } from "./endnotes.ts";
 import { numberFigures } from "./figure-numbers.ts";
+import { renderMarkdownFiles } from "./markdown-files.ts";
 import type { Proofs } from "./proofs.ts";
 import { formatRecipes } from "./recipes.ts";
 import { toSectionName } from "./section.ts";
@@ -22,6 +23,7 @@ export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules
   proofs.extractFrom(tree, `${number}. ${chapter.title}`, (id) => rules.urlOf(chapter.id, id) ?? "");
   numberFigures(tree, number);
   formatRecipes(tree, item, rules.prefix);
+  renderMarkdownFiles(tree);
   numberSources(tree);
   return {
     name: toSectionName(chapter.id),

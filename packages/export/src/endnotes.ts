@@ -13,12 +13,13 @@ function findSourceList(chapter: Root): { readonly list: Element; readonly entri
   return { list, entries: new Map(entries.map((entry) => [`#${String(entry.properties["id"])}`, entry])) };
 }
 
-/** Returns a citation's locator: ", §3.2.1" for "(Nishtala et al. 2013, §3.2.1)". */
+/** Returns a citation's locator: "§3.2.1" for "(Nishtala et al. 2013, §3.2.1)". */
 function getCitationLocator(citation: Element): string {
   const name = citation.children.find((child) => child.type === "element" && hasClass(child, "citation-name"));
   return getText(citation)
     .slice(1, -1)
-    .slice(name === undefined ? 0 : getText(name).length);
+    .slice(name === undefined ? 0 : getText(name).length)
+    .replace(/^, /, "");
 }
 
 /** Removes the space before a note marker. */
@@ -31,6 +32,8 @@ export function numberSources(chapter: Root): void {
   const sources = findSourceList(chapter);
   if (sources === undefined) return;
   const cited: Element[] = [];
+  // A section title is too long for a superscript, so locators go in the note.
+  const locators = new Map<Element, Set<string>>();
   const assignNumber = (href: string): number | undefined => {
     const entry = sources.entries.get(href);
     if (entry === undefined) return undefined;
@@ -44,13 +47,16 @@ export function numberSources(chapter: Root): void {
     const { href } = node.properties;
     if (hasClass(node, "citation")) {
       trimSpaceBefore(parent.children[index - 1]);
-      parent.children[index] = element("sup", {}, [element("a", { href }, [`${number}${getCitationLocator(node)}`])]);
+      const [entry, locator] = [cited[number - 1]!, getCitationLocator(node)];
+      if (locator !== "") locators.set(entry, (locators.get(entry) ?? new Set<string>()).add(locator));
+      parent.children[index] = element("sup", {}, [element("a", { href }, [String(number)])]);
       return index + 1;
     }
     // This link is a number quoted from a source, so keep its text and append the marker.
     parent.children.splice(index + 1, 0, element("sup", {}, [element("a", { href }, [String(number)])]));
     return index + 2;
   });
+  for (const [entry, parts] of locators) entry.children.push({ type: "text", value: ` See ${[...parts].join("; ")}.` });
   const uncited = [...sources.entries.values()].filter((entry) => !cited.includes(entry));
   sources.list.tagName = "ol";
   sources.list.children = [...cited, ...uncited];

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { assemblePrintedBook } from "./book-html.ts";
 import { launchChromium } from "./chromium.ts";
 import { floatFigures } from "./float-figures.ts";
 import {
@@ -97,9 +98,28 @@ describe("the book as one document", () => {
     );
     for (const { id, url, text: file } of recipes) {
       const isShort = file.trimEnd().split("\n").length <= 30;
-      expect(new RegExp(`<pre[^>]* id="${id}"`).test(text), url).toBe(isShort);
+      expect(new RegExp(`<(?:pre|div)[^>]* id="${id}"`).test(text), url).toBe(isShort);
       expect(appendix.includes(`${url}<`), url).toBe(!isShort);
     }
+  });
+
+  it("names each claim in print, and only points to its evidence", () => {
+    const printed = bookHtml(assemblePrintedBook(shortBook));
+    const id = shortBook.parts[0]!.chapters[0]!.claims[0]!;
+    expect(printed).toContain(`<a href="#proofs">Claim <code>${id}</code>.</a>`);
+    expect(printed.match(/--proof-|Parameters:/g)).toBeNull();
+  });
+
+  it("doesn't mention a page's controls (wrap such text in :web[…])", () => {
+    const text = toPlainText(html.slice(html.indexOf("<main"), html.indexOf('id="proofs"')));
+    const controls = /(?:\bslider|Drag the|scroll past|with JavaScript|Run it yourself|seed \d+, [\d,.]+×).{0,60}/g;
+    expect(text.match(controls)).toBeNull();
+  });
+
+  it("renders a Markdown file's table, and keeps section titles out of superscripts", () => {
+    expect(html.match(/\| -{3,} \||<sup><a [^>]*>\d+[^\d<]/g)).toBeNull();
+    expect(/class="markdown-file.*?<\/div>/s.exec(html)?.[0]).toContain("<table>");
+    expect(/ See [^<]*§[^<]*<\/li>/.test(html)).toBe(true);
   });
 
   it("has unique IDs and no broken links", () => {

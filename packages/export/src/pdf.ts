@@ -1,7 +1,7 @@
 import type { Lens } from "@fieldbook/content";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Page } from "playwright-core";
-import { bookHtml, bookInOne, listSectionNames, textArea } from "./book-html.ts";
+import { assemblePrintedBook, bookHtml, listSectionNames, textArea } from "./book-html.ts";
 import type { PageNumbers } from "./book-html.ts";
 import { launchChromium } from "./chromium.ts";
 import { floatFigures } from "./float-figures.ts";
@@ -69,7 +69,7 @@ async function findDestinationPages(pdf: Uint8Array, names: readonly string[]): 
  * page numbers from the first pass. Requires Chromium (see `launchChromium`).
  */
 export async function bookPdf(siteBook: SiteBook, lens?: Lens): Promise<Buffer> {
-  const book = bookInOne(siteBook, lens);
+  const book = assemblePrintedBook(siteBook, lens);
   return withDocument(bookHtml(book), async (page) => {
     await page.evaluate(floatFigures, textArea);
     const pages = await findDestinationPages(await page.pdf({ preferCSSPageSize: true }), listSectionNames(book));

@@ -25,13 +25,13 @@ function formatParametersLine(list: Element): Element {
 }
 
 interface ProofLink {
-  readonly number: number;
+  readonly label: readonly (ElementContent | string)[];
   /** The proof's URL. */
   readonly url: string;
 }
 
-/** Removes the proof from a claim and adds the claim's number. */
-function extractProof(claim: Element, { number, url }: ProofLink): readonly ElementContent[] {
+/** Removes the proof from a claim and adds a link to it. */
+function extractProof(claim: Element, { label, url }: ProofLink): readonly ElementContent[] {
   const header = findByClass(claim, "claim-header");
   const verified = findByClass(claim, "claim-verified");
   const explore = findByClass(claim, "claim-explore");
@@ -43,7 +43,7 @@ function extractProof(claim: Element, { number, url }: ProofLink): readonly Elem
 
   const unverified = header && findByClass(header, "claim-unverified");
   const note = element("p", { className: ["claim-note"] }, [
-    element("a", { href: url }, [`Claim ${number}.`]),
+    element("a", { href: url }, ["Claim ", ...label, "."]),
     " ",
     ...(unverified === undefined ? [] : [unverified, " "]),
     ...(limits?.children.filter(staysWithClaim).map(getText) ?? []),
@@ -62,6 +62,7 @@ function extractProof(claim: Element, { number, url }: ProofLink): readonly Elem
 
 /** Numbers all claims in the book and collects their proofs. */
 export class Proofs {
+  readonly isPrinted: boolean;
   readonly #entries: Element[] = [];
   readonly #prefix: string;
   readonly #urlOf: (id: string) => string;
@@ -70,8 +71,10 @@ export class Proofs {
   /**
    * @param prefix The prefix for IDs in the proofs section.
    * @param urlOf Returns the URL that links from the text to a proof.
+   * @param isPrinted Whether the book includes the proofs. If not, a claim shows its ID, which readers need to look it up.
    */
-  constructor(prefix: string, urlOf: (id: string) => string) {
+  constructor(prefix: string, urlOf: (id: string) => string, isPrinted = true) {
+    this.isPrinted = isPrinted;
     this.#prefix = prefix;
     this.#urlOf = urlOf;
   }
@@ -84,7 +87,8 @@ export class Proofs {
       this.#count += 1;
       // The ID looks like `robust-caching--claim-ID`, with no chapter prefix if each chapter is a separate document.
       const id = String(node.properties["id"]).replace(/^(?:.*?--)?claim-/, "");
-      const proof = extractProof(node, { number: this.#count, url: this.#urlOf(`proof-${id}`) });
+      const label = [this.isPrinted ? String(this.#count) : element("code", {}, [id])];
+      const proof = extractProof(node, { label, url: this.#urlOf(`proof-${id}`) });
       const backLink = element("a", { href: getClaimUrl(id) }, [`Claim ${this.#count}`]);
       extracted.push(
         element("section", { className: ["proof"], id: `${this.#prefix}proof-${id}` }, [

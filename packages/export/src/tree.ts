@@ -37,7 +37,18 @@ const interactiveAttributes = [
   "ariaLive",
   "target",
 ] as const;
-const interactiveClasses = ["section-link", "claim-controls", "scene-controls", "scene-spacer", "scene-alert"];
+const interactiveClasses = [
+  "section-link",
+  "claim-controls",
+  "scene-controls",
+  "scene-spacer",
+  "scene-alert",
+  "lens-run",
+  "web-only",
+];
+
+/** The playback speed in a scene's note, such as ", 11× slower". */
+const playbackSpeed = /, [\d,.]+× (?:slower|faster)/;
 
 export const hasClass = ({ properties }: Element, name: string): boolean =>
   Array.isArray(properties["className"]) && properties["className"].includes(name);
@@ -73,6 +84,8 @@ export function toStaticTree(html: string, rules: LinkRules): Root {
       // Visit this index again, since the next sibling has moved into it.
       return index;
     }
+    if (hasClass(node, "scene-note"))
+      node.children = [{ type: "text", value: getText(node).replace(playbackSpeed, "") }];
     rewriteTag(node, rules);
     for (const name of interactiveAttributes) delete node.properties[name];
     rewriteIds(node.properties, rules.prefix);

@@ -26,6 +26,8 @@ export interface WholeBook {
 /** How sections are laid out and linked in the output. */
 export interface LayoutOptions {
   readonly headingOffset: number;
+  /** Whether the appendix has each claim's evidence, or only says where to find it. Default: true. */
+  readonly hasProofs?: boolean;
   readonly prefixOf: (name: string) => string;
   readonly urlOf: (name: string, fragment: string | undefined) => string;
 }
@@ -80,7 +82,12 @@ export function assembleWholeBook(fullBook: SiteBook, layout: LayoutOptions, len
       return layout.urlOf(target, exists ? fragment : undefined);
     },
   });
-  const proofs = new Proofs(layout.prefixOf("proofs"), (id) => layout.urlOf("proofs", id));
+  const { hasProofs = true } = layout;
+  const proofs = new Proofs(
+    layout.prefixOf("proofs"),
+    (id) => layout.urlOf("proofs", hasProofs ? id : undefined),
+    hasProofs,
+  );
   const drills = lens === "engineer" ? readDrills(book) : [];
   // A drill that an edition removed from the course is printed last.
   const findGroup = (drill: string): ChapterGroup | undefined =>
@@ -167,6 +174,6 @@ export const renderTitlePage = ({ title, subtitle, date, engine, unproved }: Who
   element("h1", { className: ["book-title"] }, [title]),
   element("p", { className: ["book-subtitle"] }, [subtitle]),
   element("p", { className: ["chapter-facts"] }, [
-    `As of ${date}. ${describeVerified(unproved)} with engine ${engine}. Appendix A has each claim’s model, parameters, seed, and date.`,
+    `As of ${date}. ${describeVerified(unproved)} with engine ${engine}. For the evidence, see Appendix A.`,
   ]),
 ];

@@ -114,3 +114,9 @@ it.each([
   expect(error.problem).toContain(problem);
   expect(error.line).toBe(firstLine);
 });
+
+it("marks web-only text without changing its block's ID", () => {
+  expect(render("Look. :web[Drag _it_.]")).toContain('Look. <span class="web-only">Drag <em>it</em>.</span>');
+  expect(parse("Look. :web[Drag _it_.]").blocks.at(-1)!.id).toBe(parse("Look. Drag _it_.").blocks.at(-1)!.id);
+  expect(() => parse("Deploy app:web now.")).toThrow('":web" has no text');
+});

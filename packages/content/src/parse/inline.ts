@@ -154,11 +154,16 @@ export function resolveTextDirective(
       const { as } = parseAttributes(node, ["as"], location);
       return { type: "colorKey", tone: readTone(as, location), children, position };
     }
+    case "web":
+      parseAttributes(node, [], location);
+      if (children.length === 0)
+        throw new ContentError(location, '":web" has no text.', 'Write :web[…], or "\\:web" for a literal colon.');
+      return { type: "htmlElement", tagName: "span", properties: { className: ["web-only"] }, children, position };
     default:
       throw new ContentError(
         location,
         `Unknown inline directive ":${node.name}".`,
-        `Use :number, :cite, :term, or :key. For a literal colon before a word, write "\\:${node.name}".`,
+        `Use :number, :cite, :term, :key, or :web. For a literal colon before a word, write "\\:${node.name}".`,
       );
   }
 }

@@ -155,7 +155,7 @@ const errorCases: readonly ErrorCase[] = [
     passage: "**product**",
     replacement: ":figure[product]",
     line: 11,
-    says: 'Unknown inline directive ":figure". Use :number, :cite, :term, or :key. For a literal colon before a word, write "\\:figure".',
+    says: 'Unknown inline directive ":figure". Use :number, :cite, :term, :key, or :web. For a literal colon before a word, write "\\:figure".',
   },
   {
     label: "an unknown block directive",

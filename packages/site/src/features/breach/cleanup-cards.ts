@@ -39,6 +39,7 @@ function describeCleaning(name: string, state: Cleanup): Content {
 export const rollingCard: Card = {
   title: "One machine at a time",
   goal: "Select a machine to rebuild it and change the keys that it has or accepts. Find the two that keep reopening each other.",
+  stillGoal: "Rebuilding a machine changes the keys that it has or accepts. Which two keep reopening each other?",
   solution: ["clean:Build", "clean:Deploy", "clean:Bastion"],
   hint: listHints("Clean Build first, since no arrow points to it. Then try the machines that it pointed to."),
   view(moves, context) {

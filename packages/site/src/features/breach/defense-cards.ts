@@ -27,6 +27,7 @@ const describeBreach = (breach: Breach): Content => markup`${formatTally(breach)
 export const spreadCard: Card = {
   title: "An example company",
   goal: "Select a machine to hand it to an intruder. Which two in the top row cost you the whole bottom row?",
+  stillGoal: "An intruder takes one machine. Which two in the top row cost you the whole bottom row?",
   solution: ["lose:Portal", "lose:Wiki", "lose:Build"],
   hint: listHints("Follow the arrows out of each machine in the top row. What a machine is for doesn’t matter."),
   view(moves, context) {
@@ -60,6 +61,7 @@ const encryptions: Plan = ["disk", "tls"];
 export const encryptionCard: Card = {
   title: "Encrypt everything",
   goal: "Turn on both kinds of encryption. Then select the theft that they don’t stop.",
+  stillGoal: "Both kinds of encryption are on. Which theft don’t they stop?",
   solution: ["buy:disk", "steal:wire", "buy:tls", "steal:machine"],
   hint: listHints("The buttons under the picture turn encryption on. The ones above it choose what was stolen."),
   view(moves, context) {
@@ -197,6 +199,7 @@ const rootBypass = "Root also opens Deploy, where only Build’s key needs appro
 export const remainingPathsCard: Card = {
   title: "What’s left",
   goal: "All seven defenses are on. Select the machine that still leads to the whole bottom row.",
+  stillGoal: "All seven defenses are on. Which machine still leads to the whole bottom row?",
   solution: ["lose:Bastion"],
   hint: listHints("It doesn’t face the internet, and it has only one key."),
   view(moves, context) {

@@ -156,6 +156,7 @@ const sampleSolution = readSampleSession([...tailSampler, "start:2"])!;
 export const createSampleCard = (source: SnapshotSource): Card => ({
   title: "Only a sample",
   goal: "Get the red band back within your budget. Then try a new incident.",
+  stillGoal: "How can you get the red band back within your budget?",
   solution: solveSession(sampleSolution),
   still: tailSampler,
   solveFrom: (moves) => solveSession(readSampleSession(moves) ?? sampleSolution),

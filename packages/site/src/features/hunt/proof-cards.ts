@@ -14,6 +14,7 @@ import { viewTraces } from "./trace-view.ts";
 export const createTraceCard = (source: SnapshotSource): Card => ({
   title: "Where the time went",
   goal: "Where did the slow check-in's extra time go? Select that row.",
+  stillGoal: "Where did the slow check-in's extra time go?",
   solution: ["span:database"],
   load: () => source.load(guidedQuery),
   hint: listHints("Ignore the faint bars. Which row has the most solid color?"),

@@ -68,6 +68,7 @@ function attachDrag(picture: HTMLElement, controls: CardControls): void {
 export const createHeatmapCard = (source: SnapshotSource): Card => ({
   title: "Two kinds of check-in",
   goal: "Drag the line down until it separates the new band from the normal check-ins.",
+  stillGoal: "What latency separates the new band from the normal check-ins?",
   solution: ["line:10"],
   load: () => source.load(guidedQuery),
   attach: attachDrag,
@@ -123,6 +124,7 @@ function renderWideEvent({ logs }: Snapshot, { trace, ms, fields }: Events[numbe
 export const createLogsCard = (source: SnapshotSource): Card => ({
   title: "The logs",
   goal: "Find a check-in that took over 200 ms, and select its line.",
+  stillGoal: "Find a check-in that took over 200 ms.",
   solution: [`log:${slowLine}`],
   load: () => source.load(guidedQuery),
   hint: () => ({ text: "Only the gateway's lines have a duration.", move: `log:${slowLine}` }),

@@ -61,6 +61,8 @@ export interface CardControls {
 export interface Card {
   readonly title: string;
   readonly goal: string;
+  /** The goal above a still picture, if `goal` mentions a control. */
+  readonly stillGoal?: string;
   /** Moves that solve the card. "Show me" plays them. */
   readonly solution: Moves;
   /** Replaces `solution` for "Show me" on a card with several problems, so that it solves the one on screen. */

@@ -20,13 +20,14 @@ function viewStill(subject: Subject, id: string, width: number = stillWidths.wid
 }
 
 function renderStill(subject: Subject, id: string, hasNarrow: boolean): Markup {
-  const { picture, feedback, goal = getCard(subject, id).goal } = viewStill(subject, id);
+  const card = getCard(subject, id);
+  const { picture, feedback, goal = card.goal } = viewStill(subject, id);
   const narrow = hasNarrow ? viewStill(subject, id, stillWidths.narrow).picture : picture;
   const pictures =
     narrow.toString() === picture.toString()
       ? picture
       : markup`<div class="figure-wide">${picture}</div><div class="figure-narrow">${narrow}</div>`;
-  return markup`<div class="card-still"><p class="card-goal">${goal}</p><div class="scene-picture">${pictures}</div>
+  return markup`<div class="card-still"><p class="card-goal">${card.stillGoal ?? goal}</p><div class="scene-picture">${pictures}</div>
 <div class="card-feedback"><b>${text.answer}</b> ${feedback}</div></div>`;
 }
 

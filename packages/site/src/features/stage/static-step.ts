@@ -44,7 +44,6 @@ const needsScript = textElement("p", { class: "stage-fallback" }, text.needsScri
 
 /** Renders a step for the PDF and EPUB: its still frame, or nothing if it isn't printed. */
 export function renderPrintedStep(step: Step): string {
-  if (getChallenge(step) !== undefined) return tag("div", { class: "stage not-content" }, needsScript);
   if (step.isPrinted !== true) return "";
   const title = textElement("p", { class: "stage-title" }, step.title);
   return tag(
