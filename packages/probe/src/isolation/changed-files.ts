@@ -13,11 +13,12 @@ export function listChangedFiles(dir: string, sinceMs: number): string[] {
   });
 }
 
-function hasHeader(path: string): boolean {
-  const [file, start] = [openSync(path, "r"), Buffer.alloc(header.length)];
+/** Reads up to `length` bytes. A negative position counts from the end. */
+export function readBytes(path: string, position: number, length: number): Buffer {
+  const [file, bytes] = [openSync(path, "r"), Buffer.alloc(length)];
   try {
-    readSync(file, start);
-    return start.equals(header);
+    const start = position < 0 ? Math.max(0, statSync(path).size + position) : position;
+    return bytes.subarray(0, readSync(file, bytes, { position: start }));
   } finally {
     closeSync(file);
   }
@@ -25,4 +26,6 @@ function hasHeader(path: string): boolean {
 
 /** Returns the SQLite databases among these files. In WAL mode, a write may only have changed the log. */
 export const findSqliteFiles = (paths: readonly string[]): string[] =>
-  [...new Set(paths.map((path) => path.replace(/-wal$/, "")))].filter((path) => readProc(() => hasHeader(path)));
+  [...new Set(paths.map((path) => path.replace(/-wal$/, "")))].filter((path) =>
+    readProc(() => readBytes(path, 0, header.length).equals(header)),
+  );

@@ -35,5 +35,6 @@ export async function isolate(cwd: string, outerIds: readonly string[]): Promise
 
   const refusals = new Refusals();
   await refusals.listen();
+  await files.replaceSockets((path, original) => refusals.listenAt(path, original));
   return { refusals, listWrittenFiles: () => files.listWritten() };
 }

@@ -22,7 +22,7 @@ function buildReply(query: Buffer, findAddress: (name: string) => string): Buffe
 }
 
 /** Returns each name's address. The map grows with the lookups. */
-export async function startNameServer(): Promise<ReadonlyMap<string, string>> {
+export async function startNameServer(ownPort = 53): Promise<ReadonlyMap<string, string>> {
   const addresses = new Map<string, string>();
   const findAddress = (name: string): string => {
     const number = addresses.size + 1;
@@ -34,7 +34,7 @@ export async function startNameServer(): Promise<ReadonlyMap<string, string>> {
     const reply = buildReply(query, findAddress);
     if (reply !== undefined) socket.send(reply, port, address);
   });
-  await once(socket.bind(53, "127.0.0.1"), "listening");
+  await once(socket.bind(ownPort, "127.0.0.1"), "listening");
   socket.unref();
   return addresses;
 }

@@ -9,7 +9,7 @@ import { runTool, tryTool } from "./namespaces.ts";
 /** A new tmpfs goes here, so everything that's written disappears with the namespace. */
 const scratch = "/dev/shm";
 const layersDir = join(scratch, ".layers");
-const socketDirs = ["/run/postgresql", "/run/mysqld", "/run/redis", "/var/lib/mysql"];
+const socketDirs = ["/run/postgresql", "/run/mysqld", "/run/redis", "/var/lib/mysql", "/tmp"];
 
 const isKernelPath = (path: string): boolean => /^\/(proc|sys|dev)(\/|$)/.test(path);
 const isBelow = (path: string, dir: string): boolean => path !== dir && path.startsWith(join(dir, "/"));
@@ -30,6 +30,10 @@ function readMounts(): Map<string, string> {
 
 function canReach(path: string): boolean {
   return fs.existsSync(path) && !isKernelPath(path);
+}
+
+function mountOver(path: string, source: string): void {
+  if (fs.existsSync(path)) runTool("mount", "-n", "--bind", source, path);
 }
 
 export class PrivateFiles {
@@ -58,7 +62,6 @@ export class PrivateFiles {
     const writable = [cwd, homedir(), tmpdir(), "/var/tmp"].filter(canReach).map((dir) => fs.realpathSync(dir));
     this.#cover("/", 2);
     for (const dir of [...new Set(writable)].sort()) if (!this.#isWritable(dir)) this.#cover(dir, 2);
-    for (const dir of socketDirs.filter(canReach)) this.#hideSockets(dir);
   }
 
   #isWritable(dir: string): boolean {
@@ -100,16 +103,27 @@ export class PrivateFiles {
       const path = join(dir, entry.name);
       // A directory entry doesn't show the type of what's mounted on it.
       const isSocket = this.#mounts.has(path) ? canReach(path) && fs.statSync(path).isSocket() : entry.isSocket();
-      if (isSocket) runTool("mount", "-n", "--bind", "/dev/null", path);
+      if (isSocket) mountOver(path, "/dev/null");
+    }
+  }
+
+  /** Puts a listener in place of each of the usual database sockets, so that a connection to one can be reported. */
+  async replaceSockets(listen: (path: string, original: string) => Promise<void>): Promise<void> {
+    for (const dir of socketDirs) {
+      for (const entry of listEntries(dir)) {
+        if (!entry.isSocket() || (dir === "/tmp" && !/PGSQL|mysql|redis/.test(entry.name))) continue;
+        const source = join(fs.mkdtempSync(join(layersDir, "file-")), "socket");
+        await listen(source, join(dir, entry.name));
+        mountOver(join(dir, entry.name), source);
+      }
     }
   }
 
   /** Replaces a system file's text, if the file exists. */
   replace(path: string, text: string): void {
-    if (!fs.existsSync(path)) return;
     const source = join(fs.mkdtempSync(join(layersDir, "file-")), "text");
     fs.writeFileSync(source, text);
-    runTool("mount", "-n", "--bind", source, path);
+    mountOver(path, source);
   }
 
   /** Lists the files that were opened for writing, by the paths that the service used. */

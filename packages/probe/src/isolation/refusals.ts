@@ -59,6 +59,15 @@ export class Refusals {
     );
   }
 
+  /** Reports the connections to a Unix socket under another name. */
+  async listenAt(path: string, name: string): Promise<void> {
+    const server = createServer((socket) => {
+      this.#named.set(name, "Have it connect over TCP, to $DATABASE_URL or $REDIS_URL.");
+      socket.destroy();
+    });
+    await once(server.listen(path).unref(), "listening");
+  }
+
   #refuse(socket: Socket, fix: string): void {
     const host =
       [...this.#addresses].find(([, address]) => address === socket.localAddress)?.[0] ?? socket.localAddress;

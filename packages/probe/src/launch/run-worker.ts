@@ -8,6 +8,7 @@ import type { Result } from "../types.ts";
 import { reportToParent } from "../worker-channel.ts";
 import { Launcher } from "./launcher.ts";
 import type { RunPlan } from "./settings.ts";
+import { quoteLogFiles } from "./startup.ts";
 
 const schemaHint = "If its tables are missing, add --migrate COMMAND or --schema FILE.";
 const onProgress = (progress: string): void => void reportToParent({ progress });
@@ -19,7 +20,16 @@ async function probe(plan: RunPlan): Promise<Result> {
   try {
     await launcher.prepare(onProgress);
     onProgress("Starting the service");
-    return await probeProcesses({ ...plan, schemaHint }, launcher, { fakes, settleMs: plan.settleMs }, onProgress);
+    const result = await probeProcesses(
+      { ...plan, schemaHint },
+      launcher,
+      { fakes, settleMs: plan.settleMs },
+      onProgress,
+    );
+    const hasRun =
+      result.coverage.length > 0 && result.coverage.every(({ tried, unknown }) => tried > 0 || unknown.length === 0);
+    const logs = hasRun ? [] : quoteLogFiles(isolation?.listWrittenFiles() ?? []);
+    return { ...result, notes: [...result.notes, ...logs] };
   } finally {
     await launcher.close();
   }

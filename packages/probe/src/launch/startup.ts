@@ -2,7 +2,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { listSockets } from "@fieldbook/harness";
 import type { SupervisedProcess } from "@fieldbook/harness";
+import { readBytes } from "../isolation/changed-files.ts";
 
+const maxLogBytes = 64_000;
 const maxStartMs = 300_000;
 /** How long a silent service may listen only on other ports. */
 const maxElsewhereMs = 20_000;
@@ -63,13 +65,29 @@ const defaultAdvice =
   "It doesn't inherit your shell's variables, and it can't download anything. " +
   "Put its settings in --env FILE, as in MY_DATABASE=$DATABASE_URL.";
 
-/** @param refusals The connections that were refused, which are the likeliest cause. */
-export function explainFailure(problem: string, log: string, refusals: readonly string[]): string {
+function formatTail(log: string): string[] {
   const lines = log.split("\n").filter((line) => line.trim() !== "");
   // Some runtimes print the error before the stack trace, and some after it.
-  const unindented =
-    lines.length > 30 ? lines.filter((line) => !/^\s+(at |from |File "|\.\.\. \d|[~^]+$)|:\d+:in /.test(line)) : lines;
-  const tail = unindented.slice(-30).map((line) => `    ${line.slice(0, 400)}`);
+  const withoutFrames =
+    lines.length > 30
+      ? lines.filter((line) => !/^\s+(at |from |File "|\.\.\. \d|[~^]+$)|:\d+:in |^#\d+ /.test(line))
+      : lines;
+  return withoutFrames.slice(-30).map((line) => `    ${line.slice(0, 400)}`);
+}
+
+/** Quotes the log files among these paths. They're about to be discarded, and may have the only trace of an error. */
+export const quoteLogFiles = (paths: readonly string[]): string[] =>
+  paths
+    .filter((path) => path.endsWith(".log"))
+    .flatMap((path) => {
+      const tail = formatTail(readBytes(path, -maxLogBytes, maxLogBytes).toString());
+      return tail.length === 0 ? [] : [`${path} ends with:`, ...tail].join("\n");
+    })
+    .slice(0, 3);
+
+/** @param refusals The connections that were refused, which are the likeliest cause. */
+export function explainFailure(problem: string, log: string, refusals: readonly string[]): string {
+  const tail = formatTail(log);
   const fixes = [
     ...refusals.map((text) => text[0]!.toUpperCase() + text.slice(1)),
     ...advice.flatMap(([pattern, fix]) => (pattern.test(log) ? fix : [])),

@@ -117,7 +117,8 @@ export class MysqlTables {
       await job();
     } finally {
       for (const [, mode, create] of dropped)
-        await this.query(`set sql_mode = ${this.#connection.escape(mode)}; ${create}\n; ${restoreMode}`);
+        for (const sql of [`set sql_mode = ${this.#connection.escape(mode)}`, create!, restoreMode])
+          await this.query(sql);
     }
   }
 

@@ -59,7 +59,11 @@ export async function startPostgres(sandbox: Sandbox, isIsolated: boolean): Prom
     },
     async runScript(sql) {
       const client = await connect(databaseName);
-      await client.query(sql).finally(() => client.end());
+      try {
+        await client.query(sql);
+      } finally {
+        await client.end();
+      }
     },
     snapshot: () =>
       use("read the rows", async (database) => {

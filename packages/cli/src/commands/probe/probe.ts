@@ -62,7 +62,7 @@ export function addProbe(program: Command, terminal: Terminal, exitStatus: ExitS
       "a table, table.column, outside host, refused address, or startup command to leave out (repeatable)",
       collect,
     )
-    .option("--budget <seconds>", "time for each request (default: 600)")
+    .option("--budget <seconds>", "CPU time for each request (default: 600)")
     .option("--case <id>", "rerun one case, and print its sequence diagram")
     .option("--accepted <file>", `findings that don't fail the command (default: ${acceptedFile})`)
     .option("--json [file]", "print the report as JSON, or write it to a .json file")

@@ -2,10 +2,9 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
-import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { runProgram, waitFor } from "@fieldbook/harness";
+import { freePort, runProgram, waitFor } from "@fieldbook/harness";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
 import { post } from "./probe.fixture.ts";
@@ -25,14 +24,18 @@ async function probe(args: readonly string[], { cwd = dir, prefix = [] as string
   return { exitCode, output: stdout + stderr };
 }
 
-/** Sets up a port, a socket, and a SQLite file that stand for a developer's own databases. */
+/** Sets up ports, sockets, and a SQLite file that stand for a developer's own databases. */
 async function createRealData() {
   // The tests' usual directory is in /dev/shm, which the service doesn't see at all.
   const realDir = mkdtempSync("/var/tmp/fieldbook, real:");
   let connections = 0;
-  const servers = [{ host: "127.0.0.1", port: 0 }, { path: join(realDir, ".s.PGSQL.5432") }].map((address) =>
-    createServer(() => connections++).listen(address),
-  );
+  const addresses = [
+    { host: "127.0.0.1", port: await freePort() },
+    { host: "127.0.0.77", port: 6380 },
+    { path: join(realDir, "socket") },
+    { path: `/tmp/.s.PGSQL.test${process.pid}` },
+  ];
+  const servers = addresses.map((address) => createServer(() => connections++).listen(address));
   await Promise.all(servers.map((server) => once(server, "listening")));
   const database = new DatabaseSync(join(realDir, "real.db"));
   database.exec("create table orders (id); insert into orders values (1)");
@@ -41,10 +44,7 @@ async function createRealData() {
     rmSync(realDir, { recursive: true });
   });
   const upload = writeTempFile("upload.txt", "original");
-  const env = writeTempFile(
-    "real.env",
-    `REAL_DIR=${realDir}\nREAL_PORT=${(servers[0]!.address() as AddressInfo).port}`,
-  );
+  const env = writeTempFile("real.env", `REAL_DIR=${realDir}\nREAL_SERVERS=${JSON.stringify(addresses)}`);
   return {
     args: [
       ...noDatabase,
@@ -74,6 +74,8 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
     const real = await createRealData();
     const { exitCode, output } = await probe(real.args);
     expect(output).toMatch(/was refused.*--ignore other-ports/);
+    expect(output).toContain("127.0.0.77:6380 was refused. Add --redis");
+    expect(output).toContain(`/tmp/.s.PGSQL.test${process.pid} was refused`);
     expect(output).toMatch(/used the SQLite file .*--ignore real\.db/);
     expect(output).toContain("Refused during --migrate");
     expect([exitCode, real.inspect()]).toEqual([2, untouched]);
@@ -82,9 +84,8 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
   it("isolates an ordinary user's service too, and passes once its strays are ignored", async () => {
     const real = await createRealData();
     const prefix = process.getuid!() === 0 ? ["unshare", "--map-user=1000", "--map-group=1000"] : [];
-    const { exitCode, output } = await probe([...real.args, "--ignore", "other-ports", "--ignore", "real.db"], {
-      prefix,
-    });
+    const ignored = ["other-ports", "127.0.0.77:6380", `/tmp/.s.PGSQL.test${process.pid}`, "real.db"];
+    const { exitCode, output } = await probe([...real.args, ...ignored.map((name) => `--ignore=${name}`)], { prefix });
     expect([exitCode, real.inspect()], output).toEqual([0, untouched]);
   });
 
@@ -100,7 +101,7 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
     const { output } = await probe([...real.args, "--no-isolation"], { prefix });
     expect(output).toContain("Not isolated");
     expect(real.inspect()).toMatchObject({ orders: 0, upload: "changed" });
-    expect(real.inspect().connections).toBeGreaterThanOrEqual(4);
+    expect(real.inspect().connections).toBeGreaterThanOrEqual(8);
   });
 
   it("leaves no process behind after SIGKILL, not even a daemon", async () => {
@@ -113,6 +114,7 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
 
   it.each([
     ["no-such-server", /exited with code 127 before it listened.*command not found.*Install its dependencies/s],
+    ["echo No key > app.log; false", /app\.log ends with:\s+No key/],
     ["sleep 9 &", /Run the server in the foreground/],
   ])("explains why %s didn't start", async (run, message) => {
     expect(await probe([...noDatabase, "--run", run])).toEqual({
@@ -124,18 +126,17 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
   const hasLabPrograms =
     works("postgres", "--version") && works("/usr/bin/python3", "-c", "import flask, gunicorn, psycopg");
 
-  it.skipIf(!hasLabPrograms)(
-    "finds the same bugs in the Python lab as the simulator does in Node's (needs postgres and Flask)",
-    async () => {
-      const findKeys = async (...args: string[]) => {
-        const { output } = await probe(["--schema", "schema.sql", ...args], { cwd: lab });
-        expect(output).not.toMatch(/no verdict/i);
-        return output.match(/(?<=Key: ).*/g) ?? [];
-      };
-      const run = (name: string) => findKeys("--run", `/usr/bin/gunicorn -b 127.0.0.1:$PORT ${name}:app`);
-      const [simulated, real, solved] = await Promise.all([findKeys(), run("server"), run("solution")]);
-      expect(simulated).toHaveLength(3);
-      expect([real, solved]).toEqual([simulated, []]);
-    },
-  );
+  it.skipIf(!hasLabPrograms)("finds the Python lab's bugs, and passes its solution (needs Flask)", async () => {
+    const run = (name: string) =>
+      probe(["--schema", "schema.sql", "--run", `/usr/bin/gunicorn -b 127.0.0.1:$PORT ${name}:app`], { cwd: lab });
+    const [buggy, solved] = await Promise.all([run("server"), run("solution")]);
+    // The simulator reports these keys for the Node.js version.
+    expect(buggy.output.match(/(?<=Key: ).*/g)?.toSorted()).toEqual([
+      "duplicate POST /payments (payments.example)",
+      "partial POST /users (wallets)",
+      "race POST /shows/:id/reservations with itself (shows)",
+    ]);
+    expect(solved.output).not.toContain("Key: ");
+    expect([buggy.exitCode, solved.exitCode], solved.output).toEqual([1, 0]);
+  });
 });

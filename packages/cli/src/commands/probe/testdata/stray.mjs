@@ -4,9 +4,9 @@ import { createServer, request } from "node:http";
 import { connect } from "node:net";
 import { DatabaseSync } from "node:sqlite";
 
-const { PORT, STUB_URL, REAL_DIR, REAL_PORT } = process.env;
+const { PORT, STUB_URL, REAL_DIR, REAL_SERVERS } = process.env;
 
-for (const target of [{ host: "127.0.0.1", port: Number(REAL_PORT) }, { path: `${REAL_DIR}/.s.PGSQL.5432` }])
+for (const target of JSON.parse(REAL_SERVERS))
   connect(target).on("error", console.error).end();
 writeFileSync("upload.txt", "changed");
 if (process.argv[2] === "serve") {
