@@ -40,7 +40,15 @@ export function queueStep(options: QueueStepOptions): Omit<QueueStep, "title" | 
         comparison: timeoutMs === undefined ? "Wait: #." : `Wait: #. Clients leave after **${timeoutMs / 1_000} s**.`,
         ...labels,
       },
-      chart: { shows, from, until, step: span / 40, max, recent: 8 },
+      chart: {
+        shows,
+        from,
+        until,
+        step: span / 40,
+        max,
+        recent: 8,
+        settledAt: options.isSteady === true ? from : from + span / 2,
+      },
       ...picture,
     },
     clock: { unit: "ms", show: timeoutMs === undefined && span <= 20_000 ? "ms" : "s", zero: warmUp },
@@ -55,5 +63,10 @@ export function keepRunning(step: Omit<QueueStep, "title" | "captions">, speed: 
   const { from } = step;
   const seconds = 300;
   const clock = { unit: "ms", show: "s", zero: from } as const;
-  return { ...step, clock, still: from, until: from + seconds * speed * 1_000, seconds };
+  // The reader can change a value at any time, so the run never settles.
+  const picture =
+    step.picture.kind === "queue"
+      ? { ...step.picture, chart: { ...step.picture.chart, settledAt: undefined } }
+      : step.picture;
+  return { ...step, picture, clock, still: from, until: from + seconds * speed * 1_000, seconds };
 }

@@ -1,5 +1,12 @@
 import type { AnyExperiment, AnyValues } from "@fieldbook/lab";
-import type { SceneClock, ScenePicture, ScenePlayback, Slider } from "@fieldbook/lab/internal";
+import type {
+  SceneClock,
+  SceneExplanation,
+  SceneGoal,
+  ScenePicture,
+  ScenePlayback,
+  Slider,
+} from "@fieldbook/lab/internal";
 
 /** The steps of a stage, which is one picture that follows a chapter's text. A chapter shows one with `::step`. */
 
@@ -33,7 +40,7 @@ export interface Goal {
   readonly seconds?: number;
 }
 
-/** Text can use `{name}` or `{name:1}` for a value or a metric, and `**bold**`. */
+/** Text can use `{name}` or `{name:1}` for a value or a metric, `#name` for a picture's reading, and `**bold**`. */
 interface StepBase extends ScenePlayback {
   /** It's hidden once a slider has moved, along with `captions`. */
   readonly title: string;
@@ -49,6 +56,10 @@ interface StepBase extends ScenePlayback {
   readonly captions: Readonly<Record<string, string>>;
   /** The last caption once a slider has moved. It has to hold for any values. */
   readonly result?: string;
+  /** Once a slider has moved, the first one that matches the run is shown. */
+  readonly explanations?: readonly SceneExplanation[] | undefined;
+  /** A goal for a scripted step. A hands-on step has a `challenge` instead. */
+  readonly goal?: SceneGoal;
   /** Whether print, exports, and pages without JavaScript show its still frame. */
   readonly isPrinted?: boolean;
   /** Default: 1. */
@@ -67,7 +78,12 @@ export interface QueueStep extends StepBase {
   /** New values, from a time in ms. They set the marks `change-1`, `change-2`, and so on. */
   readonly changes?: readonly (Partial<QueueValues> & { readonly at: number })[];
   /** Makes the step hands-on: the clock keeps running, and a slider acts from the moment it moves. */
-  readonly challenge?: { readonly goals: readonly Goal[]; readonly done: string };
+  readonly challenge?: {
+    readonly goals: readonly Goal[];
+    readonly done: string;
+    /** The message that challenges a colleague. */
+    readonly invitation: string;
+  };
 }
 
 export type Step = RecordedStep | QueueStep;

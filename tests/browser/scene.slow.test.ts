@@ -26,6 +26,7 @@ describe.skipIf(whyNoChromium !== undefined)(`a scene ${whyNoChromium ?? ""}`.tr
       await page.getByRole("slider", { name: "Caches last" }).press("Home");
       await expect.poll(() => readScene(page)).toContain("Your settings: 1 of 100 clusters");
       expect(await readScene(page)).not.toContain("hide the damage");
+      expect(await readScene(page)).toContain("The first gate sees the errors");
       await page.getByRole("radio", { name: "No fix" }).press("ArrowRight");
       await waitForRun(page, 1);
       expect(await readScene(page)).toContain("Price: You need a separate probe");
@@ -43,7 +44,7 @@ describe.skipIf(whyNoChromium !== undefined)(`a scene ${whyNoChromium ?? ""}`.tr
       expect(await page.locator(".scene-outcome .scene-result").isVisible()).toBe(false);
       await page.getByRole("button", { name: "Next event" }).click();
       expect(await page.locator(".scene-caption").innerText()).toContain("the gate passes");
-      await page.locator(".scene-scrub").fill("39.5");
+      await page.locator(".scene-scrub").fill("59.5");
       await page.getByRole("button", { name: "Play", exact: true }).click();
       await page.getByRole("button", { name: "Replay" }).waitFor();
       expect(await page.locator(".scene-outcome .scene-result").isVisible()).toBe(true);

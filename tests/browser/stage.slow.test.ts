@@ -2,10 +2,11 @@ import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { whyNoChromium } from "./chromium.ts";
-import { useSite } from "./site-visits.ts";
+import { narrow, useSite } from "./site-visits.ts";
 
 const site = useSite();
 const path = "/robust/metastable-failure/";
+const withClipboard = { reducedMotion: "reduce" as const, permissions: ["clipboard-read", "clipboard-write"] };
 
 async function scrollToStep(page: Page, id: string): Promise<void> {
   await page.evaluate(`document.getElementById("stage-${id}").scrollIntoView()`);
@@ -33,6 +34,43 @@ describe.skipIf(whyNoChromium !== undefined)(`a stage ${whyNoChromium ?? ""}`.tr
       expect(await guess.innerText()).toContain("Only to 80/s");
       expect(await card.innerText()).toMatch(/Your guess.* [78]\d responses per second/s);
       expect(await findProblemsInAllLayouts(page, ".stage, .guess")).toEqual([]);
+    });
+  });
+
+  it("says when a goal is reached, and links to the reader's sliders", async () => {
+    await site.visit(`${path}#stage-complete-stop`, { ...withClipboard, viewport: narrow }, async (page) => {
+      const card = page.locator("#stage-complete-stop[data-drawn] .stage-card");
+      await card.getByRole("slider", { name: "Retries per request" }).fill("1");
+      await card.getByText("That works, but").waitFor();
+      await card.getByRole("slider", { name: "Users send" }).fill("45");
+      await card.getByText("Goal reached.").waitFor();
+      await card.getByRole("button", { name: "Copy link" }).click();
+      await card.getByRole("button", { name: "Copied" }).waitFor();
+      await page.goto(await page.evaluate<string>("navigator.clipboard.readText()"));
+      await card.getByText("It recovers 88 s after").waitFor();
+      expect(await findProblemsInAllLayouts(page, "#stage-complete-stop")).toEqual([]);
+    });
+  });
+
+  it("ends the front page's rescue with a challenge", async () => {
+    await site.visit("/", withClipboard, async (page) => {
+      await page.locator("#stage-break-it[data-drawn]").waitFor();
+      const moves = [
+        ["capacity", "20"],
+        ["capacity", "100"],
+        ["load", "10"],
+        ["load", "80"],
+      ] as const;
+      for (const [name, value] of moves) {
+        await page.locator(`.stage [name=${name}]`).fill(value);
+        await page.getByRole("button", { name: "Skip ahead" }).click({ clickCount: 4 });
+      }
+      await page.getByRole("button", { name: "Challenge a colleague" }).click();
+      await expect
+        .poll(() => page.evaluate("navigator.clipboard.readText()"))
+        .toMatch(/4 goals in \d+ .*\/#stage-break-it$/);
+      await page.getByRole("button", { name: "Start over" }).click();
+      expect(await page.locator("[data-won], .stage .challenge").count()).toBe(0);
     });
   });
 

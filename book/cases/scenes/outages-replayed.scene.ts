@@ -7,7 +7,7 @@ export const delayedCrashScene: ClaimScene<RolloutPicture> = {
   result: "{crashed:0}% of sites crash",
   sliders: [
     { parameter: "bake", label: "Bake time", from: 1, to: 10, step: 1 },
-    { parameter: "delay", label: "The crash takes about", from: 1, to: 11, step: 1 },
+    { parameter: "delay", label: "The crash takes about", from: 1, to: 7, step: 1 },
   ],
   picture: {
     kind: "rollout",
@@ -21,7 +21,7 @@ export const delayedCrashScene: ClaimScene<RolloutPicture> = {
     "A config steps through four waves of sites, with a health check after each. Each site crashes some minutes after it gets the config.",
   clock: { unit: "min" },
   from: 0,
-  until: 12,
+  until: 16,
   captions: {
     start: "The first two sites load the config.",
     pass: "Both are still up, so **the check passes** and the next wave starts.",
@@ -34,7 +34,22 @@ export const delayedCrashScene: ClaimScene<RolloutPicture> = {
     failure: "**The first site crashes.**",
     fail: "The check fails, and **the rollout stops**.",
   },
-  liveSpan: { until: 24 },
+  explanations: [
+    {
+      when: { crashed: [0, 1] },
+      title: "The first check catches the crash.",
+      text: "A site crashed within the {bake}-minute bake time, so the other three waves never got the config.",
+    },
+    {
+      when: { crashed: [0, 99] },
+      title: "A later check stops the rollout.",
+      text: "The first wave passed its check before it crashed. Every wave that started in the meantime crashes too.",
+    },
+    {
+      title: "Every site has the config before a check fails.",
+      text: "The crash takes about {delay} min, and a wave starts every {bake}. A check can’t catch a failure that hasn’t happened yet.",
+    },
+  ],
   watch: {
     title: "A config rolls out in waves.",
     text: "After each wave, the rollout waits {bake} min and checks that every site is up. Only then does the next, larger wave start.",

@@ -7,7 +7,7 @@ export const rollbackScene: ClaimScene<GridPicture> = {
   result: "The average server is down for {minutes:0} min",
   sliders: [
     { parameter: "wait", label: "Time between waves", from: 0, to: 35, step: 5, onlyIf: { rings: true } },
-    { parameter: "detectedAt", label: "Finding the cause takes", from: 5, to: 60, step: 5 },
+    { parameter: "detectedAt", label: "Finding the cause takes", from: 5, to: 40, step: 5 },
   ],
   picture: {
     kind: "grid",
@@ -26,7 +26,7 @@ export const rollbackScene: ClaimScene<GridPicture> = {
   description: "1,000 servers in four waves of increasing size, above a chart of how many are down.",
   clock: { unit: "min" },
   from: 0,
-  until: 120,
+  until: 150,
   captions: {
     start: "A bad config has taken down every server.",
     "wave-1": "You find the cause and roll back **the first 1%**.",
@@ -37,7 +37,22 @@ export const rollbackScene: ClaimScene<GridPicture> = {
     start: "A bad config has taken down every server.",
     "wave-1": "You find the cause and **start to roll back**.",
   },
-  liveSpan: { until: 180 },
+  explanations: [
+    {
+      when: { rings: false },
+      title: "Every server is back two minutes after you find the cause.",
+      text: "The rollback skips the waves, so most of the outage is the {detectedAt} minutes that you spent looking.",
+    },
+    {
+      when: { wait: 0 },
+      title: "With no wait between waves, every server comes back together.",
+      text: "Most of the outage is now the {detectedAt} minutes that it took to find the cause.",
+    },
+    {
+      title: "The last 600 servers stay down through three waits.",
+      text: "You know the fix after {detectedAt} min, but most servers are in the last wave. Each minute between waves adds 2.5 minutes to the average outage.",
+    },
+  ],
   watch: {
     side: "control",
     title: "A rollback ends an outage.",

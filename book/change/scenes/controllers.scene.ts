@@ -4,10 +4,7 @@ export const staleCacheScene: ClaimScene<TimelinePicture> = {
   title: "A controller with a stale cache",
   setup: "Once a second, the controller counts the servers in its cache and creates the missing ones.",
   result: "{created:0} servers created, {wanted} wanted",
-  sliders: [
-    { parameter: "lag", label: "Cache lag", from: 1, to: 5, step: 1 },
-    { parameter: "wanted", label: "Servers wanted", from: 2, to: 20, step: 2 },
-  ],
+  sliders: [{ parameter: "lag", label: "Cache lag", from: 1, to: 5, step: 1 }],
   description: "Once a second, a controller counts the servers in its cache and creates the missing ones.",
   picture: {
     kind: "timeline",
@@ -39,6 +36,22 @@ export const staleCacheScene: ClaimScene<TimelinePicture> = {
     repeat: "**The cache still says 0,** so the controller asks again.",
     "caught-up": "**The first servers reach the cache.**",
   },
+  explanations: [
+    {
+      when: { lag: 1 },
+      title: "The cache catches up before the next pass.",
+      text: "The controller sees its own writes in time, so it only asks once. A test with a fast cache would never find a duplicate.",
+    },
+    {
+      when: { created: [0, "wanted"] },
+      title: "The API rejects the duplicates.",
+      text: "The controller asks {lag} times, but always for the same {wanted} names, so the lag no longer matters.",
+    },
+    {
+      title: "Every pass on a stale cache creates {wanted} more servers.",
+      text: "The cache says 0 for {lag} passes, and each pass makes up new names.",
+    },
+  ],
   watch: {
     parameters: { lag: 1 },
     seconds: 8,

@@ -4,7 +4,7 @@ export const lockQueueScene: ClaimScene<QueuePicture> = {
   title: "A 10 ms schema change meets a long report",
   setup:
     "The report holds a shared lock on the table for {report} s. Queries take shared locks too, but the change needs the table to itself.",
-  result: "{lost} queries fail",
+  result: "{lost query fails|queries fail} while the change waits",
   sliders: [
     { parameter: "report", label: "The report takes", from: 5, to: 30, step: 5 },
     {
@@ -52,6 +52,32 @@ export const lockQueueScene: ClaimScene<QueuePicture> = {
     "gave-up": "**The change gives up after 0.5 s** and will try again.",
     applied: "**The change gets the lock** and takes 10 ms.",
   },
+  explanations: [
+    {
+      when: { report: 5 },
+      title: "The report is over when the change arrives.",
+      text: "The change gets its lock at once and takes 10 ms, just as it would in staging.",
+    },
+    {
+      when: { lost: 0, givesUp: true },
+      title: "The change gives up before the queries do.",
+      text: "It blocks them for half a second at a time, and they can wait {queryTimeout} s.",
+    },
+    {
+      when: { lost: 0 },
+      title: "The queries outwait the report.",
+      text: "None fails, but the table still serves nobody until the report ends.",
+    },
+    {
+      when: { givesUp: true },
+      title: "The queries give up before the change does.",
+      text: "Each attempt blocks them for half a second, and they only wait {queryTimeout} s. A lock timeout has to be shorter than the query timeout.",
+    },
+    {
+      title: "Queries timed out until the report ended.",
+      text: "The change waits for the report, and every query waits for the change. Only those that arrive in the last {queryTimeout} s survive.",
+    },
+  ],
   watch: {
     from: 10_000,
     until: 14_900,
@@ -72,7 +98,6 @@ export const lockQueueScene: ClaimScene<QueuePicture> = {
       text: "After half a second, it leaves the queue and lets everyone through. It tries again five seconds later.",
       price: "Each attempt stalls queries for up to 0.5 s, and the change needs a retry loop.",
       still: 37_450,
-      picture: { chart: { shows: "time", from: 8_000, until: 46_000, step: 1_000, max: 1_500 } },
       captions: {
         "gave-up": "**The change gives up after 0.5 s,** and the queries behind it finish in time.",
         applied: "**The report is done, so this attempt gets the lock** and takes 10 ms.",

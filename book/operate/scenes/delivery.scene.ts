@@ -3,7 +3,7 @@ import type { ClaimScene, LogPicture } from "@fieldbook/lab/internal";
 export const batchScene: ClaimScene<LogPicture> = {
   title: "Changes ship in batches",
   setup: "The team finishes about {perDay} changes a day. One bad change sends its whole deployment back.",
-  result: "{failed:0}% of deployments are rolled back",
+  result: "Over all 2,000 changes, {failed:0}% of deployments are rolled back",
   sliders: [
     { parameter: "batch", label: "Changes per deployment", from: 1, to: 40, step: 1 },
     { parameter: "failPercent", label: "Bad changes", from: 0, to: 10, step: 1 },
@@ -40,6 +40,27 @@ export const batchScene: ClaimScene<LogPicture> = {
     deployed: "A deployment with no bad change **goes live**.",
     rollback: "A deployment with a bad change is **rolled back**.",
   },
+  explanations: [
+    {
+      when: { failed: 0 },
+      title: "Every deployment goes live.",
+      text: "With no bad changes, a larger batch only costs time. The average change takes {leadTime:unit} to go live.",
+    },
+    {
+      when: { batch: 1 },
+      title: "Each bad change fails alone.",
+      text: "No good change is rolled back with it, and there’s only one suspect. The average change is live in {leadTime:unit}.",
+    },
+    {
+      when: { failed: [50] },
+      title: "At least half of all deployments are rolled back.",
+      text: "All {batch} changes have to be good, and the odds multiply. Rollbacks are now routine, and each has {batch} suspects.",
+    },
+    {
+      title: "Most deployments go live, but a bad change takes its batch with it.",
+      text: "Each deployment has {batch} chances to include a bad change, so deployments fail more often than changes do.",
+    },
+  ],
   watch: {
     title: "Changes ship in batches.",
     text: "The team finishes about {perDay} changes a day and deploys them {batch} at a time. So far, every change is good.",

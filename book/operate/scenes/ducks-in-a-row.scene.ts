@@ -6,7 +6,7 @@ const downtime = { of: "downtime", label: "Service downtime" };
 export const dependenciesScene: ClaimScene<TimelinePicture> = {
   title: "Ninety days of outages",
   setup: "Each row is a dependency that’s up 99.9% of the time. The service is down whenever a hard dependency is.",
-  result: "Down for {hoursDown:unit} a month, over ten years",
+  result: "Downtime in these 90 days is #downtime",
   sliders: [
     { parameter: "dependencies", label: "Dependencies", from: 1, to: 20, step: 1 },
     { parameter: "soft", label: "With a fallback", from: 0, to: 20, step: 1, atMost: "dependencies" },
@@ -32,11 +32,27 @@ export const dependenciesScene: ClaimScene<TimelinePicture> = {
   captions: {
     start: "Each row is a dependency that’s up 99.9% of the time.",
     down: "**When any dependency is down, so is the service.**",
-    end: "Over ten years, the service averages **{hoursDown:unit} of downtime a month.**",
+    end: "The service had **#downtime of downtime** in these 90 days.",
   },
   liveCaptions: {
     down: "**A hard dependency goes down,** and so does the service.",
   },
+  explanations: [
+    {
+      when: { hoursDown: 0 },
+      title: "No outage reaches the service.",
+      text: "Every dependency has a fallback. They fail as often as before, so the service is degraded for {hoursDegraded:1} h a month instead.",
+    },
+    {
+      when: { hoursDown: [0, 1] },
+      title: "The service is as available as its one hard dependency.",
+      text: "At 99.9%, that’s about 43 minutes a month, which leaves nothing for the service’s own failures.",
+    },
+    {
+      title: "The service gets every hard dependency’s outages.",
+      text: "They rarely overlap, so each one without a fallback adds about 43 minutes a month. Over ten years, that averages {hoursDown:1} h a month.",
+    },
+  ],
   watch: {
     side: "control",
     seed: 20,
@@ -51,7 +67,7 @@ export const dependenciesScene: ClaimScene<TimelinePicture> = {
   why: {
     label: "20 hard dependencies",
     title: "Every row is nearly clean, but the outages add up.",
-    text: "They rarely overlap, so the service gets all of them: {hoursDown:unit} a month, instead of 43 minutes.",
+    text: "They rarely overlap, so the service gets all of them. Over ten years, that averages {hoursDown:unit} a month, instead of 43 minutes.",
   },
   fixes: [
     {

@@ -52,6 +52,22 @@ export const reconnectScene: ClaimScene<QueuePicture> = {
     full: "**The queue is full.** Other devices are rejected and retry.",
     wasted: "The cloud completes a handshake for **a device that has hung up**.",
   },
+  explanations: [
+    {
+      when: { back: ["devices"], wasted: 0 },
+      title: "Every handshake counts.",
+      text: "No device waits longer than its {timeoutSeconds} s timeout, so the cloud wastes nothing. The whole fleet is back in {secondsToAll:0} s.",
+    },
+    {
+      when: { back: ["devices"] },
+      title: "Some handshakes are wasted, but the fleet gets back.",
+      text: "The wait passed {timeoutSeconds} s for a while, but too few devices were left retrying to keep it there. The last one is back after {secondsToAll:0} s.",
+    },
+    {
+      title: "The cloud is busy with devices that have hung up.",
+      text: "The wait reaches the {timeoutSeconds} s timeout, and retries keep it there. A full queue has to take less time than devices will wait.",
+    },
+  ],
   watch: {
     side: "control",
     parameters: { devices: 100 },

@@ -4,10 +4,7 @@ export const loadTestScene: ClaimScene<TimelinePicture> = {
   title: "A load test meets a stall",
   setup: "The test is meant to send {rate} requests per second, and the service normally responds in 1 ms.",
   result: "The test reports a p99 of {p99:unit}",
-  sliders: [
-    { parameter: "stopSeconds", label: "The stall lasts", from: 1, to: 13, step: 1 },
-    { parameter: "rate", label: "Requests due", from: 20, to: 160, step: 20, unit: "/s" },
-  ],
+  sliders: [{ parameter: "stopSeconds", label: "The stall lasts", from: 1, to: 13, step: 1 }],
   description: "A load test sends requests to a service. Each line runs from a request to its response.",
   picture: {
     kind: "timeline",
@@ -24,7 +21,7 @@ export const loadTestScene: ClaimScene<TimelinePicture> = {
   },
   clock: { unit: "s" },
   from: 36,
-  until: 54,
+  until: 55,
   captions: {
     start: "One line is drawn for every 20 requests. The more it slants, the longer the request took.",
     stall: "**The service stalls.** The test waits for its one request and sends no more.",
@@ -35,7 +32,22 @@ export const loadTestScene: ClaimScene<TimelinePicture> = {
     stall: "**The service stalls.**",
     resume: "**The service resumes.**",
   },
-  liveSpan: { until: 57 },
+  explanations: [
+    {
+      when: { waits: true },
+      title: "The stall never shows up in the p99.",
+      text: "However long the stall lasts, the test has only one request in it. That’s one slow measurement among {requests:0}.",
+    },
+    {
+      when: { p99: [0, 500] },
+      title: "The p99 barely catches this stall.",
+      text: "It delays about 1% of the test’s requests, so the p99 lands on one that hardly waited. Look at the maximum too.",
+    },
+    {
+      title: "The p99 shows the stall.",
+      text: "The test keeps sending, so #slow requests are slow. The slowest 1% arrived in the stall’s first second and waited for nearly all of it.",
+    },
+  ],
   watch: {
     side: "control",
     parameters: { stopSeconds: 0 },

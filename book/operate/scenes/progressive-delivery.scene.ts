@@ -3,7 +3,7 @@ import type { ClaimScene, GridPicture } from "@fieldbook/lab/internal";
 export const wavesScene: ClaimScene<GridPicture> = {
   title: "A release goes out in three waves",
   setup: "One instance gets the new version, then four more, then the rest. The waves start two minutes apart.",
-  result: "{failed:0} requests fail",
+  result: "#total requests fail",
   sliders: [
     { parameter: "failing", label: "New version's error rate", from: 5, to: 50, step: 5 },
     { parameter: "noticed", label: "Engineers notice after", from: 1, to: 9, step: 1 },
@@ -27,7 +27,7 @@ export const wavesScene: ClaimScene<GridPicture> = {
   },
   description: "Twenty instances in three rollout waves, above a timeline of each wave’s version and errors.",
   clock: { unit: "s", show: "min", zero: 60 },
-  frequency: "The totals also count a request that’s still in flight when the run ends.",
+  stopsAt: "noticed",
   from: 60,
   until: 600,
   captions: {
@@ -35,7 +35,7 @@ export const wavesScene: ClaimScene<GridPicture> = {
     failure: "That instance starts failing {failing}% of its requests.",
     "wave-2": "Nothing checks the errors, so **the next wave starts anyway**.",
     "wave-3": "Now every instance has the bad version.",
-    end: "Engineers notice after {failed:0} requests have failed.",
+    end: "Engineers notice after #total requests have failed.",
   },
   liveCaptions: {
     start: "The new version goes to one instance.",
@@ -44,6 +44,27 @@ export const wavesScene: ClaimScene<GridPicture> = {
     "wave-3": "The last wave starts.",
     fail: "The gate sees the errors and **rolls back**.",
   },
+  explanations: [
+    {
+      when: { gate: true },
+      title: "The gate stops the release at the first wave.",
+      text: "It needs 50 requests to decide, and {failing}% is above its 2% threshold. It acts before any engineer has noticed.",
+    },
+    {
+      when: { noticed: [0, 2] },
+      title: "Engineers catch it in the first wave.",
+      text: "Only one instance in 20 served the bad version. That took someone watching within two minutes, and they’d have to do it for every release.",
+    },
+    {
+      when: { noticed: [0, 4] },
+      title: "Engineers catch it in the second wave.",
+      text: "The first wave was already failing, but the timer started the next one anyway. Five instances served the bad version.",
+    },
+    {
+      title: "The bad version reaches every instance.",
+      text: "The last wave starts after four minutes, and engineers notice after {noticed}. In between, {failing}% of all requests fail, just as they would without waves.",
+    },
+  ],
   watch: {
     title: "A release goes out in three waves.",
     text: "One instance gets the new version, then four more, then the rest. The waves start two minutes apart, on a timer.",

@@ -3,7 +3,7 @@ import type { ClaimScene, QueuePicture } from "@fieldbook/lab/internal";
 export const utilizationScene: ClaimScene<QueuePicture> = {
   title: "One server, with random arrivals",
   setup: "The server can handle 100 requests per second.",
-  result: "The average wait is {wait:1} times the work",
+  result: "Over the whole 200 s run, the average wait is {wait:1} times the work",
   sliders: [
     { parameter: "load", label: "Utilization", from: 30, to: 95, step: 5 },
     { parameter: "variation", label: "The work varies by", from: 0, to: 100, step: 25 },
@@ -38,6 +38,22 @@ export const utilizationScene: ClaimScene<QueuePicture> = {
     clump: "**A clump arrives faster than the server can work,** so a queue forms.",
     idle: "**The server catches up and goes idle.**",
   },
+  explanations: [
+    {
+      when: { wait: [0, 1.5] },
+      title: "Idle time erases most clumps.",
+      text: "Short queues form by chance, but the server usually clears one before the next arrives.",
+    },
+    {
+      when: { variation: [0, 50] },
+      title: "Steadier work shortens the wait, but can’t remove it.",
+      text: "Few requests get stuck behind a long one. Arrivals still come in clumps, so at best the wait halves.",
+    },
+    {
+      title: "One clump waits behind the last.",
+      text: "The server can only catch up in time that it would have spent idle. Each time you halve the idle time, the wait roughly doubles.",
+    },
+  ],
   watch: {
     parameters: { load: 50 },
     title: "At 50% utilization, idle time erases every clump.",

@@ -1,17 +1,18 @@
 import type { ClaimScene, GridPicture } from "@fieldbook/lab/internal";
 
 export const fanOutScene: ClaimScene<GridPicture> = {
-  title: "A page waits for 100 servers",
+  title: "A page calls {leaves} servers",
   setup: "It calls them all at once. A normal call takes 10 ms, and a slow one takes a second.",
-  result: "{slowShare:0}% of pages are slow",
+  result: "{slowShare:0}% of 1,000 pages are slow",
   sliders: [
     { parameter: "slowPercent", label: "Slow calls", from: 0, to: 10, step: 0.5 },
-    { parameter: "needed", label: "The page waits for", from: 90, to: 100, step: 1, unit: " responses" },
+    { parameter: "needed", label: "The page waits for", from: 90, to: 100, step: 1, unit: "%" },
+    { parameter: "leaves", label: "Servers per page", from: 10, to: 150, step: 10 },
   ],
   picture: {
     kind: "grid",
     heading: "Six pages. Each cell is a call to one server.",
-    groups: Array.from({ length: 6 }, (_, page) => ({ label: `Page ${page + 1}`, size: 100 })),
+    groups: Array.from({ length: 6 }, (_, page) => ({ label: `Page ${page + 1}` })),
     states: {
       unsent: { tone: "idle" },
       done: { tone: "ok", label: "took 10 ms" },
@@ -22,20 +23,53 @@ export const fanOutScene: ClaimScene<GridPicture> = {
     trailLabel: "Each page over time. Amber means it’s waiting.",
     contrast: ["**{slowPercent}%** of calls are slow.", "**{slowShare:0}%** of 1,000 pages are slow."],
   },
-  description: "Six pages that each call 100 servers, above a timeline of how long each page waits.",
+  description: "Six pages that each call many servers, above a timeline of how long each page waits.",
   clock: { unit: "ms" },
   from: 0,
   until: 1_120,
   seconds: 12,
   captions: {
-    start: "Each page calls 100 servers at once.",
+    start: "Each page calls {leaves} servers at once.",
     straggler: "Nearly every call is back, but **a page can’t finish without its last one**.",
     "slow-page": "A slow call finally returns. Its page took a full second.",
   },
   liveCaptions: {
-    start: "Each page calls 100 servers at once.",
+    start: "Each page calls {leaves} servers at once.",
     "fast-page": "A page has the responses it needs, so **it's done**.",
     "slow-page": "**A page took a full second.**",
+  },
+  explanations: [
+    {
+      when: { slowPercent: 0 },
+      title: "No call is slow, so no page is.",
+      text: "The calls run in parallel, so {leaves} of them take as long as one.",
+    },
+    {
+      when: { needed: [0, 99], slowShare: [0, 5] },
+      title: "Nearly every page finishes without its slow calls.",
+      text: "A page is only slow if it has more slow calls than it can skip. The price is that its results can be incomplete.",
+    },
+    {
+      when: { needed: [0, 99] },
+      title: "Some pages have more slow calls than they can skip.",
+      text: "Waiting for {needed}% of the responses only helps a page whose slow calls all fit in the rest.",
+    },
+    {
+      when: { slowShare: [50] },
+      title: "A slow call is the exception, but a slow page is the rule.",
+      text: "Each page has {leaves} chances to hit a slow call, and one is enough.",
+    },
+    {
+      title: "Most pages get lucky on every call.",
+      text: "That takes {leaves} fast calls out of {leaves}, so pages are still slow far more often than calls are.",
+    },
+  ],
+  goal: {
+    text: "With 1% of calls slow, find the fewest servers per page at which half of all pages are slow.",
+    parameter: "leaves",
+    when: { slowShare: [50] },
+    limit: 70,
+    done: "0.99⁷⁰ is about a half. At 70 servers, one server’s p99 is the page’s median.",
   },
   watch: {
     title: "A page waits for 100 servers.",

@@ -8,10 +8,37 @@ import { dependenciesScene } from "../scenes/ducks-in-a-row.scene.ts";
 const { picture, description, clock, from, until } = dependenciesScene;
 const dependencies = slider("dependencies", "Dependencies", [1, 20, 1]);
 const commonCause = slider("commonCause", "Downtime with a common cause", [0, 20, 2], "%");
-const result = "Over this run's ten years, the service is down for **{hoursDown:1} h a month.**";
+const result = "Downtime in these 90 days is **#downtime**. Over ten years, it averages {hoursDown:1} h a month.";
 const tally = [
   { of: "outages", label: "Service outages" },
   { of: "downtime", label: "Service downtime" },
+];
+
+const explanations: Step["explanations"] = [
+  {
+    when: { copies: 2, commonCause: 0 },
+    title: "Independent replicas almost never fail together.",
+    text: "One covers for the other.",
+  },
+  {
+    when: { copies: 2 },
+    title: "A common cause takes down both replicas.",
+    text: "The service gets that {commonCause}% of every dependency’s downtime, as if there were no second replica.",
+  },
+  {
+    when: { soft: 20 },
+    title: "No outage reaches the service.",
+    text: "The dependencies fail as often as before, but each has a fallback.",
+  },
+  {
+    when: { hoursDown: 0 },
+    title: "The only dependency is the perfect one.",
+    text: "Each one that you add brings its own outages.",
+  },
+  {
+    title: "The service gets every hard dependency’s outages.",
+    text: "They rarely overlap, so the downtime adds up.",
+  },
 ];
 
 /** The same lanes, closer together. */
@@ -42,6 +69,7 @@ const outages = (values: AnyValues): Omit<RecordedStep, "title" | "captions"> =>
   until,
   seconds: 12,
   result,
+  explanations,
 });
 
 export const steps: Readonly<Record<string, Step>> = {

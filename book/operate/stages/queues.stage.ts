@@ -1,7 +1,10 @@
+import { fitParameters } from "@fieldbook/lab";
 import type { Guess } from "../../guess.ts";
 import { keepRunning, queueStep, warmUp } from "../../queue-step.ts";
 import { slider } from "../../stage.ts";
 import type { QueueValues, Step } from "../../stage.ts";
+import { utilizationKnee } from "../scenarios/queueing.scenario.ts";
+import { utilizationScene } from "../scenes/queues.scene.ts";
 
 const result = "In the second half of this run, the average wait is **{wait:1} ms**.";
 const load = slider("load", "Requests", [30, 95, 5], "/s");
@@ -18,6 +21,17 @@ const oneServer = (values: Partial<QueueValues>, span = 10_000, room = 40) => ({
   }),
   seconds: 24,
   result,
+  explanations: [
+    {
+      when: { wait: [0, 10] },
+      title: "Idle time erases most clumps.",
+      text: "The server usually clears one before the next arrives.",
+    },
+    {
+      title: "One clump waits behind the last.",
+      text: "Even with identical requests, the server needs idle time to catch up in.",
+    },
+  ],
 });
 
 /** A pool of servers that each handle 100 requests per second, in slow motion. */
@@ -32,6 +46,17 @@ const pool = (workers: number, values: Partial<QueueValues>) => ({
   }),
   seconds: 24,
   result,
+  explanations: [
+    {
+      when: { wait: [0, 1] },
+      title: "A server is usually free.",
+      text: "A request only waits while all {workers} are busy at once.",
+    },
+    {
+      title: "All {workers} servers are often busy at once.",
+      text: "A shared queue lets you run closer to capacity, but clumps still need spare servers.",
+    },
+  ],
 });
 
 /** Servers that each handle ten requests per second. */
@@ -52,6 +77,17 @@ export const steps: Readonly<Record<string, Step>> = {
   },
   "ninety-percent": {
     ...oneServer({ load: 90 }),
+    // The goal needs a long run, because ten seconds of waits are too noisy.
+    experiment: utilizationKnee,
+    values: fitParameters(utilizationKnee.parameters, { load: 90, seconds: 200 }),
+    result: "Over the whole 200 s run, the average wait is **{wait:1} times the work**.",
+    explanations: utilizationScene.explanations,
+    goal: {
+      text: "Find the load at which the average wait is closest to three times the work.",
+      parameter: "load",
+      when: { wait: [2.6, 3.4] },
+      done: "At 75%, the server is busy three times as long as it’s idle, and the wait follows that ratio.",
+    },
     title: "The same server, at 90%",
     sliders: [load],
     isPrinted: true,
@@ -80,6 +116,7 @@ export const steps: Readonly<Record<string, Step>> = {
         },
       ],
       done: "**A short wait takes capacity that you don't use.** The stripes under the chart are what you paid for.",
+      invitation: "I overloaded this server and got its wait back under 20 ms. Can you?",
     },
   },
   "uniform-work": {

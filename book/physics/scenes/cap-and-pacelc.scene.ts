@@ -4,7 +4,7 @@ export const addressPoolScene: ClaimScene<AddressesPicture> = {
   title: "Two servers hand out addresses during a partition",
   setup:
     "Each new phone gets a random address that its server believes is free. The pool is sized for {perSide} phones on each side, and the strip in each server is its own record of the whole pool.",
-  result: "{doubles:0} addresses are assigned twice",
+  result: "{doubles:0 address is|addresses are} assigned twice",
   sliders: [
     { parameter: "devices", label: "Phones on each side", from: 1, to: 60, step: 1, sets: "phones" },
     { parameter: "perSide", label: "Addresses for each side", from: 10, to: 50, step: 5, sets: "pool", scale: 2 },
@@ -25,6 +25,32 @@ export const addressPoolScene: ClaimScene<AddressesPicture> = {
     duplicate: "One server picks an address that **the other has already assigned**.",
   },
   liveSpan: { until: 62 },
+  explanations: [
+    {
+      when: { shares: true, refused: 0 },
+      title: "Neither server needs to hear from the other.",
+      text: "Each has {perSide} addresses of its own, which is enough for its phones.",
+    },
+    {
+      when: { shares: true },
+      title: "No address is shared, but phones are turned away.",
+      text: "Each server stops when its {perSide} addresses are gone. It can’t borrow from a server that it can’t reach.",
+    },
+    {
+      when: { doubles: 0 },
+      title: "The two servers happen to pick different addresses.",
+      text: "That’s luck. Neither can see the other’s picks, so nothing prevents a conflict.",
+    },
+    {
+      when: { refused: [1] },
+      title: "Both servers hand out the entire pool.",
+      text: "Every address is assigned twice, and the remaining phones get none.",
+    },
+    {
+      title: "An address that looks free may be taken.",
+      text: "Neither server sees the other’s picks. The more of the pool they use, the more likely each pick is a conflict.",
+    },
+  ],
   watch: {
     title: "Two servers hand out addresses.",
     text: "Each new phone gets a random address that its server believes is free. The servers can’t reach each other, so each knows only its own picks.",

@@ -39,6 +39,32 @@ export const quorumReadScene: ClaimScene<ClusterPicture> = {
     "first-read": "**The first read returns.**",
     "stale-read": "A later read **gets an older value**.",
   },
+  explanations: [
+    {
+      when: { staleReads: [1] },
+      title: "A read misses a write that has already completed.",
+      text: "The write waited for {write} of three replicas and the read for {read}, so they didn’t have to share one.",
+    },
+    {
+      when: { "#first-read": "v1", "#later-read": "v0" },
+      title: "A later read returns an older value.",
+      text: "The write is still in flight. The first read heard from a replica that had it, and the next one didn’t.",
+    },
+    {
+      when: { read: 3 },
+      title: "No read goes back in time.",
+      text: "Each read hears from every replica, so it finds anything that an earlier read found. It also waits for the slowest one.",
+    },
+    {
+      when: { readRepair: true, read: 2, write: [2] },
+      title: "Each read passes on what it found.",
+      text: "It writes the value back before it returns, so the next majority includes a replica that has it.",
+    },
+    {
+      title: "This run’s reads happen to be in order.",
+      text: "One run doesn’t show whether the settings are safe. With other delays, each read would hear from other replicas.",
+    },
+  ],
   watch: {
     seed: 44,
     parameters: { ...shortRun, clients: 1 },

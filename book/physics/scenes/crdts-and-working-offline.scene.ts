@@ -33,6 +33,22 @@ export const tombstoneScene: ClaimScene<MergePicture> = {
     present: "Its peer has no record of the delete, so **the old network looks new**.",
     deleted: "Its peer has a tombstone, so **the delete wins**.",
   },
+  explanations: [
+    {
+      when: { onAir: [1] },
+      title: "The deleted network comes back.",
+      text: "The tombstones expired after {kept day|days}, before the access point synced. Its peers can’t tell a deleted network from a new one.",
+    },
+    {
+      when: { away: ["kept"], startsEmpty: true },
+      title: "The access point starts over, so it has nothing to spread.",
+      text: "It was gone long enough for the tombstones to expire, so it discards its list and copies a peer’s.",
+    },
+    {
+      title: "The delete wins.",
+      text: "The access point is back after {away day|days}, and tombstones last {kept}. Its peers still remember the delete.",
+    },
+  ],
   watch: {
     title: "A tombstone remembers a delete.",
     text: "Access points sync their network lists with a random peer every hour. One that missed a delete learns about it from a peer’s tombstone.",

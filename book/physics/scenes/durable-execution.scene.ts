@@ -48,6 +48,27 @@ export const journalScene: ClaimScene<LogPicture> = {
     replay: "A replacement replays the journal and skips the recorded steps.",
     retry: "The replacement **runs the unrecorded step again**.",
   },
+  explanations: [
+    {
+      when: { lost: 0 },
+      title: "No worker crashes, so no step runs twice.",
+      text: "A test without crashes passes with or without an idempotency key.",
+    },
+    {
+      when: { twice: 0 },
+      title: "The provider recognizes every repeated charge.",
+      text: "Unrecorded steps still run again, but the key comes back within the 24 hours that the provider remembers it.",
+    },
+    {
+      when: { key: true },
+      title: "The provider has forgotten the key.",
+      text: "It keeps keys for 24 hours, and each retry takes another {retryAfter}. A retry that comes too late looks like a new charge.",
+    },
+    {
+      title: "Every unrecorded charge runs again.",
+      text: "The journal can’t tell it from one that never ran, so about {lost}% of orders are charged twice.",
+    },
+  ],
   watch: {
     title: "A journal records each finished step.",
     text: "If the worker crashes, another one can read the journal and continue from the first missing step.",

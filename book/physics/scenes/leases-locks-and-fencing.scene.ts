@@ -4,11 +4,8 @@ export const lateWriteScene: ClaimScene<TimelinePicture> = {
   title: "A write outlives its lease",
   setup:
     "Two workers each take the lock, read a counter, add one, and write. Only one holds the lock at a time, for {term} ms at most.",
-  result: "{lostIncrements:0 increment is|increments are} lost in the whole run",
-  sliders: [
-    { parameter: "term", label: "The lease lasts", from: 60, to: 480, step: 20 },
-    { parameter: "patience", label: "A worker retries after", from: 40, to: 400, step: 20 },
-  ],
+  result: "The counter is #counter, with #acknowledged acknowledged",
+  sliders: [{ parameter: "term", label: "The lease lasts", from: 60, to: 480, step: 20 }],
   description: "Two workers take turns holding a lock, and each reads and writes a counter in storage.",
   picture: {
     kind: "timeline",
@@ -46,6 +43,22 @@ export const lateWriteScene: ClaimScene<TimelinePicture> = {
     rejected: "**Storage rejects a write** with an old token.",
     wait: "**A worker asks for the lock and has to wait.**",
   },
+  explanations: [
+    {
+      when: { "#counter": ["#acknowledged"], mistake: "none" },
+      title: "No acknowledged increment is lost.",
+      text: "Storage rejects a write if it has seen a newer token, so safety doesn’t depend on how long the lease lasts.",
+    },
+    {
+      when: { "#counter": ["#acknowledged"] },
+      title: "This lease is long enough for this delay.",
+      text: "A’s write lands before B has written anything. A longer delay would still get through, because storage can’t see the lock.",
+    },
+    {
+      title: "A’s late write erases B’s work.",
+      text: "The {term} ms lease ended while the write was in flight. The lock controls who sends a write, not when it arrives.",
+    },
+  ],
   watch: {
     seed: 22_214,
     title: "Take the lock, read, add one, write.",

@@ -42,6 +42,32 @@ export const poisonMessageScene: ClaimScene<LogPicture> = {
     crash: "**The bad record crashes a consumer.**",
     skipped: "The record is **dead-lettered**, and partition 0 moves again.",
   },
+  explanations: [
+    {
+      when: { tries: [1] },
+      title: "The offset moves past the bad record.",
+      text: "It’s dead-lettered after {tries} crashes, so the delays only change how soon the consumers catch up.",
+    },
+    {
+      when: { pause: [0, "noticed"], done: [70] },
+      title: "The crashed consumer is back before the group notices.",
+      text: "It keeps partition 0 and crashes again, so the other consumers are spared. But the bad record still blocks its partition.",
+    },
+    {
+      when: { done: [25], noticed: [50] },
+      title: "Slow detection keeps the bad record from spreading as fast.",
+      text: "Partition 0 stays with a dead consumer for up to {noticed} s, and the others can work until it’s reassigned. Failover is what spreads this failure.",
+    },
+    {
+      when: { done: [25] },
+      title: "Consumers restart soon enough to get some work done.",
+      text: "The bad record keeps crashing them, but each is back in about {pause} s at most. Partition 0 never moves.",
+    },
+    {
+      title: "The bad record crashes consumers faster than they restart.",
+      text: "It’s handed on {noticed} s after each crash, and a restart takes up to {pause} s. The healthy partitions rarely have a live consumer.",
+    },
+  ],
   watch: {
     title: "Consumers share a topic’s partitions.",
     text: "Records arrive on the right. Each consumer reads its partitions in order and moves a cursor, the offset, past each record it finishes.",

@@ -39,6 +39,27 @@ export const failoverScene: ClaimScene<TimelinePicture> = {
     takeover: "**The other sites promote the west.**",
     heal: "**The partition heals.**",
   },
+  explanations: [
+    {
+      when: { binds: true, lost: [1] },
+      title: "The link heals during the failover, and writes are lost anyway.",
+      text: "The third site voted for the west, but still accepted the east’s waiting writes. A consensus protocol closes this gap: a voter rejects the old primary from then on.",
+    },
+    {
+      when: { binds: true },
+      title: "No acknowledged write is lost.",
+      text: "The east can’t acknowledge a write until a second site has it. The failover timeout now only decides how long users get errors.",
+    },
+    {
+      when: { lost: 0 },
+      title: "The partition heals without a failover.",
+      text: "There’s only ever one primary, so its writes survive. The west’s users can’t write until the link is back.",
+    },
+    {
+      title: "The failover erases the east’s writes.",
+      text: "The west took over after {patience} s, but the east kept acknowledging writes for all {cut} s. Failing over sooner doesn’t save any of them.",
+    },
+  ],
   watch: {
     parameters: { cut: 6 },
     until: 10,

@@ -3,7 +3,7 @@ import type { ClaimScene, TimelinePicture } from "@fieldbook/lab/internal";
 export const commitRaceScene: ClaimScene<TimelinePicture> = {
   title: "Two jobs commit at once",
   setup: "A job commits by creating the next manifest. If another job got there first, it builds on that one.",
-  result: "{lost:0 commit is|commits are} lost in a week",
+  result: "The table has #stored of these 2 commits. In a week, {lost:0 is|are} lost",
   sliders: [
     { parameter: "roundTrip", label: "Round trip", from: 20, to: 240, step: 20 },
     { parameter: "spread", label: "Jobs finish within", from: 1000, to: 6000, step: 500 },
@@ -28,7 +28,7 @@ export const commitRaceScene: ClaimScene<TimelinePicture> = {
   seed: 16,
   frequency: "The jobs collide in about one hour out of five.",
   from: -120,
-  until: 1_080,
+  until: 1_250,
   captions: {
     start: "Both jobs have uploaded their files, and want to commit manifest 8.",
     "A-free": "A checks, and manifest 8 doesn’t exist.",
@@ -43,6 +43,22 @@ export const commitRaceScene: ClaimScene<TimelinePicture> = {
     overwrite: "**One put replaces the other,** and both jobs get a 200.",
     rejected: "**The store rejects a put,** because the name exists now.",
   },
+  explanations: [
+    {
+      when: { commit: "conditional" },
+      title: "Only one put can create a name.",
+      text: "The store checks and writes in one step, so no timing can lose a commit.",
+    },
+    {
+      when: { "#stored": 1 },
+      title: "Both jobs saw a free name, so one commit is overwritten.",
+      text: "A’s put landed in the {roundTrip} ms between B’s last check and its put.",
+    },
+    {
+      title: "These two jobs miss each other.",
+      text: "B’s check came after A’s put. There’s still a {roundTrip} ms gap after every check, so a collision is only less likely.",
+    },
+  ],
   watch: {
     seed: 15,
     title: "Check that the name is free, then put.",

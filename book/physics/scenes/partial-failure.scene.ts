@@ -3,7 +3,7 @@ import type { ClaimScene, BalancerPicture } from "@fieldbook/lab/internal";
 export const brokenServerScene: ClaimScene<BalancerPicture> = {
   title: "One of ten servers starts failing fast",
   setup: "Every dot is a request. It stays in a healthy server's row for about 100 ms.",
-  result: "{failed:0}% of requests fail",
+  result: "#failed% of the last {rate} requests fail",
   sliders: [
     { parameter: "answers", label: "An error takes", from: 2, to: 200, step: 2 },
     { parameter: "rate", label: "Requests", from: 20, to: 800, step: 20, unit: "/s", sets: "sample" },
@@ -21,6 +21,33 @@ export const brokenServerScene: ClaimScene<BalancerPicture> = {
   },
   liveCaptions: {
     broken: "**Server 1 breaks.** It returns each error in {answers} ms.",
+  },
+  explanations: [
+    {
+      when: { balance: "round-robin" },
+      title: "The broken server only gets its turn.",
+      text: "Round robin ignores the rows, so about one request in ten fails, however quickly the errors come back.",
+    },
+    {
+      when: { answers: [80] },
+      title: "Slow errors make the broken server look busy.",
+      text: "An error takes {answers} ms and a real response takes 100, so failing earns it little or no extra traffic.",
+    },
+    {
+      when: { "#failed": [0, 19], rate: [0, 100] },
+      title: "At low load, the broken server hardly stands out.",
+      text: "Healthy servers are often idle too, so it only ties for the shortest row. That’s why you won’t see this in staging.",
+    },
+    {
+      title: "The broken server gets more than its share.",
+      text: "It’s free again after {answers} ms, while a healthy server takes 100. The load balancer mistakes that for spare capacity.",
+    },
+  ],
+  goal: {
+    text: "Slow the errors down just enough to halve the damage, so that 28% to 35% of requests fail.",
+    parameter: "answers",
+    when: { "#failed": [28, 35] },
+    done: "Errors have to be about ten times slower to halve the damage. The server only drops to its fair share when failing takes as long as working.",
   },
   watch: {
     from: 4_000,

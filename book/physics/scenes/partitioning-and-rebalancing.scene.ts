@@ -3,7 +3,7 @@ import type { ClaimScene, MovesPicture } from "@fieldbook/lab/internal";
 export const rebalancingScene: ClaimScene<MovesPicture> = {
   title: "Adding {added server|servers}",
   setup: "A hash of each customer’s ID picks the server that holds its data. The dots are 70 of the 10,000 customers.",
-  result: "{moved:0} of 10,000 customers move",
+  result: "#moved of these 70 customers move, and {moved:0} of all 10,000",
   sliders: [
     { parameter: "servers", label: "Servers to start with", from: 2, to: 14, sets: "servers" },
     { parameter: "added", label: "Servers to add", from: 1, to: 5, sets: "added" },
@@ -23,7 +23,22 @@ export const rebalancingScene: ClaimScene<MovesPicture> = {
     needless: "A different divisor gives a different remainder, so **this customer moves between two old servers**.",
     end: "Only the blue moves fill the new server. The amber ones achieve nothing.",
   },
-  liveCaptions: { end: "Only the blue moves put data on a new server." },
+  explanations: [
+    {
+      when: { place: "ring" },
+      title: "Customers only move to a new server.",
+      text: "The old servers’ points stay where they are on the ring, so nobody moves between them.",
+    },
+    {
+      when: { "#needless": 0 },
+      title: "Nobody moves between old servers.",
+      text: "The new server count is a multiple of the old one, so each remainder either stays the same or points to a new server.",
+    },
+    {
+      title: "The amber moves achieve nothing.",
+      text: "A new divisor gives most hashes a new remainder, so #needless of these customers move from one old server to another.",
+    },
+  ],
   watch: {
     title: "A hash picks each customer’s server.",
     text: "Divide the hash of the customer’s ID by {servers}, and the remainder is the server. That spreads customers about evenly.",

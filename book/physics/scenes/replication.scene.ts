@@ -4,7 +4,7 @@ export const lastMinuteScene: ClaimScene<LogPicture> = {
   title: "The standby goes quiet, and then the primary dies",
   setup:
     "Clients write 100 times per second. The primary sends each write to the standby and waits before it responds.",
-  result: "{lost:0} acknowledged writes are lost, and {refused:0} time out",
+  result: "{lost:0 acknowledged write is|acknowledged writes are} lost, and {refused:0 times|time} out",
   sliders: [
     { parameter: "away", label: "Standby unreachable for", from: 0, to: 60, step: 5 },
     { parameter: "patience", label: "The primary waits up to", from: 5, to: 60, step: 5, onlyIf: { waits: "a-while" } },
@@ -47,6 +47,22 @@ export const lastMinuteScene: ClaimScene<LogPicture> = {
     crash: "The primary dies.",
     promoted: "**The standby takes over.**",
   },
+  explanations: [
+    {
+      when: { lost: [1] },
+      title: "The standby takes over without the latest writes.",
+      text: "The primary stopped waiting after {patience} s and acknowledged writes that only it had. Clients couldn’t tell until it died.",
+    },
+    {
+      when: { refused: [0, 10] },
+      title: "A standby has every acknowledged write.",
+      text: "It was reachable until the end, so only writes in flight during the crash time out.",
+    },
+    {
+      title: "Nothing acknowledged is lost, but writes stopped.",
+      text: "The primary was still waiting for a standby when it died, so clients got timeouts for {away} s instead of false acknowledgments.",
+    },
+  ],
   watch: {
     title: "A write is acknowledged once the standby has it.",
     text: "The primary sends each write to the standby and waits before it responds. All three rows grow together.",
@@ -75,7 +91,7 @@ export const lastMinuteScene: ClaimScene<LogPicture> = {
       label: "Never continue alone",
       title: "No standby, no acknowledgment.",
       text: "Each write waits for either of two standbys. Both are behind the failed switch, so no write is acknowledged.",
-      price: "{refused:0} writes time out. You’ve traded data loss for an outage.",
+      price: "Writes time out whenever no standby is reachable. You’ve traded data loss for an outage.",
       captions: { promoted: "The standby takes over. **No client was told its write was safe.**" },
     },
     {

@@ -3,11 +3,8 @@ import type { ClaimScene, TimelinePicture } from "@fieldbook/lab/internal";
 export const fastClockScene: ClaimScene<TimelinePicture> = {
   title: "The latest timestamp wins",
   setup: "Each server stamps its writes, and the database keeps the one with the latest timestamp.",
-  result: "{lost:0}% of later writes are lost",
-  sliders: [
-    { parameter: "ahead", label: "Server 1's clock is ahead by", from: 0, to: 75, step: 5 },
-    { parameter: "every", label: "Later writes come every", from: 5, to: 8, step: 1 },
-  ],
+  result: "The database loses #lost of #acknowledged later writes",
+  sliders: [{ parameter: "ahead", label: "Server 1's clock is ahead by", from: 0, to: 75, step: 5 }],
   description: "Servers write one setting to a database, which keeps the write with the latest timestamp.",
   picture: {
     kind: "timeline",
@@ -37,7 +34,27 @@ export const fastClockScene: ClaimScene<TimelinePicture> = {
     lost: "**A newer write has an older timestamp.** The database acknowledges it and keeps the old value.",
     kept: "**A write with a later timestamp** replaces the stored one.",
   },
-  liveSpan: { until: 98_000 },
+  explanations: [
+    {
+      when: { ahead: 0 },
+      title: "The clocks agree, so the newest write wins.",
+      text: "Timestamp order matches the order in which the writes happened.",
+    },
+    {
+      when: { lost: 0 },
+      title: "Each timestamp is later than any seen before.",
+      text: "The other servers count up from server 1’s timestamp until their own clocks pass it.",
+    },
+    {
+      when: { lost: 100 },
+      title: "One write from the future beats them all.",
+      text: "Every later write comes before the real time reaches {ahead} s, so it looks older than the stored one.",
+    },
+    {
+      title: "Writes are lost until the real time catches up.",
+      text: "For {ahead} s, every new write looks older than the stored one. Then the problem goes away, without a single error.",
+    },
+  ],
   watch: {
     parameters: { ahead: 0 },
     title: "The latest timestamp wins.",

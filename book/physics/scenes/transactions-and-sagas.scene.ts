@@ -31,7 +31,7 @@ export const withdrawalScene: ClaimScene<TimelinePicture> = {
   seed: 119,
   frequency: "93 of seeds 1 to 100 overdraw the account. The average payout is 470.",
   from: -2,
-  until: 30,
+  until: 42,
   captions: {
     start: "Each row is a request to withdraw 100. A bar runs from its read to its write.",
     "second-read": "**A second request reads 100,** because the first hasn’t written yet.",
@@ -42,7 +42,22 @@ export const withdrawalScene: ClaimScene<TimelinePicture> = {
     "second-read": "**A second request reads 100,** because the first hasn’t written yet.",
     write: "**The first write lands.**",
   },
-  liveSpan: { until: 42 },
+  explanations: [
+    {
+      when: { conditional: true },
+      title: "The account pays once, whatever the timing.",
+      text: "The check and the write are one step, so there’s no gap for another request to read in.",
+    },
+    {
+      when: { paid: 100 },
+      title: "The first write happens to land before the second read.",
+      text: "The gap is still there, but no request arrived in it. That’s how this bug passes its tests.",
+    },
+    {
+      title: "Every request that reads in the gap gets paid.",
+      text: "They all see 100 until the first write lands. A slower database or a tighter burst puts more of them in the gap.",
+    },
+  ],
   watch: {
     parameters: { within: 200 },
     seed: 19,

@@ -3,7 +3,7 @@ import type { ClaimScene, QueuePicture } from "@fieldbook/lab/internal";
 export const stampedeScene: ClaimScene<QueuePicture> = {
   title: "A popular page expires",
   setup: "The database has eight CPUs, and can rebuild the page in 400 ms if it has one to spare.",
-  result: "{answered:0}% of requests are served",
+  result: "After 12 s, #served% of requests are served in time",
   sliders: [
     { parameter: "connections", label: "Database connections", from: 5, to: 100, step: 5, sets: "workers" },
     { parameter: "readers", label: "Requests", from: 20, to: 200, step: 20, unit: "/s" },
@@ -40,6 +40,34 @@ export const stampedeScene: ClaimScene<QueuePicture> = {
     start: "**The page expires.**",
     discarded: "**A query finishes, but its client has left,** so nothing is cached.",
     cached: "**A query finishes in time and fills the cache.**",
+  },
+  explanations: [
+    {
+      when: { together: true },
+      title: "One query rebuilds the page for everyone.",
+      text: "Only the first miss reaches the database, so neither the traffic nor the number of connections matters.",
+    },
+    {
+      when: { "#served": [0, 50] },
+      title: "No query finishes in time, so the cache stays empty.",
+      text: "Once more than 40 queries share eight CPUs, each takes over 2 s. Its client leaves, and another miss takes its place.",
+    },
+    {
+      when: { connections: [0, 40] },
+      title: "The connection limit lets a query finish in time.",
+      text: "At most {connections} queries share the eight CPUs, so the first is done within 2 s and fills the cache.",
+    },
+    {
+      title: "The first query finishes before the crowd builds up.",
+      text: "At {readers} requests per second, it gets enough of a head start to fill the cache. More traffic would take that away.",
+    },
+  ],
+  goal: {
+    text: "Keep 100 connections, and find the most traffic at which the page gets back into the cache.",
+    parameter: "readers",
+    when: { "#served": [95] },
+    limit: 40,
+    done: "At 40 per second, the first query finishes in time. At 60, none does. There’s no gradual decline to warn you.",
   },
   watch: {
     parameters: { together: true },

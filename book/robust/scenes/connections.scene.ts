@@ -4,7 +4,7 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
   title: "A server shuts down during a deployment",
   setup:
     "The deployment sends SIGTERM to a server and removes it from the load balancer, which takes {lag} s to notice.",
-  result: "{failed:0} requests fail over 20 servers",
+  result: "This server refuses #refused requests, and all 20 refuse {failed:0}",
   sliders: [
     { parameter: "lag", label: "Load balancer's lag", from: 0, to: 3, step: 1 },
     { parameter: "delay", label: "Keep serving for", from: 0, to: 5, step: 1 },
@@ -18,7 +18,7 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
       { id: "server", label: "Server", y: 176, shape: "values" },
       { id: "signal", y: 214 },
     ],
-    shades: { gap: "Closed, but the balancer doesn’t know for {lag} s|Balancer doesn’t know yet" },
+    shades: { gap: "Closed, but the balancer doesn’t know yet|Balancer doesn’t know yet" },
     tally: [
       { of: "accepted", label: "Accepted" },
       { of: "refused", label: "Refused by this server" },
@@ -26,7 +26,7 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
   },
   clock: { unit: "s", zero: 3 },
   from: 1.8,
-  until: 6,
+  until: 8.5,
   captions: {
     start: "Each line is a request. This server gets 50 per second.",
     sigterm: "**SIGTERM: the server closes its port.** It finishes the requests it has, but new ones keep coming.",
@@ -36,6 +36,30 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
     start: "Each line is a request. This server gets 50 per second.",
     sigterm: "**The server gets SIGTERM.**",
     removed: "**The load balancer stops sending.**",
+  },
+  explanations: [
+    {
+      when: { lag: 0 },
+      title: "The traffic stops as soon as SIGTERM arrives.",
+      text: "With no lag, there’s nothing to wait for. Real load balancers take time to notice.",
+    },
+    {
+      when: { failed: 0 },
+      title: "The port stays open until the traffic stops.",
+      text: "The server keeps serving for {delay} s, which covers the load balancer’s {lag} s lag.",
+    },
+    {
+      title: "The port closes before the traffic stops.",
+      text: "The server closes after {delay} s, and the load balancer keeps sending for {lag}. Each second of that gap fails about 50 requests per server.",
+    },
+  ],
+  goal: {
+    text: "Raise the load balancer’s lag to 3 s. Then find the shortest time to keep serving that fails no requests.",
+    parameter: "delay",
+    given: { lag: 3 },
+    when: { failed: 0 },
+    limit: 3,
+    done: "The delay has to cover the lag, however short the requests are. A real lag varies, so leave a margin.",
   },
   watch: {
     parameters: { lag: 0 },
@@ -47,7 +71,7 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
   why: {
     label: "Close immediately",
     title: "The port closes before the traffic stops.",
-    text: "For {lag} s, the load balancer keeps sending requests to a closed port. Over 20 servers, {failed:0} requests fail.",
+    text: "For {lag} s, the load balancer keeps sending requests to a closed port.",
   },
   fixes: [
     {
@@ -56,7 +80,6 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
       title: "The server outlasts the load balancer’s lag.",
       text: "After SIGTERM, it keeps accepting requests for {delay} s. By the time it closes the port, nothing is arriving.",
       price: "Each server takes {delay} s longer to replace, and the delay has to exceed the longest lag.",
-      until: 9,
       captions: {
         sigterm: "**SIGTERM: the server keeps its port open.**",
         removed: "**The load balancer stops sending,** and the port can close safely.",

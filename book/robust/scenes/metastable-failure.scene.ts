@@ -3,7 +3,7 @@ import type { ClaimScene, QueuePicture } from "@fieldbook/lab/internal";
 export const retryStormScene: ClaimScene<QueuePicture> = {
   title: "The workers slow down for a few seconds",
   setup: "Every dot is a request. Its client waits one second for a response, and then retries.",
-  result: "{goodput:0} of {offered} requests per second succeed in the last minute",
+  result: "At 60 s, #served% of attempts succeed in time",
   sliders: [
     { parameter: "offered", label: "Users send", from: 10, to: 100, step: 5, unit: "/s" },
     { parameter: "dipSeconds", label: "The dip lasts", from: 1, to: 20, step: 1 },
@@ -23,13 +23,13 @@ export const retryStormScene: ClaimScene<QueuePicture> = {
       impaired: "Slowed",
       comparison: "Wait: #. Clients leave after **1 s**.",
     },
-    chart: { shows: "arrivals", from: 14_000, until: 45_000, step: 1_000, max: 400 },
+    chart: { shows: "arrivals", from: 14_000, until: 80_000, step: 2_000, max: 400 },
   },
   description: "Requests wait in a queue for ten workers. Clients that time out send retries into the same queue.",
   clock: { unit: "ms", show: "s", zero: 20_000 },
   from: 19_000,
-  until: 45_000,
-  seconds: 24,
+  until: 80_000,
+  seconds: 30,
   captions: {
     start: "The workers keep up, so every client is still there for its response.",
     danger: "**The workers slow to {dipCapacity} per second.** {offered} arrive, so the queue grows.",
@@ -43,6 +43,32 @@ export const retryStormScene: ClaimScene<QueuePicture> = {
     "first-timeout": "**A wait passes 1 s,** so its client gives up.",
     restored: "**The workers are back to {capacity} per second.**",
   },
+  explanations: [
+    {
+      when: { offered: [95], secondsToRecover: [0, 109] },
+      title: "It gets past the dip, but has almost no capacity to spare.",
+      text: "At {offered} requests per second, even a chance burst builds a queue that’s slow to drain, so requests can keep failing.",
+    },
+    {
+      when: { secondsToRecover: [0, 1] },
+      title: "The service is healthy as soon as the dip ends.",
+      text: "The dip leaves too little backlog to keep clients waiting past their timeout, so the loop can’t hold.",
+    },
+    {
+      when: { secondsToRecover: [0, 109] },
+      title: "It recovers {secondsToRecover} s after the dip ends.",
+      text: "Fewer attempts arrive than the workers can serve, and the difference drains the abandoned requests. The less there is to spare, the longer that takes.",
+    },
+    {
+      when: { retries: 0 },
+      title: "The backlog outlasts the dip, even without retries.",
+      text: "At {offered} requests per second, the workers have little or no capacity left to drain the queue.",
+    },
+    {
+      title: "The outage outlasts the dip by more than 100 s.",
+      text: "Users send {offered} requests per second, and each arrives {amplification:1} times. That leaves little or no capacity to drain the queue.",
+    },
+  ],
   watch: {
     from: 14_000,
     until: 19_500,
@@ -61,14 +87,11 @@ export const retryStormScene: ClaimScene<QueuePicture> = {
   fixes: [
     {
       side: "control",
-      until: 80_000,
-      seconds: 20,
       label: "10% retry budget",
       result: "recovers in 34 s",
       title: "Send less, and the queue drains.",
       text: "One retry per ten requests makes 88 attempts per second, and the workers can serve {capacity}.",
       price: "The workers still have to clear every abandoned request first.",
-      picture: { chart: { shows: "arrivals", from: 14_000, until: 80_000, step: 2_000, max: 400 } },
       captions: {
         "first-timeout": "**Clients give up, but the budget soon runs out.** Only one request in ten is retried.",
         restored: "**The workers are back to {capacity} per second,** and fewer than that arrive. The queue shrinks.",

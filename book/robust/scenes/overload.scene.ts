@@ -4,7 +4,7 @@ export const loginsScene: ClaimScene<QueuePicture> = {
   title: "Logins and statistics share a queue",
   setup:
     "The workers can handle 100 requests per second. A user is waiting for each login, but nobody is waiting for the statistics.",
-  result: "{logins:0}% of logins succeed",
+  result: "#served% of logins succeed",
   sliders: [
     { parameter: "statistics", label: "Statistics", from: 10, to: 200, step: 10, unit: "/s" },
     { parameter: "loginRate", label: "Logins", from: 10, to: 120, step: 10, unit: "/s" },
@@ -33,12 +33,33 @@ export const loginsScene: ClaimScene<QueuePicture> = {
     start: "Logins and statistics wait in the same queue.",
     "logins-rejected":
       "**The queue is full, mostly of statistics.** A login that arrives now is rejected like anything else.",
-    end: "**Logins alone would fit easily,** but only {logins:0}% of them get in.",
+    end: "**Logins alone would fit easily,** but only #served% of them get in.",
   },
   liveCaptions: {
     "logins-rejected": "**The queue is full,** so a login is rejected.",
     "stats-rejected": "**Statistics are being rejected.**",
   },
+  explanations: [
+    {
+      when: { "#served": [98], "#backgroundServed": [98] },
+      title: "Nearly everything fits.",
+      text: "The workers keep up, so it hardly matters what gets rejected first.",
+    },
+    {
+      when: { ranked: false },
+      title: "A full queue doesn’t care what it rejects.",
+      text: "A free slot goes to whichever request arrives next, so a login has no better chance than a statistics report.",
+    },
+    {
+      when: { "#served": [98] },
+      title: "Statistics take the rejections, and logins find room.",
+      text: "Statistics can’t push the queue past five, so they only get the capacity that logins leave.",
+    },
+    {
+      title: "The logins alone fill the queue.",
+      text: "Priorities decide who gets the capacity, but they don’t add any.",
+    },
+  ],
   watch: {
     parameters: { statistics: 30 },
     title: "40 logins and 30 statistics reports per second all fit.",
@@ -56,11 +77,12 @@ export const loginsScene: ClaimScene<QueuePicture> = {
       label: "Logins first",
       title: "Reject statistics early, and logins always find room.",
       text: "Statistics are rejected once five requests are queued. The other 15 slots are only for logins.",
-      price: "Only {statistics:0}% of statistics get through, and every request needs a priority.",
+      price:
+        "Statistics are rejected first, #backgroundServed% of them get through, and every request needs a priority.",
       captions: {
         "logins-rejected": "",
         "stats-rejected": "**Five requests are queued, so statistics are rejected.** Logins still get in.",
-        end: "**The load is the same,** but {logins:0}% of logins succeed.",
+        end: "**The load is the same,** but #served% of logins succeed.",
       },
     },
   ],

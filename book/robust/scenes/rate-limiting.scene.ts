@@ -41,6 +41,30 @@ export const fixedWindowScene: ClaimScene<LimiterPicture> = {
     empty: "**The tokens are gone,** so requests are rejected.",
     reset: "**A new minute starts.**",
   },
+  explanations: [
+    {
+      when: { bucket: true },
+      title: "The burst gets the bucket’s tokens, plus the drip.",
+      text: "That’s {burst} tokens, and ten per second for ten seconds. It makes no difference when the minute starts.",
+    },
+    {
+      when: { admitted: [0, 600] },
+      title: "The burst fits inside one minute, so the limit holds.",
+      text: "It’s over by the time the tokens are refilled.",
+    },
+    {
+      title: "The burst gets tokens from two minutes.",
+      text: "It takes all 600 before the refill and starts on the next 600 right after. Neither minute exceeds its limit.",
+    },
+  ],
+  goal: {
+    text: "The server can take 400 requests in these ten seconds. Choose the token bucket, and find the largest size that’s safe.",
+    parameter: "burst",
+    given: { bucket: true },
+    when: { admitted: [0, 400] },
+    limit: 300,
+    done: "A bucket admits at most its size plus rate × time: 300 + 10 × 10.",
+  },
   watch: {
     parameters: { start: 45 },
     from: 44,

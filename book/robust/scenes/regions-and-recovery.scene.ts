@@ -11,7 +11,7 @@ const labels = {
 export const lostZoneScene: ClaimScene<QueuePicture> = {
   title: "Losing one zone of three",
   setup: "Six machines serve 100 requests per second each, and clients wait up to {timeout} s for a response.",
-  result: "{answered:0}% of requests are served",
+  result: "In the last 15 s, #served% of requests are served in time",
   sliders: [
     { parameter: "busy", label: "Utilization before the failure", from: 40, to: 90, step: 5 },
     { parameter: "timeout", label: "Clients wait up to", from: 0.5, to: 3, step: 0.25, sets: "timeout", scale: 1_000 },
@@ -22,14 +22,14 @@ export const lostZoneScene: ClaimScene<QueuePicture> = {
     workers: 4,
     timeout: 1_000,
     labels,
-    chart: { shows: "time", from: 0, until: 16_000, step: 500, max: 2_200 },
+    chart: { shows: "time", from: 0, until: 39_000, step: 1_000, max: 3_000, settledAt: 24_000 },
   },
   description:
     "Requests wait in a queue for the machines that are still up. A chart compares the wait with the timeout.",
   clock: { unit: "ms", show: "s" },
   from: 0,
-  until: 16_000,
-  seconds: 18,
+  until: 39_000,
+  seconds: 24,
   captions: {
     start: "**A zone is down.** 480 requests arrive per second and 400 are served, so the queue grows.",
     late: "**The wait passes 1 s.** From now on, clients leave before their turn comes.",
@@ -41,6 +41,32 @@ export const lostZoneScene: ClaimScene<QueuePicture> = {
     late: "**A wait passes {timeout} s,** so its client leaves.",
     rejected: "**The queue is full,** so requests are rejected.",
   },
+  explanations: [
+    {
+      when: { busy: [0, 65] },
+      title: "Two zones can carry the load.",
+      text: "Below two-thirds utilization, fewer than 400 requests arrive per second, so the queue keeps draining.",
+    },
+    {
+      when: { short: true },
+      title: "The excess is rejected, and the rest is served in time.",
+      text: "The queue holds only 0.2 s of work, so the four machines spend all of their time on clients that are still waiting.",
+    },
+    {
+      when: { timeout: [2.25] },
+      title: "Clients now outwait a full queue.",
+      text: "That only works because this queue holds 2 s of work and rejects the rest. A longer queue would fill past {timeout} s too, so the fix is the queue limit.",
+    },
+    {
+      when: { "#served": [1] },
+      title: "The wait has reached the timeout.",
+      text: "More arrives than four machines can serve, so the queue grows toward its 2 s limit. Only requests that finish within {timeout} s count.",
+    },
+    {
+      title: "The excess piles up until everyone waits too long.",
+      text: "Any load above 400 per second fills the queue sooner or later. A full queue takes 2 s, and clients leave after {timeout}.",
+    },
+  ],
   watch: {
     parameters: { lost: false },
     picture: { workers: 6, labels: { ...labels, workers: "3 zones: 600/s" } },
@@ -52,7 +78,7 @@ export const lostZoneScene: ClaimScene<QueuePicture> = {
     picture: { labels: { ...labels, workers: "2 zones left: 400/s" } },
     label: "80% utilization",
     title: "The excess piles up until everyone waits too long.",
-    text: "Only 80 requests per second don't fit, but they stay in the queue, and every later request waits behind them.",
+    text: "On average, only 80 requests per second don't fit, but they stay in the queue, and every later request waits behind them.",
   },
   fixes: [
     {

@@ -21,7 +21,7 @@ export const dnsCacheScene: ClaimScene<RolloutPicture> = {
     "A change steps through four waves of clusters, with a gate after each. Each cluster fails when its cache expires.",
   clock: { unit: "min" },
   from: 0,
-  until: 40,
+  until: 60,
   captions: {
     start: "The change breaks the first cluster’s DNS server.",
     pass: "Requests still succeed on cached addresses, so **the gate passes**.",
@@ -35,7 +35,27 @@ export const dnsCacheScene: ClaimScene<RolloutPicture> = {
     failure: "**The first cluster starts failing.**",
     fail: "The gate **stops the rollout**.",
   },
-  liveSpan: { until: 60 },
+  explanations: [
+    {
+      when: { probe: true },
+      title: "The direct query stops the rollout at the first gate.",
+      text: "It bypasses the cache, so it doesn’t matter how long the caches last.",
+    },
+    {
+      when: { broken: [0, 1] },
+      title: "The first gate sees the errors.",
+      text: "The first cluster has no cached addresses left by the end of the {bake}-minute bake time, so the damage shows before the next wave starts.",
+    },
+    {
+      when: { broken: [0, 99] },
+      title: "A later gate stops the rollout.",
+      text: "The first cluster passed its gate on cached addresses. Every wave that started before its cache expired is broken too.",
+    },
+    {
+      title: "The caches hide the damage until it’s everywhere.",
+      text: "A wave starts every {bake} min, and caches last about {stale}. The last wave is out before any gate sees an error.",
+    },
+  ],
   watch: {
     title: "A gate stops a bad change at the first wave.",
     text: "This change breaks DNS. With no cache, the first cluster fails right away, and the gate sees the errors.",

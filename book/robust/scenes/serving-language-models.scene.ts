@@ -4,7 +4,7 @@ export const modelSlotsScene: ClaimScene<BatchPicture> = {
   title: "Chats and reports share eight slots",
   setup:
     "At 50 tokens per second, a chat (a bubble) holds its slot for about 2 s, and a report (a page) for 60 s. A chat times out if it waits 5 s for a slot.",
-  result: "{timedOut:1}% of chats time out",
+  result: "Over the whole hour, {timedOut:1}% of chats time out",
   sliders: [
     { parameter: "reports", label: "Reports", from: 0, to: 8, step: 1, unit: " per minute" },
     { parameter: "cap", label: "Slots open to reports", from: 1, to: 8, step: 1, sets: "cap" },
@@ -28,6 +28,37 @@ export const modelSlotsScene: ClaimScene<BatchPicture> = {
     start: "Each row is a slot. A chat takes one, and hands it back two seconds later.",
     timeout: "**A chat times out** waiting for a slot.",
   },
+  explanations: [
+    {
+      when: { reports: 0 },
+      title: "Chats alone fit easily.",
+      text: "Each one gives its slot back in about two seconds.",
+    },
+    {
+      when: { cap: [0, 7], reportWait: [300] },
+      title: "Reports pile up behind their cap.",
+      text: "They arrive faster than {cap slot|slots} can finish them, so the average report waits {reportWait:0} s. The cap protects chats, but it adds no capacity.",
+    },
+    {
+      when: { cap: [0, 7], timedOut: [0, 1] },
+      title: "The reserved slots keep chats moving.",
+      text: "Reports can hold at most {cap} of the eight, so the rest free up every few seconds. The average report waits {reportWait:0} s.",
+    },
+    {
+      when: { cap: [0, 7] },
+      title: "Too few slots are reserved for chats.",
+      text: "Chats need about two slots on average, and more in a burst. While reports hold {cap}, chats queue for what’s left.",
+    },
+    {
+      when: { timedOut: [0, 1] },
+      title: "Reports rarely crowd the chats out.",
+      text: "At {reports} per minute, few run at once. But nothing stops a burst of them from taking every slot.",
+    },
+    {
+      title: "Reports take the slots and keep them.",
+      text: "Each holds its slot for about a minute, so {reports} per minute need about {reports} of the eight, and more in a burst. Chats only wait 5 s.",
+    },
+  ],
   watch: {
     seed: 1,
     seconds: 20,

@@ -5,11 +5,8 @@ const fixed = { contrast: ["Bad copies before repair: **3**.", "After: **0**."] 
 export const replicaRepairScene: ClaimScene<LogPicture> = {
   title: "Repair meets a flipped bit",
   setup: "A repair job compares the replicas of each record and copies the winner to all three.",
-  result: "{spread:0}% of damaged records spread",
-  sliders: [
-    { parameter: "damaged", label: "Records damaged on B", from: 10, to: 30, step: 5 },
-    { parameter: "damagedOnC", label: "Records damaged on C", from: 0, to: 30, step: 5 },
-  ],
+  result: "Across all 1,000 records, {spread:0}% of the damaged ones spread",
+  sliders: [{ parameter: "damagedOnC", label: "Records damaged on C", from: 0, to: 30, step: 5 }],
   description: "Three replicas of ten records. A repair job moves from left to right and compares each column.",
   picture: {
     kind: "log",
@@ -45,6 +42,22 @@ export const replicaRepairScene: ClaimScene<LogPicture> = {
   },
   // The next step repairs a record that isn't drawn.
   liveSpan: { until: 12.9 },
+  explanations: [
+    {
+      when: { rule: "checksum" },
+      title: "A damaged copy can’t win.",
+      text: "Even if B and C are both damaged, only A’s copy passes its checksum.",
+    },
+    {
+      when: { rule: "vote" },
+      title: "A vote only works while two copies are good.",
+      text: "Some of the 1,000 records are damaged on both B and C. Their one good copy has no majority, so it can be overwritten.",
+    },
+    {
+      title: "The larger value wins, right or wrong.",
+      text: "About half of all flips make a value larger. Damage on a second replica gives repair more bad values to spread.",
+    },
+  ],
   watch: {
     parameters: { fault: "missed" },
     from: 1,

@@ -6,7 +6,7 @@ export const latePaymentScene: ClaimScene<TimelinePicture> = {
   result: "{twice:0} of 10,000 customers are charged twice",
   sliders: [
     { parameter: "timeout", label: "Timeout", from: 150, to: 600, step: 50 },
-    { parameter: "work", label: "The average payment takes", from: 30, to: 100, step: 10 },
+    { parameter: "work", label: "The average payment takes", from: 30, to: 80, step: 10 },
   ],
   description: "A shop asks a payment API to charge one customer’s card, and waits for the response.",
   picture: {
@@ -29,7 +29,7 @@ export const latePaymentScene: ClaimScene<TimelinePicture> = {
   seed: 163_312,
   frequency: "This customer’s payment is slow. About 1 in 100 takes longer than 300 ms.",
   from: -10,
-  until: 620,
+  until: 840,
   captions: {
     start: "The shop sends the payment and waits for up to {timeout} ms.",
     timeout: "**The shop times out and retries.** It can’t tell a slow payment from a lost one.",
@@ -41,7 +41,34 @@ export const latePaymentScene: ClaimScene<TimelinePicture> = {
     charge: "**The card is charged.**",
     "second-charge": "**The card is charged again.**",
   },
-  liveSpan: { until: 1_060 },
+  explanations: [
+    {
+      when: { keys: true },
+      title: "The card is charged once, whatever the timing.",
+      text: "A retry carries the same key as the first attempt, so the timeout no longer decides whether anyone pays twice.",
+    },
+    {
+      when: { "#charges": [2] },
+      title: "This customer is charged twice.",
+      text: "The response took longer than {timeout} ms, so the shop retried. The timeout stopped the waiting, but not the work.",
+    },
+    {
+      when: { twice: [1] },
+      title: "This customer is charged once, but not everyone is.",
+      text: "This response beat the {timeout} ms timeout. Any payment that’s slower is still retried and charged again.",
+    },
+    {
+      title: "Every response in this run beats the timeout.",
+      text: "Nothing is retried, so nothing is charged twice. That only lasts until the API has a slow day.",
+    },
+  ],
+  goal: {
+    text: "Without a key, find the shortest timeout that charges at most 10 of the 10,000 customers twice.",
+    parameter: "timeout",
+    when: { twice: [0, 10] },
+    limit: 450,
+    done: "That’s over seven times the average payment, and nine customers still pay twice. A timeout makes duplicates rarer, but only a key rules them out.",
+  },
   watch: {
     seed: 5,
     seconds: 7,

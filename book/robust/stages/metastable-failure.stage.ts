@@ -22,7 +22,7 @@ function dip(
   [from, until]: readonly [number, number],
   drawn: Partial<QueuePicture> = {},
 ): Omit<RecordedStep, "title" | "captions"> {
-  const chart = { ...picture.chart, from: at(-6), until: at(until), step: until > 40 ? 2_000 : 1_000 };
+  const chart = { ...picture.chart, from: at(-6), until: at(until), step: Math.ceil(until / 40) * 1_000 };
   return {
     experiment: retryStorm,
     values: fitParameters(retryStorm.parameters, { ...baseCase, ...values }),
@@ -33,8 +33,8 @@ function dip(
     until: at(until),
     seconds: 14,
     sliders: [offered, dipSeconds, retries],
-    result:
-      "A minute or two later, **{goodput} responses per second** arrive in time. Users send {offered} on average.",
+    result: `At ${until} s, **#served% of attempts** succeed in time.`,
+    explanations: retryStormScene.explanations,
   };
 }
 
@@ -45,7 +45,9 @@ const restored = "**The workers are back to {capacity} per second.**";
 /** Plays a reader's guess. Its captions hold for any value. */
 function tryGuess(values: AnyValues, drawn?: Partial<QueuePicture>): RecordedStep {
   const run = dip(values, [-2, 34], drawn);
-  return { ...run, title: "Your guess", seconds: 8, sliders: [], captions: { start: "", end: run.result! } };
+  const end =
+    "A minute or two later, **{goodput} responses per second** arrive in time. Users send {offered} on average.";
+  return { ...run, title: "Your guess", seconds: 8, sliders: [], captions: { start: "", end } };
 }
 
 /** The same service in the stage's queue model, without a dip. */
@@ -55,7 +57,7 @@ const service = {
   picture: {
     ...picture,
     labels: { ...picture.labels, load: "{load} new/s" },
-    chart: { ...picture.chart, from: 0, until: 60_000 },
+    chart: { ...picture.chart, from: 0, until: 60_000, step: 1_000 },
   },
   clock,
   from: 20_000,
@@ -102,8 +104,17 @@ export const steps: Readonly<Record<string, Step>> = {
     captions: { danger: slowed, "first-timeout": timedOut, restored, end: "**Half the dip, and the same outage.**" },
   },
   "complete-stop": {
-    ...dip({ offered: 20, dipCapacity: 0 }, [-2, 54]),
+    ...dip({ offered: 20, dipCapacity: 0 }, [-2, 114]),
+    seconds: 22,
     title: "A complete stop, at 20 per second",
+    goal: {
+      text: "Allow only one retry. Then find the highest load that recovers before the chart ends.",
+      parameter: "offered",
+      given: { retries: 1 },
+      when: { "#served": [95] },
+      limit: 45,
+      done: "One retry doubles the load, so the service can only recover below half of its capacity.",
+    },
     captions: {
       danger: "**The workers stop,** so every request times out and is retried.",
       restored: "**The workers are back.** Even with retries, fewer than 100 attempts arrive per second.",
@@ -133,7 +144,7 @@ export const steps: Readonly<Record<string, Step>> = {
           seconds: 12,
         },
         {
-          text: "Rescue it. Retries can quadruple the load, so how few users can you let in?",
+          text: "The workers are fine, but retries keep the service down. Turn users away until it recovers.",
           when: { served: [95, 100] },
         },
         {
@@ -143,6 +154,7 @@ export const steps: Readonly<Record<string, Step>> = {
         },
       ],
       done: "**You rescued it.** The same load and the same workers can be healthy or down. Only the history differs.",
+      invitation: "I took this service down and brought it back. Can you?",
     },
   },
   "guessed-backoff": tryGuess({ backoff: "exponential" }),
@@ -189,6 +201,17 @@ export const steps: Readonly<Record<string, Step>> = {
   deadlines: {
     ...dip({ dropsExpired: true }, [-2, 26], { dropsExpired: true }),
     title: "Skipping expired requests, at 80 per second",
+    explanations: [
+      {
+        when: { secondsToRecover: [0, 109] },
+        title: "The service recovers.",
+        text: "Workers skip expired requests, and too few retries arrive to keep the wait at the timeout.",
+      },
+      {
+        title: "The wait stays close to the timeout.",
+        text: "Workers take the oldest request that’s still alive, and it often expires before they finish. In the last minute, {wastedShare}% of their work is wasted.",
+      },
+    ],
     captions: {
       danger: slowed,
       restored,
@@ -201,6 +224,17 @@ export const steps: Readonly<Record<string, Step>> = {
       labels: { ...picture.labels, comparison: "New requests go straight to the **front**." },
     }),
     title: "Newest first",
+    explanations: [
+      {
+        when: { "#served": [90] },
+        title: "New requests skip the backlog.",
+        text: "They succeed and aren’t retried, so the loop can’t hold.",
+      },
+      {
+        title: "New requests still get through, but there’s little capacity to spare.",
+        text: "Any request that gets buried under newer ones times out.",
+      },
+    ],
     captions: {
       danger: slowed,
       restored: "**The workers are back,** and they start with the requests that just arrived.",

@@ -4,8 +4,37 @@ import { slider } from "../../stage.ts";
 import type { QueueValues, Step } from "../../stage.ts";
 
 const service = { load: 80, capacity: 100, workers: 10, timeoutMs: 1_000 } as const;
-const result = "By the end, **{served}% of requests** get a response in time.";
+const result = "In the last 10 s, **#served% of requests** get a response in time.";
 const queueBound = { ...slider("queueBound", "The queue holds", [10, 300, 10]), sets: "limit" };
+
+const queueLengths: Step["explanations"] = [
+  {
+    when: { "#served": [0, 5] },
+    title: "A full queue takes longer than clients will wait.",
+    text: "The workers are as busy as ever, but nearly every request that they finish has been abandoned.",
+  },
+  {
+    when: { wait: [600] },
+    title: "A full queue takes most of the timeout, or more.",
+    text: "On top of the rejections, some accepted requests now finish after their clients have left.",
+  },
+  {
+    title: "The excess is rejected, and the wait stays short.",
+    text: "Most accepted requests finish in time, so little work is wasted.",
+  },
+];
+
+const sharedQueue: Step["explanations"] = [
+  {
+    when: { "#served": [99] },
+    title: "Nearly everything fits.",
+    text: "The workers keep up, so there’s almost nothing to reject.",
+  },
+  {
+    title: "A full queue doesn’t care what it rejects.",
+    text: "A free slot goes to the next request, so both kinds fail about equally often.",
+  },
+];
 
 /** The load rises to 150 per second, two seconds in. */
 const overloaded = (values: Partial<QueueValues>, limit: number) => ({
@@ -48,7 +77,7 @@ const logins = (values: Partial<QueueValues>, room = 20) =>
   twoKinds({ load: 40, background: 160, queueBound: 20, ...values }, ["logins", "reports"], room, 360);
 
 const reports = slider("background", "Reports", [20, 300, 20], "/s");
-const bothServed = "**{served}% of logins** succeed, and {backgroundServed}% of reports.";
+const bothServed = "**#served% of logins** succeed, and #backgroundServed% of reports.";
 
 export const steps: Readonly<Record<string, Step>> = {
   "slightly-short": {
@@ -76,10 +105,13 @@ export const steps: Readonly<Record<string, Step>> = {
   "half-a-second": {
     ...overloaded({ queueBound: 50 }, 50),
     title: "Room for half a second of work",
+    // This seed's arrivals are close to the average, which the text uses.
+    seed: 6,
     sliders: [queueBound],
+    explanations: queueLengths,
     captions: {
       "change-1": "**Now 150 arrive.** The queue fills, and the excess is rejected.",
-      end: "**A third are rejected, and nearly all the rest succeed.** Try a queue of 200.",
+      end: "**About a third are rejected, and #served% succeed in time.** Try a queue of 200.",
     },
   },
   "rate-limit": {
@@ -95,6 +127,7 @@ export const steps: Readonly<Record<string, Step>> = {
     title: "Slow work, with a concurrency limit",
     sliders: [queueBound],
     result,
+    explanations: queueLengths,
     captions: {
       "change-1": "**Requests now take 300 ms.** A new one only gets in when an old one finishes.",
       end: "**Most are rejected, but the workers' time isn't wasted.**",
@@ -103,6 +136,7 @@ export const steps: Readonly<Record<string, Step>> = {
   "equal-treatment": {
     ...logins({}),
     title: "Logins and reports, treated equally",
+    explanations: sharedQueue,
     sliders: [reports],
     result: bothServed,
     captions: { start: "**The queue is full, mostly of reports.** A login is rejected like anything else." },
@@ -110,7 +144,25 @@ export const steps: Readonly<Record<string, Step>> = {
   "reports-shed-first": {
     ...logins({ backgroundBound: 5 }),
     title: "Reports are rejected early",
-    sliders: [reports],
+    sliders: [reports, slider("backgroundBound", "Reject reports at", [0, 20, 1])],
+    explanations: [
+      {
+        when: { "#served": 100 },
+        title: "Logins find room.",
+        text: "Reports are rejected once the queue reaches {backgroundBound}, and only get the capacity that logins leave.",
+      },
+      {
+        title: "Too few slots are left for logins.",
+        text: "Reports can fill {backgroundBound} of the 20, so a short burst of logins overflows the queue.",
+      },
+    ],
+    goal: {
+      text: "Move the threshold until at least 45% of reports get through. What does it cost?",
+      parameter: "backgroundBound",
+      when: { "#backgroundServed": [45] },
+      done: "It costs logins. They leave only 60 per second for 160 reports, so any more than about 38% comes out of their share.",
+    },
+
     result: bothServed,
     captions: { start: "**Reports are rejected once five requests are waiting,** so logins find room." },
   },
@@ -139,14 +191,16 @@ export const steps: Readonly<Record<string, Step>> = {
           seconds: 4,
         },
       ],
-      done: "**Logins are safe at over three times capacity,** and you didn't add a single worker.",
+      done: "**Logins are safe at over three times capacity.** You didn't add a single worker.",
+      invitation: "I kept logins working at over three times capacity. Can you?",
     },
   },
   "one-import": {
     ...twoKinds({ load: 60, background: 300, queueBound: 50 }, ["others", "import"], 50, 480),
     title: "One customer's import, in a shared queue",
+    explanations: sharedQueue,
     sliders: [slider("background", "The import sends", [0, 400, 20], "/s")],
-    result: "**{served}% of the other customers' requests** succeed.",
+    result: "**#served% of the other customers' requests** succeed.",
     captions: { start: "**A free slot goes to the next request,** which is nearly always from the import." },
   },
   "rejected-and-back": {
@@ -159,8 +213,19 @@ export const steps: Readonly<Record<string, Step>> = {
       isSteady: true,
     }),
     title: "Rejected requests come back",
+    explanations: [
+      {
+        when: { retries: 0 },
+        title: "Each excess request is rejected once.",
+        text: "Clients send 150 per second, so about a third don’t fit.",
+      },
+      {
+        title: "Retries add attempts, but no capacity.",
+        text: "A retry that gets in only takes another request’s place.",
+      },
+    ],
     sliders: [slider("retries", "Retries per request", [0, 3, 1])],
-    result: "The workers serve 100 per second however often clients retry. **{served}% of attempts** succeed.",
+    result: "The workers serve 100 per second however often clients retry. **#served% of attempts** succeed.",
     captions: { start: "**Retries don't get any more requests served.** They only add rejections." },
   },
   backlog: {

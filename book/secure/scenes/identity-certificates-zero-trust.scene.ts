@@ -37,6 +37,37 @@ export const holidayScene: ClaimScene<TimelinePicture> = {
     expiry: "**A certificate expires,** and a device that’s off can’t renew.",
     on: "**The devices come back.**",
   },
+  explanations: [
+    {
+      when: { off: 0 },
+      title: "With no break, every device renews on time.",
+      text: "Renewal works as long as devices stay on, so ordinary tests never find the problem.",
+    },
+    {
+      when: { factory: true, lockedOut: 0 },
+      title: "Every device gets back in.",
+      text: "Each one still has a valid certificate, or a factory identity that can request one.",
+    },
+    {
+      when: { factory: true },
+      title: "Only devices with two expired identities are locked out.",
+      text: "The factory identity rescues the rest. But it lasts ten years, and on the oldest devices it ran out during the break too.",
+    },
+    {
+      when: { lockedOut: 0 },
+      title: "Every certificate outlasts the break.",
+      text: "A device always has at least a third of its {life} days left, and {off} days off doesn’t use that up.",
+    },
+    {
+      when: { lockedOut: 1_000 },
+      title: "Every device is locked out.",
+      text: "Even a brand-new {life}-day certificate doesn’t outlast {off} days off, and renewing takes a valid one.",
+    },
+    {
+      title: "The devices that were closest to renewal are locked out.",
+      text: "A device can have as little as a third of its {life} days left. To be safe, certificates have to last three times as long as the break.",
+    },
+  ],
   watch: {
     parameters: { off: 9 },
     picture: { shades: { off: "Off for {off} days" } },
@@ -100,6 +131,37 @@ export const revocationScene: ClaimScene<TimelinePicture> = {
     removed: "**Dana is removed.** Server A hears within a second, but B keeps using its old copy.",
   },
   liveCaptions: { removed: "**Dana is removed.**" },
+  explanations: [
+    {
+      when: { check: "primary", failed: 0 },
+      title: "Dana is stopped at once, and nobody else notices.",
+      text: "Both servers can reach Permissions, so every check gets the current answer.",
+    },
+    {
+      when: { check: "primary" },
+      title: "Dana is stopped at once, and so is everyone else at B.",
+      text: "For {cut} s, server B can’t check anyone’s permission, so it fails closed.",
+    },
+    {
+      when: { cut: 0 },
+      title: "Dana’s access ends at the next refresh.",
+      text: "Even on a healthy network, each server’s copy can be a second old.",
+    },
+    {
+      when: { check: "copy" },
+      title: "Server B says yes for as long as it’s cut off.",
+      text: "Its copy lists Dana for all {cut} s. Nothing limits that time, and no request fails to warn you.",
+    },
+    {
+      when: { failed: 0 },
+      title: "The link is back before anyone is turned away.",
+      text: "Server B may trust its copy for {maxAge} s, which covers the whole outage. That keeps everyone working, including Dana.",
+    },
+    {
+      title: "The copy expires, and server B stops approving refunds.",
+      text: "Dana keeps her access for {maxAge} s, and then everyone at B loses theirs until the link is back. The expiry trades one loss for the other.",
+    },
+  ],
   watch: {
     parameters: { cut: 0 },
     title: "On a healthy network, it takes a second at most.",
@@ -128,7 +190,7 @@ export const revocationScene: ClaimScene<TimelinePicture> = {
       label: "The copy expires",
       title: "Server B trusts its copy for {maxAge} s, and then stops.",
       text: "However long the link is down, Dana’s access ends within {maxAge} s.",
-      price: "Dana still gets those seconds, and then {failed:0} refunds from other users fail.",
+      price: "Dana can keep her access for up to {maxAge} s, and {failed:0} refunds from other users fail.",
     },
   ],
 };

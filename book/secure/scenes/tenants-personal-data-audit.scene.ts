@@ -3,7 +3,7 @@ import type { ClaimScene, TimelinePicture } from "@fieldbook/lab/internal";
 export const sharedCacheScene: ClaimScene<TimelinePicture> = {
   title: "One URL, with different data for each customer",
   setup: "Customers request their list of devices through a cache. Each letter is a different customer.",
-  result: "{wrong:0}% of responses leak",
+  result: "Someone else’s data is in #leaks of these #responses responses",
   sliders: [
     { parameter: "kept", label: "Cache TTL", from: 0, to: 120, step: 5 },
     { parameter: "rate", label: "Requests, over all 20 pages", from: 1, to: 7, step: 1, unit: "/s" },
@@ -35,6 +35,27 @@ export const sharedCacheScene: ClaimScene<TimelinePicture> = {
   liveCaptions: {
     miss: "**A request misses the cache,** so the app builds the page.",
   },
+  explanations: [
+    {
+      when: { kept: 0 },
+      title: "Nothing is cached, so nothing leaks.",
+      text: "The app builds every response. A test with the cache off passes whether or not the key is right.",
+    },
+    {
+      when: { wrong: 0 },
+      title: "No customer can hit another’s entry.",
+      text: "The key includes the customer, so the TTL and the traffic only change the hit rate.",
+    },
+    {
+      when: { wrong: [0, 60] },
+      title: "Fewer cache hits mean fewer leaks, but not none.",
+      text: "Many entries expire before anyone else asks. Over an hour and all 20 pages, {wrong:0}% of responses still leak, so a short TTL isn’t a fix.",
+    },
+    {
+      title: "Nearly every cache hit is a leak.",
+      text: "For {kept} s, everyone gets the first visitor’s page. The better the cache works, the worse it is: over an hour and all 20 pages, {wrong:0}% of responses leak.",
+    },
+  ],
   watch: {
     parameters: { kept: 0 },
     title: "Same URL, different data for each customer.",

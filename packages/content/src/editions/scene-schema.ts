@@ -47,6 +47,28 @@ const sceneSliderSchema = v.strictObject({
   scale: optionalNumber,
 });
 
+const boundSchema = v.union([numberSchema, textSchema]);
+const conditionSchema = v.record(
+  v.string(),
+  v.union(
+    [valueSchema, v.strictTuple([boundSchema]), v.strictTuple([boundSchema, boundSchema])],
+    "expected a value, [min], or [min, max]",
+  ),
+);
+const explanationSchema = v.strictObject({
+  when: v.exactOptional(conditionSchema),
+  title: textSchema,
+  text: textSchema,
+});
+const goalSchema = v.strictObject({
+  text: textSchema,
+  parameter: textSchema,
+  given: v.exactOptional(v.record(v.string(), valueSchema)),
+  when: conditionSchema,
+  limit: optionalNumber,
+  done: textSchema,
+});
+
 /** The picture's other keys depend on its kind. The build checks them by drawing it. */
 export const sceneSchema = v.pipe(
   v.strictObject({
@@ -55,6 +77,9 @@ export const sceneSchema = v.pipe(
     result: optionalText,
     sliders: v.exactOptional(v.array(sceneSliderSchema)),
     liveCaptions: v.exactOptional(captionsSchema),
+    explanations: v.exactOptional(v.array(explanationSchema)),
+    goal: v.exactOptional(goalSchema),
+    stopsAt: optionalText,
     liveSpan: v.exactOptional(v.strictObject({ from: optionalNumber, until: optionalNumber })),
     picture: v.looseObject({ kind: v.picklist(kinds, `expected one of ${kinds.join(", ")}`) }),
     description: textSchema,

@@ -16,6 +16,7 @@ import type { TimelinePicture } from "./pictures/timeline.ts";
 /**
  * A scene shows why a claim's result happens, on one picture with sliders. It's plain data so that editions can define
  * it too. Any text, including the picture's, can use placeholders for its run's parameters and metrics.
+ * Text outside the picture can also use `#name` for a reading, which is a number in the picture's last frame.
  */
 
 /** A kind of picture, and its labels. */
@@ -91,6 +92,37 @@ export interface SceneSlider extends ClaimSlider {
   readonly scale?: number;
 }
 
+/**
+ * What a run has to match, by parameter, metric, or `#reading`: a value, or an inclusive range. A range's end can be
+ * the name of another number.
+ */
+export type RunCondition = Readonly<
+  Record<string, AnyValues[string] | readonly [min: number | string, max?: number | string]>
+>;
+
+/** Why a run with the reader's own values turned out as it did. */
+export interface SceneExplanation {
+  /** Default: any run. */
+  readonly when?: RunCondition;
+  /** The last caption. */
+  readonly title: string;
+  readonly text: string;
+}
+
+/** A result for the reader to reach with one slider. Its text has no placeholders. */
+export interface SceneGoal {
+  readonly text: string;
+  /** The slider's parameter. */
+  readonly parameter: string;
+  /** Other values that the reader has to set. The rest have to stay as they start. */
+  readonly given?: AnyValues;
+  readonly when: RunCondition;
+  /** For a goal that asks for a limit, the last value at which `when` holds. */
+  readonly limit?: number;
+  /** What the answer teaches. */
+  readonly done: string;
+}
+
 /** `title`, `setup`, `result`, `liveCaptions`, and the picture's labels must hold for any fix and any slider values. */
 export interface ClaimScene<Picture extends ScenePicture = ScenePicture> extends ScenePlayback {
   /** Default: the description. */
@@ -103,7 +135,12 @@ export interface ClaimScene<Picture extends ScenePicture = ScenePicture> extends
   readonly sliders?: readonly SceneSlider[];
   /** The captions once a slider has moved. Default: none. */
   readonly liveCaptions?: Readonly<Record<string, string>>;
-  /** Overrides the part that plays, once a slider has moved. */
+  /** Once a slider has moved, the first one that matches the run is shown. */
+  readonly explanations?: readonly SceneExplanation[];
+  readonly goal?: SceneGoal;
+  /** The name of a mark at which playback stops early. The axis stays the same. */
+  readonly stopsAt?: string;
+  /** Overrides the part that plays, once a slider has moved. Avoid it if that would rescale an axis. */
   readonly liveSpan?: Partial<Pick<ScenePlayback, "from" | "until">>;
   readonly picture: Picture;
   /** The picture's text alternative. */

@@ -48,5 +48,7 @@ export interface QueuePicture {
     readonly max: number;
     /** The number of recent bars that a success rate covers. Default: 2, or all of them with `groups`. */
     readonly recent?: number;
+    /** When the run has settled. Later success and rejection rates cover all the time since, so they're less noisy. */
+    readonly settledAt?: number | undefined;
   };
 }

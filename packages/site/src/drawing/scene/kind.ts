@@ -16,6 +16,8 @@ export interface SceneFrame {
   readonly svg: string;
   /** It depends only on the width, so that nothing shifts between runs. */
   readonly height: number;
+  /** The numbers that the frame shows, rounded as they're drawn, so that text can quote them. */
+  readonly readings?: Readonly<Record<string, number | string>>;
 }
 
 /** Draws the picture at a time, for a width from 300 to 760 px. */

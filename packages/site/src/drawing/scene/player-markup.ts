@@ -16,14 +16,15 @@ export const tag = (name: string, attributes: Attributes, html = ""): string =>
 export const button = (attributes: Attributes, label = ""): string =>
   tag("button", { type: "button", ...attributes }, escapeText(label));
 
-/** Renders a frame at two widths, of which CSS shows one. The player replaces them with its own drawing. */
+/** Renders a frame for each layout, of which CSS shows one. The player replaces them with its own drawing. */
 export function renderPicture(
   description: string,
-  still?: { readonly draw: DrawFrame; readonly time: number },
+  still?: { readonly draw: DrawFrame; readonly drawDocked?: DrawFrame | undefined; readonly time: number },
 ): string {
-  const frames = Object.entries(stillWidths).map(([size, width]) => {
-    if (still === undefined) return "";
-    const { svg, height } = still.draw(still.time, width);
+  const frames = Object.entries({ ...stillWidths, docked: stillWidths.narrow }).map(([size, width]) => {
+    const draw = size === "docked" ? still?.drawDocked : still?.draw;
+    if (still === undefined || draw === undefined) return "";
+    const { svg, height } = draw(still.time, width);
     const attributes = { class: "scene-svg", viewBox: `0 0 ${width} ${height}`, width, height };
     return tag("div", { class: `figure-${size}` }, element("svg", attributes, svg));
   });

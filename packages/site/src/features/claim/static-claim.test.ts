@@ -155,3 +155,8 @@ it("draws one dot per run, and marks the violations", () => {
     ["ok", 40],
   ]);
 });
+
+it("shows a fraction of a minute in seconds", () => {
+  const claim = find("a-sick-server-passes-its-checks-for-hours");
+  expect(renderStaticClaim(claim, buildEvidence(claim, 30))).toMatch(/<b>[1-9]\ss<\/b>/);
+});

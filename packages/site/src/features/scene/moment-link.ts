@@ -1,3 +1,4 @@
+import type { AnyValues } from "@fieldbook/lab";
 import { clamp } from "../../drawing/scene/draw.ts";
 import { getHealthyRun } from "./scene-data.ts";
 import type { SceneData, Settings } from "./scene-data.ts";
@@ -9,6 +10,26 @@ export interface Position extends Settings {
 
 type LinkData = Pick<SceneData, "id" | "runs" | "sliders">;
 
+/** Returns the query parameters for a time and the moved sliders. Scenes and stages share them. */
+export const encodeMoment = (changes: AnyValues, time: number): Record<string, string> => ({
+  t: String(Number(time.toPrecision(9))),
+  ...Object.fromEntries(Object.entries(changes).map(([name, value]) => [`set.${name}`, String(value)])),
+});
+
+/** Reads those parameters. It fits each value to its slider, and ignores a value that has none. */
+export function parseMoment(query: URLSearchParams, sliders: SceneData["sliders"]): Omit<Position, "run"> {
+  const readNumber = (key: string): number | undefined => {
+    const value = Number.parseFloat(query.get(key) ?? "");
+    return Number.isNaN(value) ? undefined : value;
+  };
+  const changes = sliders.flatMap(({ parameter, from, to, step }) => {
+    const value = readNumber(`set.${parameter}`);
+    if (value === undefined) return [];
+    return [[parameter, clamp(from + Math.round((value - from) / step) * step, from, to)] as const];
+  });
+  return { changes: Object.fromEntries(changes), time: readNumber("t") };
+}
+
 export function buildMomentLink(base: string, data: LinkData, { run, changes, time = 0 }: Position): string {
   const step = run === getHealthyRun(data) ? "watch" : run === 0 ? "why" : "fix";
   const url = new URL(base);
@@ -16,8 +37,7 @@ export function buildMomentLink(base: string, data: LinkData, { run, changes, ti
     scene: data.id,
     step,
     ...(step === "fix" && { fix: String(run) }),
-    t: String(Number(time.toPrecision(9))),
-    ...Object.fromEntries(Object.entries(changes).map(([name, value]) => [`set.${name}`, String(value)])),
+    ...encodeMoment(changes, time),
   }).toString();
   url.hash = `scene-${data.id}`;
   return url.href;
@@ -44,14 +64,6 @@ export function parseMomentLink(href: string, data: LinkData): Position | undefi
   const query = new URL(href).searchParams;
   const run = findRun(query, data);
   if (query.get("scene") !== data.id || run === undefined) return undefined;
-  const readNumber = (key: string): number | undefined => {
-    const value = Number.parseFloat(query.get(key) ?? "");
-    return Number.isNaN(value) ? undefined : value;
-  };
-  const changes = data.sliders.flatMap(({ parameter, from, to, step }) => {
-    const value = readNumber(`set.${parameter}`);
-    if (value === undefined || run === getHealthyRun(data)) return [];
-    return [[parameter, clamp(from + Math.round((value - from) / step) * step, from, to)] as const];
-  });
-  return { run, changes: Object.fromEntries(changes), time: readNumber("t") };
+  const { changes, time } = parseMoment(query, data.sliders);
+  return { run, changes: run === getHealthyRun(data) ? {} : changes, time };
 }

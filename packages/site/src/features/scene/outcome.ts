@@ -7,7 +7,7 @@ import type { ScriptedRun } from "./scene-data.ts";
 /** Renders a run's result, its explanation, and its price. */
 export function renderOutcome({ label, result, title, text, price }: ScriptedRun): string {
   const lines = [
-    ["scene-result", `${label}: **${capitalize(result)}.**`],
+    ["scene-result", result === "" ? `**${label}.**` : `${label}: **${capitalize(result)}.**`],
     ["scene-explanation", `${title} ${text}`.trim()],
     ["scene-price", price === undefined ? "" : `**${uiText.scene.price}** ${capitalize(price)}`],
   ] as const;

@@ -5,9 +5,9 @@ import { shootScene } from "./shoot-scene.ts";
 /** Opens a run, and returns its result and a function that reads its picture's labels at a time. */
 function open(id: string, run = 0, changes: Record<string, number> = {}) {
   const claim = claims.find((candidate) => candidate.id === id)!;
-  const { stage, result, until } = shootScene(claim, claim.scene!).open({ run, changes });
+  const { stage, result, text, until } = shootScene(claim, claim.scene!).open({ run, changes });
   const read = (time = until): string => stage.draw(time, 600).svg.replaceAll("</text>", "|").replaceAll(/<.*?>/g, "");
-  return { result, read };
+  return { result, text, read };
 }
 
 const sumMatches = (labels: string, pattern: RegExp): number =>
@@ -52,22 +52,39 @@ describe("a picture agrees with its run once the sliders have moved", () => {
   });
 });
 
+describe("the outcome picks the explanation", () => {
+  it.each<[string, number, Record<string, number>, string]>([
+    ["one-bad-record-stops-all-readers", 0, { noticed: 120 }, "Failover is what spreads"],
+    ["a-sixth-too-little-fails-everyone", 0, { timeout: 3 }, "only works because this queue holds 2 s"],
+    ["a-holiday-locks-devices-out", 0, { off: 70 }, "Even a brand-new"],
+    ["a-failover-that-is-faster-than-the-cut-loses-writes", 1, { cut: 10 }, "still accepted"],
+    ["a-failover-that-is-faster-than-the-cut-loses-writes", 1, { cut: 11 }, "until a second site has it"],
+  ])("%s, run %i, with %j", (id, run, changes, words) => {
+    expect(open(id, run, changes).text).toContain(words);
+  });
+
+  it("stops the error budget's run at the page", () => {
+    const { result, read } = open("waiting-an-hour-wakes-nobody", 1);
+    for (const words of [result, read()]) expect(words).toContain("88% left");
+  });
+});
+
 describe("two sliders show a chapter's rule", () => {
   type Changes = Record<string, number>;
 
   it.each<[string, number, Changes, Changes]>([
-    ["a-rollout-outruns-a-delayed-crash", 1, { delay: 8 }, { delay: 11 }],
+    ["a-rollout-outruns-a-delayed-crash", 0, { bake: 4, delay: 3 }, { bake: 4, delay: 7 }],
     ["a-cure-in-waves", 1, { detectedAt: 5 }, { detectedAt: 30 }],
     ["a-quick-change-blocks-a-table", 1, { queryTimeout: 0.75 }, { queryTimeout: 0.25 }],
     ["cut-off-servers-lend-addresses-twice", 0, { devices: 10 }, { devices: 10, perSide: 10 }],
     ["a-journal-does-not-stop-duplicates", 1, { retryAfter: 24 }, { retryAfter: 30 }],
-    ["one-fast-clock-hides-a-minute-of-saves", 0, { every: 8 }, { every: 6 }],
+    ["one-fast-clock-hides-a-minute-of-saves", 0, { ahead: 15 }, { ahead: 45 }],
     ["ten-requests-overdraw-an-account", 0, { latency: 1 }, { latency: 8 }],
     ["repair-spreads-corruption", 2, { damagedOnC: 0 }, { damagedOnC: 30 }],
-    ["late-payments-are-made-twice", 0, { work: 40 }, { work: 100 }],
+    ["late-payments-are-made-twice", 0, { work: 40 }, { work: 80 }],
   ])("%s gets worse in run %i from %j to %j", (id, run, better, worse) => {
     const [low, high] = [better, worse].map((changes) =>
-      Number(/[\d,]+/.exec(open(id, run, changes).result)![0].replace(",", "")),
+      Number(/[\d,]+/.exec(open(id, run, changes).result.replace("all 1,000 records,", ""))![0].replace(",", "")),
     );
     expect(high).toBeGreaterThan(low!);
   });

@@ -1,13 +1,14 @@
 import { emphasize } from "../../drawing/scene/draw.ts";
-import { setStage } from "../../drawing/scene/stage.ts";
 import { prefersStills, Transport } from "../../drawing/scene/transport.ts";
-import { uiText } from "../../shared/i18n/ui-text.ts";
+import { onCopyLink } from "./copy-link.ts";
+import { checkGoal, showGoalStatus } from "./goal.ts";
 import { buildMomentLink, parseMomentLink } from "./moment-link.ts";
+import { openRun } from "./open-run.ts";
 import { renderOutcome } from "./outcome.ts";
 import { createLoader, recordRun } from "./record-client.ts";
 import { getHealthyRun } from "./scene-data.ts";
 import type { SceneData, Settings } from "./scene-data.ts";
-import { chooseRun, describeRun, getValues, isScripted, moveSlider } from "./settings.ts";
+import { chooseRun, getValues, isScripted, moveSlider } from "./settings.ts";
 import { onSlide, showValues } from "./slider.ts";
 
 /** Where a run opens: playing from its start, on its still frame, or at a time. */
@@ -46,10 +47,12 @@ export class Player {
     const actions = {
       reset: () => this.#change({ run: 0, changes: {} }, "still"),
       healthy: () => this.#change({ run: this.#isHealthy ? 0 : getHealthyRun(data), changes: {} }, "play"),
-      link: () => void this.#copyLink(),
     };
     for (const [name, act] of Object.entries(actions))
       this.#find(`[data-action=${name}]`).addEventListener("click", act);
+    onCopyLink(this.#root, () =>
+      buildMomentLink(location.href, data, { ...this.#settings, time: this.#transport.time }),
+    );
     const linked = parseMomentLink(location.href, data);
     this.#change(linked ?? this.#settings, linked === undefined ? "play" : (linked.time ?? "still"));
   }
@@ -78,13 +81,13 @@ export class Player {
   async #showRun(): Promise<void> {
     const [data, settings, cue] = [this.#data, this.#settings, this.#cue];
     const { seed } = data.runs[settings.run]!;
-    const { events, metrics } = await recordRun({
+    const recording = await recordRun({
       experiment: data.experiment,
       values: getValues(data, settings),
       seed,
     });
-    const run = describeRun(data, settings, metrics);
-    const stage = setStage(run.step, run, data.clock, events);
+    const run = openRun(data, settings, recording);
+    const { stage, values, facts } = run;
     this.#revealAt = cue === "play" && !this.#hasShownRun ? run.still : -Infinity;
     this.#find(".scene-title").textContent = run.heading;
     this.#find(".scene-setup").innerHTML = emphasize(run.setup, "b");
@@ -92,21 +95,9 @@ export class Player {
     const outcome = this.#find(".scene-outcome");
     outcome.ariaLive = this.#hasShownRun ? "polite" : "off";
     outcome.innerHTML = renderOutcome(run);
+    if (data.goal) showGoalStatus(this.#root, data.goal, checkGoal(data.goal, data.runs[0]!.values, values, facts));
     this.#transport.show(stage, typeof cue === "number" ? cue : cue === "play" ? run.from : run.still, cue === "play");
     this.#hasShownRun = true;
     this.#root.dataset["drawn"] = String(settings.run);
-  }
-
-  /** Copies a link to this moment. If the browser denies clipboard access, follows the link instead. */
-  async #copyLink(): Promise<void> {
-    const link = buildMomentLink(location.href, this.#data, { ...this.#settings, time: this.#transport.time });
-    const button = this.#find("[data-action=link]");
-    try {
-      await navigator.clipboard.writeText(link);
-      button.textContent = uiText.codeCopied;
-      setTimeout(() => (button.textContent = uiText.copyLink), 2_000);
-    } catch {
-      location.assign(link);
-    }
   }
 }

@@ -1,5 +1,5 @@
 import type { AnyValues, MetricSpec, ParameterSpecs } from "@fieldbook/lab";
-import type { SceneClock, ScenePicture, Shot, Slider } from "@fieldbook/lab/internal";
+import type { SceneClock, SceneExplanation, SceneGoal, ScenePicture, Shot, Slider } from "@fieldbook/lab/internal";
 
 /** One of a scene's scripted runs. Its text is filled in, and only holds for exactly these values. */
 export interface ScriptedRun extends Shot {
@@ -20,6 +20,8 @@ export interface SceneData {
   readonly experiment: string;
   readonly clock: SceneClock;
   readonly sliders: readonly Slider[];
+  readonly goal?: SceneGoal | undefined;
+  readonly stopsAt?: string | undefined;
   /** The run that goes wrong, then the fixes, and last the healthy run. */
   readonly runs: readonly ScriptedRun[];
   /** The templates that hold for any run. */
@@ -28,6 +30,7 @@ export interface SceneData {
     readonly setup: string;
     readonly result: string;
     readonly captions: Readonly<Record<string, string>>;
+    readonly explanations: readonly SceneExplanation[];
     readonly from?: number;
     readonly until?: number;
   };

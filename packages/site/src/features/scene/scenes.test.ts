@@ -13,7 +13,7 @@ function summarize({ label, result, price, stage, still }: ReturnType<ShotScene[
     text!.replaceAll(/<.*?>/g, ""),
   );
   return [
-    `# ${label}: ${result}`,
+    `# ${label}: ${result}`.trim(),
     ...(price === undefined ? [] : [`price: ${price}`]),
     ...stage.moments.map(({ at, caption }) => `${at.toFixed(1)} ${caption}`.trim()),
     `labels: ${[...new Set(labels)].join(" | ")}`,
@@ -48,7 +48,14 @@ describe("an edition's scene", () => {
   });
 
   it("gets a title, sliders, and a computed result by default", () => {
-    const older = { ...scene, title: undefined, result: undefined, sliders: undefined, liveCaptions: undefined };
+    const older = {
+      ...scene,
+      title: undefined,
+      result: undefined,
+      sliders: undefined,
+      liveCaptions: undefined,
+      explanations: undefined,
+    };
     const shot = shootScene({ ...claim }, older);
     expect(shot.data.sliders.map(({ parameter }) => parameter)).toEqual(["lag", "wanted"]);
     const { heading, result, stage } = shot.open({ run: 0, changes: { lag: 2 } });
@@ -61,13 +68,17 @@ describe("an edition's scene", () => {
     const markup = '"><img src=x>';
     const fixes = [{ ...scene.fixes[0]!, label: markup, price: markup, captions: { end: markup } }];
     const sliders = [{ parameter: "lag", label: markup, unit: markup }];
-    const texts = { title: markup, setup: markup, result: markup, description: markup };
+    const goal = { text: markup, parameter: "lag", when: {}, done: markup };
+    const explanations = [{ title: markup, text: markup }];
+    const texts = { goal, explanations, title: markup, setup: markup, result: markup, description: markup };
     expect(renderScene({ ...claim, scene: { ...scene, ...texts, fixes, sliders } })!.html).not.toContain("<img");
   });
 
   it.each([
     [{ picture: { kind: "queue" } }, /duplicates.*scene\.picture/],
     [{ sliders: [{ parameter: "stableNames" }] }, /duplicates.*numeric parameters are wanted, lag/],
+    [{ explanations: [{ when: { lag: [0, "wnted"] }, title: "", text: "" }] }, /duplicates.*"wnted".*#servers/],
+    [{ goal: { text: "", parameter: "wanted", when: {}, done: "" } }, /needs a slider for "wanted"/],
     [{ sliders: [{ parameter: "lag", to: 99 }] }, /within 1 to 30/],
   ])("is rejected with the claim's ID if it has %j", (broken, message) => {
     expect(() => renderScene({ ...claim, scene: { ...scene, ...broken } as typeof scene })).toThrow(message);

@@ -1,14 +1,10 @@
-import { filledText } from "@fieldbook/lab";
 import type { AnyValues } from "@fieldbook/lab";
-import { mapStrings } from "@fieldbook/lab/internal";
-import type { Recording, ScenePicture } from "@fieldbook/lab/internal";
-import type { SceneView } from "../../drawing/scene/kind.ts";
-import { uiText } from "../../shared/i18n/ui-text.ts";
+import type { ScenePicture } from "@fieldbook/lab/internal";
 import { getHealthyRun } from "./scene-data.ts";
 import type { SceneData, ScriptedRun, Settings } from "./scene-data.ts";
 import { isEnabled, limitValues } from "./slider.ts";
 
-/** How the sliders and the fix switch interact, and which text holds for the resulting run. */
+/** How the sliders and the fix switch interact. */
 
 export function getValues({ runs, sliders }: SceneData, { run, changes }: Settings): AnyValues {
   const scripted = runs[run]!.values;
@@ -50,40 +46,4 @@ export function applySliders(picture: ScenePicture, sliders: SceneData["sliders"
     .filter((slider) => slider.sets !== undefined && isEnabled(slider, values))
     .map(({ sets, parameter, scale = 1 }) => [sets, Number(values[parameter]) * scale]);
   return { ...picture, ...Object.fromEntries(entries) } as ScenePicture;
-}
-
-/** A run with all the text that's shown around it. */
-export interface DescribedRun extends ScriptedRun {
-  readonly step: SceneView["step"];
-  readonly heading: string;
-  readonly setup: string;
-}
-
-/** Describes a run. Once a slider has moved, only text that's computed from the run remains. */
-export function describeRun(data: SceneData, settings: Settings, measured: Recording["metrics"]): DescribedRun {
-  const { live, parameters, metrics } = data;
-  const run = data.runs[settings.run]!;
-  const values = getValues(data, settings);
-  const fill = <Text>(templates: Text): Text =>
-    mapStrings(templates, (template) => filledText(template, { parameters, values, metrics, measured }));
-  const header = { heading: fill(live.title), setup: fill(live.setup) };
-  if (isScripted(data, settings)) return { ...run, ...header, step: settings.run === 0 ? "why" : "fix" };
-  const picture = { ...fill(run.live.picture), contrast: undefined };
-  return {
-    ...run,
-    ...header,
-    step: "fix",
-    values,
-    from: live.from ?? run.from,
-    until: live.until ?? run.until,
-    still: live.until ?? run.until,
-    picture: applySliders(picture, data.sliders, values),
-    captions: fill(live.captions),
-    label: uiText.scene.yourSettings,
-    result: fill(live.result),
-    title: "",
-    text: "",
-    price: fill(run.live.price),
-    note: uiText.scene.run(run.seed, ""),
-  };
 }

@@ -3,19 +3,19 @@ import type { AnyValues, Claim } from "@fieldbook/lab";
 import { buildScript, listSceneSliders, validateSliders } from "@fieldbook/lab/internal";
 import type { ClaimScene, Recording, SceneFix, ScenePicture, SceneScript, SceneStep } from "@fieldbook/lab/internal";
 import { formatSpeed } from "../../drawing/scene/draw.ts";
-import { setStage } from "../../drawing/scene/stage.ts";
-import type { Stage } from "../../drawing/scene/stage.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { listNames } from "./facts.ts";
+import { openRun } from "./open-run.ts";
+import type { OpenRun } from "./open-run.ts";
 import type { SceneData, ScriptedRun, Settings } from "./scene-data.ts";
-import { applySliders, describeRun, getValues } from "./settings.ts";
-import type { DescribedRun } from "./settings.ts";
+import { applySliders, getValues } from "./settings.ts";
 
 /** A scene whose scripted runs have been recorded. */
 export interface ShotScene {
   readonly script: SceneScript;
   readonly data: SceneData;
   /** Returns a run, ready to draw. */
-  open(settings: Settings): DescribedRun & { readonly stage: Stage };
+  open(settings: Settings): OpenRun;
 }
 
 type RecordRun = (values: AnyValues, seed: number) => Recording;
@@ -42,10 +42,13 @@ function buildSceneData(claim: Claim, scene: ClaimScene, script: SceneScript, re
     setup: scene.setup ?? "",
     result: scene.result ?? (spec === undefined ? uiText.scene.seePicture : `${spec.label}, {${metric}:unit}`),
     captions: scene.liveCaptions ?? {},
+    explanations: scene.explanations ?? [],
     ...scene.liveSpan,
   };
   const steps: readonly (SceneStep & Partial<SceneFix>)[] = [scene.why, ...scene.fixes, scene.watch];
-  const shots = [script.why, ...script.fixes, { ...script.watch, label: uiText.scene.healthyRun }];
+  // It has no result, because it's often the start of the run that goes wrong, whose metrics include the failure.
+  const healthy = { ...script.watch, label: uiText.scene.healthyRun, result: "" };
+  const shots = [script.why, ...script.fixes, healthy];
   const runs = shots.map((shot, index): ScriptedRun => {
     const { values, seed, from, until, seconds } = shot;
     const frequency = index < shots.length - 1 ? (script.frequency ?? "") : "";
@@ -63,16 +66,33 @@ function buildSceneData(claim: Claim, scene: ClaimScene, script: SceneScript, re
   const pickUsed = <Spec>(specs: Readonly<Record<string, Spec>>): Record<string, Spec> =>
     Object.fromEntries(Object.entries(specs).filter(([name]) => templates.includes(`{${name}`)));
   const [parameters, metrics] = [pickUsed(experiment.parameters), pickUsed(experiment.metrics)];
-  return { id: claim.id, experiment: experiment.id, clock: scene.clock, sliders, runs, live, parameters, metrics };
+  const { clock, goal, stopsAt } = scene;
+  return { id: claim.id, experiment: experiment.id, clock, goal, stopsAt, sliders, runs, live, parameters, metrics };
 }
 
 const fillResult = ({ experiment }: Claim, template: string, values: AnyValues, { metrics }: Recording): string =>
   filledText(template, { parameters: experiment.parameters, metrics: experiment.metrics, values, measured: metrics });
 
+/** Rejects a misspelled name, because its condition would silently never match. */
+function assertKnownNames({ id, live, goal, sliders }: SceneData, facts: AnyValues): void {
+  const conditions = [...live.explanations.map(({ when }) => when), goal?.when, goal?.given];
+  const unknown = conditions.flatMap((when = {}) => listNames(when)).find((name) => !Object.hasOwn(facts, name));
+  if (unknown !== undefined) {
+    throw new ClaimError(
+      `Claim "${id}": a scene's condition can't use "${unknown}"; available: ${Object.keys(facts).join(", ")}.`,
+    );
+  }
+  if (goal !== undefined && !sliders.some(({ parameter }) => parameter === goal.parameter)) {
+    throw new ClaimError(
+      `Claim "${id}": \`scene.goal\` needs a slider for "${goal.parameter}". Add it to \`scene.sliders\`.`,
+    );
+  }
+}
+
 /**
  * Records a scene's runs, for drawing without a browser.
  *
- * @throws ClaimError if the scene has nothing to draw, or a slider is invalid.
+ * @throws ClaimError if the scene has nothing to draw, or a slider or condition is invalid.
  */
 export function shootScene(claim: Claim, scene: ClaimScene): ShotScene {
   const problem = validateSliders(claim.experiment.parameters, scene.sliders ?? []);
@@ -81,12 +101,11 @@ export function shootScene(claim: Claim, scene: ClaimScene): ShotScene {
   const script = buildScript(claim, scene, record);
   const data = buildSceneData(claim, scene, script, record);
   const open: ShotScene["open"] = (settings) => {
-    const { events, metrics } = record(getValues(data, settings), data.runs[settings.run]!.seed);
-    const run = describeRun(data, settings, metrics);
+    const recording = record(getValues(data, settings), data.runs[settings.run]!.seed);
     try {
-      const stage = setStage(run.step, run, scene.clock, events);
-      if (/NaN|undefined/.test(stage.draw(run.still, 640).svg)) throw new RangeError("a value is missing");
-      return { ...run, stage };
+      const run = openRun(data, settings, recording);
+      if (/NaN|undefined/.test(run.stage.draw(run.still, 640).svg)) throw new RangeError("a value is missing");
+      return run;
     } catch (error) {
       // An edition's picture is untyped YAML.
       if (!(error instanceof TypeError || error instanceof RangeError)) throw error;
@@ -94,5 +113,6 @@ export function shootScene(claim: Claim, scene: ClaimScene): ShotScene {
       throw new ClaimError(`Claim "${claim.id}": can't draw the scene (${error.message}). ${fix}`);
     }
   };
+  assertKnownNames(data, open({ run: 0, changes: {} }).facts);
   return { script, data, open };
 }

@@ -6,6 +6,7 @@ import { button, renderCaption, renderPicture, renderTransport } from "../../dra
 import { stillWidths, tag } from "../../drawing/scene/player-markup.ts";
 import { findCaption } from "../../drawing/scene/stage.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { renderGoalBox } from "./goal.ts";
 import { renderOutcome } from "./outcome.ts";
 import type { SceneData } from "./scene-data.ts";
 import { shootScene } from "./shoot-scene.ts";
@@ -30,14 +31,17 @@ export function renderScene(claim: Claim): StaticScene | undefined {
   const { data, script } = shot;
   const run = shot.open({ run: 0, changes: {} });
   const captions = [...data.runs, data.live].flatMap((each) => Object.values(each.captions));
+  const endings = data.live.explanations.map(({ title }) => title);
+  const fixes = script.fixes.map((_, index) => shot.open({ run: index + 1, changes: {} }));
   const player =
     renderPicture(script.description, { draw: run.stage.draw, time: run.still }) +
-    renderCaption(findCaption(run.stage, run.still), captions) +
+    renderCaption(findCaption(run.stage, run.still), [...captions, ...endings]) +
     renderTransport() +
     renderControls(data) +
+    renderGoalBox(data.goal) +
     tag("p", { class: "scene-alert", role: "alert" }) +
     tag("div", { class: "scene-outcome", "data-waiting": text.waiting }, renderOutcome(run)) +
-    tag("div", { class: "scene-fix-list" }, data.runs.slice(1, -1).map(renderOutcome).join(""));
+    tag("div", { class: "scene-fix-list" }, fixes.map(renderOutcome).join(""));
   const html = tag(
     "fieldbook-scene",
     { class: "scene", id: `scene-${claim.id}`, "data-scene": JSON.stringify(data), "data-search-ignore": "" },

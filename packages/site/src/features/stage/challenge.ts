@@ -2,6 +2,7 @@ import type { Goal, QueueStep, QueueValues } from "@fieldbook/book/internal";
 import type { AnyValues } from "@fieldbook/lab";
 import type { QueuePicture, SceneEvent } from "@fieldbook/lab/internal";
 import type { Stage } from "../../drawing/scene/stage.ts";
+import { matches } from "../scene/facts.ts";
 import { limitValues } from "../scene/slider.ts";
 import { measureQueue, simulateQueue } from "./queue-model.ts";
 import type { History } from "./queue-model.ts";
@@ -85,8 +86,6 @@ export class Challenge {
     const until = this.#checkedUntil;
     const period = { from: until - readingMs, until, groups: getGroups(this.#step) };
     const state: AnyValues = { ...this.values, ...measureQueue(this.#simulate(), period, this.#step.values.timeoutMs) };
-    return Object.entries(when).every(
-      ([name, [min, max = Infinity]]) => Number(state[name]) >= min && Number(state[name]) <= max,
-    );
+    return matches(when, state);
   }
 }

@@ -38,6 +38,15 @@ function activate(active: FieldbookStep | undefined): void {
     ?.start();
 }
 
+/** Puts a linked step on the stage with its sliders showing, even if the next step is also above the reading line. */
+function openLinkedStep(lesson: HTMLElement): void {
+  const step = steps.find(({ id, dataset }) => "stage" in dataset && `#${id}` === location.hash);
+  if (step === undefined || step.hidden) return;
+  if (!("handsOn" in step.dataset)) lesson.dataset["dockSize"] = "full";
+  step.scrollIntoView({ behavior: "instant" });
+  step.dispatchEvent(new Event(requestEvent, { bubbles: true }));
+}
+
 function followText(lesson: HTMLElement): void {
   let requestedAt = Infinity;
   const update = (): void => {
@@ -63,6 +72,8 @@ function followText(lesson: HTMLElement): void {
   });
   for (const event of ["scroll", "resize", "hashchange"]) addEventListener(event, update, { passive: true });
   update();
+  addEventListener("hashchange", () => openLinkedStep(lesson));
+  openLinkedStep(lesson);
 }
 
 const lesson = document.querySelector<HTMLElement>("[data-layout=stage] #lesson");

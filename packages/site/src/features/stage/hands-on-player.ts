@@ -1,5 +1,8 @@
 import type { QueueStep } from "@fieldbook/book/internal";
 import { prefersStills, Transport } from "../../drawing/scene/transport.ts";
+import { makeChallengeButton } from "../../shared/challenge-button.ts";
+import { uiText } from "../../shared/i18n/ui-text.ts";
+import { onCopyLink } from "../scene/copy-link.ts";
 import { onSlide, showValues } from "../scene/slider.ts";
 import { Challenge } from "./challenge.ts";
 import { renderGoal } from "./goal-text.ts";
@@ -36,6 +39,7 @@ export class HandsOnPlayer {
       const skipped = (skipSeconds * (step.until - step.from)) / step.seconds;
       this.#transport.seek(this.#time + skipped, this.#transport.isPlaying);
     });
+    onCopyLink(root, () => this.#getLink());
     this.#show(!prefersStills());
   }
 
@@ -45,6 +49,11 @@ export class HandsOnPlayer {
 
   refresh(): void {
     this.#show(this.#transport.isPlaying);
+  }
+
+  /** A link opens the step at its first goal. */
+  #getLink(): string {
+    return new URL(`${location.pathname}#${this.#root.id}`, location.href).href;
   }
 
   #startOver(): void {
@@ -70,5 +79,20 @@ export class HandsOnPlayer {
     this.#root.querySelector(".stage-goal")!.innerHTML = renderGoal(this.#step.challenge!, goalsMet);
     for (const [index, item] of this.#root.querySelectorAll(".stage-goals li").entries())
       item.toggleAttribute("data-met", index < goalsMet);
+    const isWon = goalsMet === this.#step.challenge!.goals.length;
+    this.#root.toggleAttribute("data-won", isWon);
+    this.#root.querySelector(".stage-win")!.replaceChildren(...(isWon ? this.#makeResult() : []));
+  }
+
+  #makeResult(): (string | HTMLElement)[] {
+    const { from, challenge } = this.#step;
+    const result = uiText.stage.result(challenge!.goals.length, Math.round((this.#time - from) / 1_000));
+    return [
+      result,
+      makeChallengeButton(() => ({
+        text: `${challenge!.invitation} ${uiText.stage.toBeat} ${result}`,
+        url: this.#getLink(),
+      })),
+    ];
   }
 }

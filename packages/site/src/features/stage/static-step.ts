@@ -4,13 +4,13 @@ import { escapeText, textElement } from "../../drawing/figures/svg.ts";
 import { formatSpeed } from "../../drawing/scene/draw.ts";
 import { button, renderCaption, renderPicture, renderTransport, tag } from "../../drawing/scene/player-markup.ts";
 import { findCaption } from "../../drawing/scene/stage.ts";
-import type { Stage } from "../../drawing/scene/stage.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { renderGoalBox } from "../scene/goal.ts";
 import { renderSlider } from "../scene/slider.ts";
 import { Challenge } from "./challenge.ts";
 import { renderGoal } from "./goal-text.ts";
-import { runQueueStep, stageRun } from "./step-run.ts";
-import type { StepData } from "./step-run.ts";
+import { explainRun, runQueueStep } from "./step-run.ts";
+import type { ExplainedStage, StepData } from "./step-run.ts";
 
 const { stage: text } = uiText;
 
@@ -19,23 +19,26 @@ const toData = (step: Step): StepData => ("experiment" in step ? { ...step, expe
 const getChallenge = (step: Step) => ("experiment" in step ? undefined : step.challenge);
 
 /** Runs a step without a browser. */
-export function openStep(step: Step, values: AnyValues = step.values, isCompact = false): Stage {
+export function openStep(step: Step, values: AnyValues = step.values, isCompact = false): ExplainedStage {
   if (!("experiment" in step)) {
-    if (step.challenge !== undefined) return new Challenge(step).buildStage(isCompact);
-    return stageRun(step, values, runQueueStep(step, values), isCompact);
+    if (step.challenge !== undefined)
+      return { ...new Challenge(step).buildStage(isCompact), facts: values, explanation: "" };
+    return explainRun(step, values, runQueueStep(step, values), isCompact);
   }
   const recording = step.experiment.record?.(values, step.seed ?? 1);
   if (recording === undefined) throw new Error(`The step "${step.title}" needs an experiment that records events.`);
-  return stageRun(toData(step), values, recording, isCompact);
+  return explainRun(toData(step), values, recording, isCompact);
 }
 
-function renderFrame(step: Step, hasStill: boolean): string {
+function renderFrame(step: Step, hasStill: boolean, isDocked = false): string {
   const captions = [...Object.values(step.captions), step.result ?? ""];
   if (!hasStill) return renderPicture(step.description) + renderCaption("", captions);
   const stage = openStep(step);
   const time = step.still ?? step.until;
+  const drawDocked = isDocked ? openStep(step, step.values, true).draw : undefined;
   return (
-    renderPicture(step.description, { draw: stage.draw, time }) + renderCaption(findCaption(stage, time), captions)
+    renderPicture(step.description, { draw: stage.draw, drawDocked, time }) +
+    renderCaption(findCaption(stage, time), captions)
   );
 }
 
@@ -56,7 +59,7 @@ export function renderPrintedStep(step: Step): string {
 const link = (attributes: Record<string, string>, label: string): string =>
   button({ class: "scene-link", ...attributes }, label);
 
-function renderCard(step: Step, isFirst: boolean): string {
+function renderCard(step: Step, { isFirst = false, isHidden = false }: StepOptions): string {
   const challenge = getChallenge(step);
   const { sliders = [], values, seed = 1 } = step;
   const speed = formatSpeed(step.until - step.from, step.seconds, step.clock);
@@ -68,16 +71,24 @@ function renderCard(step: Step, isFirst: boolean): string {
   const inputs = sliders.map((slider) => renderSlider(slider, Number((values as AnyValues)[slider.parameter])));
   const actions =
     (challenge ? link({ "data-action": "skip" }, text.skip) : "") +
-    link({ "data-action": "reset" }, challenge ? text.startOver : uiText.scene.reset);
+    link({ "data-action": "reset" }, challenge ? text.startOver : uiText.scene.reset) +
+    // A link can't open a hidden step.
+    (isHidden ? "" : link({ "data-action": "link" }, uiText.copyLink));
   const note = challenge ? text.live(speed) : uiText.scene.run(seed, speed);
   return [
     textElement("p", { class: "stage-title" }, step.title),
     tag("div", { class: "stage-dock scene-controls" }, dock),
-    renderFrame(step, isFirst || step.isPrinted === true || challenge !== undefined),
+    renderFrame(
+      step,
+      isFirst || step.isPrinted === true || challenge !== undefined,
+      isFirst && challenge === undefined,
+    ),
     challenge ? tag("p", { class: "stage-goal scene-controls", role: "status" }, renderGoal(challenge, 0)) : "",
     tag("div", { class: "scene-sliders scene-controls" }, inputs.join("")),
+    challenge ? tag("p", { class: "stage-win scene-controls" }) : "",
     renderTransport(),
-    challenge ? needsScript : "",
+    renderGoalBox(step.goal),
+    challenge ? needsScript : tag("p", { class: "stage-explanation scene-controls", role: "status" }),
     tag("p", { class: "scene-alert", role: "alert" }),
     tag("div", { class: "scene-footer scene-controls" }, textElement("span", { class: "scene-note" }, note) + actions),
   ].join("");
@@ -104,7 +115,7 @@ export function renderStep(id: string, step: Step, { isFirst, isHidden }: StepOp
   const card = tag(
     "div",
     { class: "stage-card", role: "group", "aria-label": step.title },
-    renderCard(step, isFirst === true),
+    renderCard(step, { isFirst, isHidden }),
   );
   const attributes = {
     class: "stage not-content",

@@ -1,14 +1,17 @@
 import type { AnyValues } from "@fieldbook/lab";
 import { prefersStills, Transport } from "../../drawing/scene/transport.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { onCopyLink } from "../scene/copy-link.ts";
+import { checkGoal, showGoalStatus } from "../scene/goal.ts";
 import { createLoader, recordRun } from "../scene/record-client.ts";
 import { limitValues, onSlide, showValues } from "../scene/slider.ts";
 import { restEvent } from "./step-events.ts";
-import { isScripted, runQueueStep, stageRun } from "./step-run.ts";
+import { buildStepLink, parseStepLink } from "./step-link.ts";
+import { explainRun, isScripted, runQueueStep } from "./step-run.ts";
 import type { StepData, StepRun } from "./step-run.ts";
 
-/** Where a run opens: playing from its start, on its still frame, or as it is now. */
-type Cue = "play" | "still" | "keep";
+/** Where a run opens: playing from its start, on its still frame, as it is now, or at a time. */
+type Cue = "play" | "still" | "keep" | number;
 
 /** Plays a scripted step. */
 export class StepPlayer {
@@ -31,8 +34,11 @@ export class StepPlayer {
     this.#load = createLoader(root, () => this.#showRun());
     onSlide(root, (name, value) => this.#change({ ...this.#values, [name]: value }, "still"));
     root.querySelector("[data-action=reset]")!.addEventListener("click", () => this.#change(step.values, "still"));
+    onCopyLink(root, () => buildStepLink(location.href, root.id, step, this.#values, this.#transport.time));
+    const linked = parseStepLink(location.href, root.id, step);
     // A run with events waits to be played, because the reader would miss them while reading.
-    this.#change(step.values, Object.keys(step.captions).length === 1 && !prefersStills() ? "play" : "still");
+    const cue = Object.keys(step.captions).length === 1 && !prefersStills() ? "play" : "still";
+    this.#change({ ...step.values, ...linked?.changes }, linked?.time ?? cue);
   }
 
   /** Plays the run from its start, optionally with new values. */
@@ -60,13 +66,16 @@ export class StepPlayer {
 
   async #showRun(): Promise<void> {
     const [step, values, transport] = [this.#step, this.#values, this.#transport];
-    const stage = stageRun(step, values, await this.#record(values), this.#isCompact());
+    const stage = explainRun(step, values, await this.#record(values), this.#isCompact());
     const cue = this.#cue;
     if (values === this.#values) this.#cue = "keep";
     const isChanged = !isScripted(step, values);
     this.#root.toggleAttribute("data-changed", isChanged);
     this.#root.querySelector(".stage-title")!.textContent = isChanged ? uiText.scene.yourSettings : step.title;
-    if (cue === "keep") transport.show(stage, transport.time, transport.isPlaying);
+    this.#root.querySelector(".stage-explanation")!.textContent = stage.explanation;
+    if (step.goal) showGoalStatus(this.#root, step.goal, checkGoal(step.goal, step.values, values, stage.facts));
+    if (typeof cue === "number") transport.show(stage, cue, false);
+    else if (cue === "keep") transport.show(stage, transport.time, transport.isPlaying);
     else if (cue === "play") transport.show(stage, step.from, true);
     else transport.show(stage, isChanged ? step.until : (step.still ?? step.until), false);
     this.#root.dataset["drawn"] = "";

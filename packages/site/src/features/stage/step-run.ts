@@ -4,6 +4,7 @@ import { mapStrings } from "@fieldbook/lab/internal";
 import type { Recording, SceneEvent, ScenePicture } from "@fieldbook/lab/internal";
 import { setStage } from "../../drawing/scene/stage.ts";
 import type { Stage } from "../../drawing/scene/stage.ts";
+import { findExplanation, listFacts, quoteReadings } from "../scene/facts.ts";
 import { applySliders } from "../scene/settings.ts";
 import { measureQueue, simulateQueue } from "./queue-model.ts";
 import type { History } from "./queue-model.ts";
@@ -53,4 +54,19 @@ export function stageRun(step: StepData, values: AnyValues, { events, metrics }:
     captions: mapStrings(captions, (template) => fill(template, { ...values, ...metrics })),
   };
   return setStage("fix", shot, step.clock, events);
+}
+
+/** A scripted step's run, with the text that depends on how it ends. */
+export interface ExplainedStage extends Stage {
+  readonly facts: AnyValues;
+  /** Empty until a slider has moved. */
+  readonly explanation: string;
+}
+
+export function explainRun(step: StepData, values: AnyValues, run: StepRun, isCompact: boolean): ExplainedStage {
+  const stage = stageRun(step, values, run, isCompact);
+  const facts = listFacts(values, run.metrics, stage);
+  const found = isScripted(step, values) ? undefined : findExplanation(step.explanations ?? [], facts);
+  const explanation = found ? fill(`${found.title} ${found.text}`, facts) : "";
+  return { ...stage, facts, ...quoteReadings({ moments: stage.moments, explanation }, facts) };
 }

@@ -135,6 +135,13 @@ export const english = {
     price: "Price:",
     run: (seed: number, speed: string): string => `A simulated run, seed ${seed}${speed && `, ${speed}`}.`,
   },
+  goal: {
+    label: "Goal:",
+    otherSettings: "This run doesn’t count, because its other settings aren’t the goal’s.",
+    missed: "Not yet.",
+    close: "That works, but it isn’t the limit. Keep looking.",
+    reached: "Goal reached.",
+  },
   stage: {
     watch: "Watch:",
     more: "More",
@@ -145,6 +152,8 @@ export const english = {
     startOver: "Start over",
     goal: (number: number, total: number): string => `Goal ${number} of ${total}.`,
     needsScript: "This step is a live simulation. To play it, open the page in a browser with JavaScript.",
+    result: (goals: number, seconds: number): string => `${goals} goals in ${seconds} simulated seconds.`,
+    toBeat: "My result:",
     goalMet: "(done)",
     live: (speed: string): string => `Simulated live in your browser, ${speed}.`,
   },

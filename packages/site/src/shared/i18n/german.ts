@@ -133,6 +133,13 @@ export const german: UiText = {
     price: "Preis:",
     run: (seed) => `Ein simulierter Lauf mit Seed ${seed}.`,
   },
+  goal: {
+    label: "Ziel:",
+    otherSettings: "Dieser Lauf zählt nicht, weil seine übrigen Einstellungen vom Ziel abweichen.",
+    missed: "Noch nicht.",
+    close: "Das klappt, ist aber noch nicht die Grenze. Suchen Sie weiter.",
+    reached: "Ziel erreicht.",
+  },
   stage: {
     watch: "Ansehen:",
     more: "Mehr",
@@ -143,6 +150,8 @@ export const german: UiText = {
     startOver: "Neu beginnen",
     goal: (number, total) => `Ziel ${number} von ${total}.`,
     needsScript: "Dieser Schritt ist eine Live-Simulation. Öffnen Sie die Seite dafür in einem Browser mit JavaScript.",
+    result: (goals, seconds) => `${goals} Ziele in ${seconds} simulierten Sekunden.`,
+    toBeat: "Mein Ergebnis:",
     goalMet: "(erreicht)",
     live: () => "Live in Ihrem Browser simuliert.",
   },

@@ -26,12 +26,8 @@ export function drawBudget({ rule, delay }: BudgetPicture, view: SceneView): Dra
       for (let k = 0; k < 4; k += 1)
         svg += cross(center + scatter(k + 1) * 10, floor + 12 + ((k / 4 + time / view.speed) % 1) * 18, 2.5);
     }
-    svg += text(
-      center,
-      floor + 46,
-      `${Math.abs(Math.round(left))}% ${left < 0 ? "overspent" : "left"}`,
-      left < 0 ? "middle bold bad" : "middle bold",
-    );
+    const balance = `${Math.abs(Math.round(left))}% ${left < 0 ? "overspent" : "left"}`;
+    svg += text(center, floor + 46, balance, left < 0 ? "middle bold bad" : "middle bold");
 
     // After the timer resets, its furthest point stays as a trail.
     const peak = Math.max(0, ...timer.filter(({ at }) => at <= time).map(({ value }) => Number(value)));
@@ -68,6 +64,6 @@ export function drawBudget({ rule, delay }: BudgetPicture, view: SceneView): Dra
       svg +=
         path(`M${x(page.at)} ${zero - 50}V${zero + 22}`, "line ok", 2) +
         text(x(page.at) + 5, zero + 16, "page", "ok bold small");
-    return { svg, height: strip + 2 };
+    return { svg, height: strip + 2, readings: { balance, left, pages: Number(isPaged) } };
   };
 }

@@ -91,6 +91,7 @@ export const drawCluster: SceneKind<ClusterPicture> = (picture, view) => {
       ),
       drawTally(frame, bottom + 16),
     ];
-    return { svg: parts.join(""), height: bottom + 24 };
+    const readings = Object.fromEntries(picture.tally.map(({ of }) => [of, frame.read(of)?.value ?? ""]));
+    return { svg: parts.join(""), height: bottom + 24, readings };
   };
 };

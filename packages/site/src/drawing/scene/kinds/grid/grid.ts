@@ -89,6 +89,11 @@ export const drawGrid: SceneKind<GridPicture> = (picture, view) => {
     svg += drawNote(tracks, time, legendTop - 9) + drawLegend(legend, legendTop, width, states.flat());
     if (hasTrail) svg += drawTrail(time, trailTop, width);
     const bottom = trailTop + (hasTrail ? trailHeight : 0);
-    return { svg: svg + drawContrast(picture, view, bottom, width), height: bottom + contrastHeight(width) };
+    const total = [...cells.values()].reduce((sum, { label }) => sum + (Number(label) || 0), 0);
+    return {
+      svg: svg + drawContrast(picture, view, bottom, width),
+      height: bottom + contrastHeight(width),
+      readings: { total },
+    };
   };
 };

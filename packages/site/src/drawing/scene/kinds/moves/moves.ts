@@ -95,9 +95,10 @@ export const drawMoves: SceneKind<MovesPicture> = ({ servers, added = 1, rule },
     const placed = keys.filter(({ placedAt }) => placedAt <= time);
     const moved = keys.filter(({ movedAt }) => movedAt <= time);
     const trips = placed.map((key, index) => drawTrip(key, index, time, layout, key === moved.at(-1)));
+    const countMoves = (tone: Tone): number => moved.filter((key) => key.tone === tone).length;
     const count = (tone: Tone, label: string): LegendEntry => [
       (x, y) => dot(x, y, tone),
-      `**${moved.filter((key) => key.tone === tone).length}** ${label}`,
+      `**${countMoves(tone)}** ${label}`,
     ];
     const legend = [
       count("idle", "stay"),
@@ -114,6 +115,7 @@ export const drawMoves: SceneKind<MovesPicture> = ({ servers, added = 1, rule },
       text(width, bottom + 17, "new", "end bold ok") +
       text(0, bottom + 40, String(readTrack(tracks, "note", time)?.value ?? ""), "small muted") +
       drawSymbols(legend, bottom + 60, width);
-    return { svg, height: bottom + (isNarrow(width) ? 83 : 66) };
+    const readings = { moved: countMoves("ok") + countMoves("retry"), needless: countMoves("retry") };
+    return { svg, height: bottom + (isNarrow(width) ? 83 : 66), readings };
   };
 };

@@ -24,7 +24,8 @@ export function drawBalancer(picture: BalancerPicture, view: SceneView, findFaul
     const [radius, gap, barX, bend] = [narrow ? 3.5 : 4.25, narrow ? 9 : 11.5, rowX + rowWidth + 10, (exit + rowX) / 2];
     const scale = width - barX - 36;
     const arrived = countUntil(attempts, "at", time);
-    const recent = attempts.slice(Math.max(0, arrived - sample), arrived);
+    const done = countUntil(responses, "end", time);
+    const recent = responses.slice(Math.max(0, done - sample), done);
     const inFlight = attempts
       .slice(countUntil(attempts, "at", time - longest), arrived)
       .filter(({ end }) => end > time);
@@ -69,18 +70,23 @@ export function drawBalancer(picture: BalancerPicture, view: SceneView, findFaul
       : text(center, middle - 3, "Load", "middle bold") +
         text(center, middle + 13, "balancer", "middle bold") +
         path(`M0 ${middle}H${left}`, "wire", 6);
-    const done = countUntil(responses, "end", time);
     return {
-      svg: svg + drawResponses(responses.slice(Math.max(0, done - sample), done), width, bottom + 32),
+      svg: svg + drawResponses(recent, width, bottom + 32),
       height: bottom + 56,
+      readings: { failed: measureErrorRate(recent) },
     };
   };
 }
 
+const measureErrorRate = (responses: readonly AttemptEvent[]): number =>
+  Math.round((responses.filter(({ outcome }) => outcome !== "ok").length / (responses.length || 1)) * 100);
+
 function drawResponses(responses: readonly AttemptEvent[], width: number, y: number): string {
   const shown = isNarrow(width) ? 25 : 50;
-  const failed = responses.filter(({ outcome }) => outcome !== "ok").length;
-  const summary = failed ? `${count(failed)} of the last ${count(responses.length)} failed` : "No errors";
+  const failed = measureErrorRate(responses);
+  const summary = responses.some(({ outcome }) => outcome !== "ok")
+    ? `${failed}% of the last ${count(responses.length)} failed`
+    : "No errors";
   const marks = responses
     .slice(-shown)
     .map(({ outcome }, index) => (outcome === "ok" ? dot : cross)(((index + 0.5) * width) / shown, y + 16));

@@ -9,7 +9,7 @@ test("an error counts once its response is back", () => {
   const picture = { kind: "pool", shows: "requests", servers: 2, load: "" } as const;
   const events: SceneEvent[] = [{ kind: "attempt", at: 1, end: 3, server: 0, outcome: "error" }];
   expect(draw(picture, events, 2)).toContain("No errors");
-  expect(draw(picture, events, 3)).toContain("1 of the last 1 failed");
+  expect(draw(picture, events, 3)).toContain("100% of the last 1 failed");
 });
 
 test("a shard is down only when all its servers are", () => {

@@ -50,6 +50,6 @@ export function drawShards({ servers }: ShardPicture, view: SceneView, findFault
       text(0, base + 22, `${count(totals.ok)} unaffected`, "ok bold");
     if (totals.retry) svg += text(0, base + 40, `${count(totals.retry)} still have a server`, "retry bold");
     if (totals.bad) svg += text(width, base + 24, `${count(totals.bad)} down`, "bad big end");
-    return { svg, height: base + 46 };
+    return { svg, height: base + 46, readings: { down: totals.bad, degraded: totals.retry, sets: names.length } };
   };
 }

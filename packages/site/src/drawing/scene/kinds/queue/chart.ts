@@ -10,6 +10,8 @@ interface Bar {
   readonly heights: readonly number[];
   /** The fraction of outcomes in this step that were successes. */
   readonly served: readonly number[];
+  /** The number of those outcomes. */
+  readonly totals: readonly number[];
 }
 
 export function listBars(run: QueueRun): Bar[] {
@@ -29,15 +31,23 @@ export function listBars(run: QueueRun): Bar[] {
       chart.shows === "time"
         ? [mean((started.get(index) ?? []).map(({ time }) => time)) || measureCurrent(run, at + step), 0]
         : [0, 1].map((lane) => (arrivals.filter((request) => request.lane === lane).length * 1_000) / step);
-    const served = (groups ?? [undefined]).map((name) =>
-      mean(
-        (known.get(index) ?? [])
-          .filter(({ group }) => !name || group === name)
-          .map(({ outcome }) => Number(outcome === "ok")),
-      ),
+    const outcomes = (groups ?? [undefined]).map((name) =>
+      (known.get(index) ?? [])
+        .filter(({ group }) => !name || group === name)
+        .map(({ outcome }) => Number(outcome === "ok")),
     );
-    return { at, heights, served };
+    return { at, heights, served: outcomes.map(mean), totals: outcomes.map(({ length }) => length) };
   });
+}
+
+/** Returns the percentage of a row's recent requests that succeeded, or NaN if it had none. */
+export function measureServed({ picture }: QueueRun, bars: readonly Bar[], row: number, time = Infinity): number {
+  // Groups are smaller, so one bar's rate is too noisy to report.
+  const { step, settledAt = Infinity, recent = picture.groups ? bars.length : 2 } = picture.chart;
+  const past = bars.filter(({ at }) => at + step <= time);
+  const counted = past.filter(({ at }, index) => at >= settledAt || index >= past.length - recent);
+  const successes = counted.reduce((sum, { served, totals }) => sum + (served[row] || 0) * totals[row]!, 0);
+  return Math.round((100 * successes) / counted.reduce((sum, { totals }) => sum + totals[row]!, 0));
 }
 
 /** Draws the bars up to a time, against the capacity or the timeout. */
@@ -103,9 +113,9 @@ export function drawChart(run: QueueRun, bars: readonly Bar[], layout: Layout, b
 }
 
 /** Draws a row of dots and crosses, in proportion to the successes and failures. */
-function drawOutcomes({ picture }: QueueRun, bars: readonly Bar[], width: number, right: number, base: number): string {
+function drawOutcomes(run: QueueRun, bars: readonly Bar[], width: number, right: number, base: number): string {
   const radius = Math.min(3.5, width * 0.3);
-  const rows = (picture.groups ?? ["in time"]).map((name, row) => {
+  const rows = (run.picture.groups ?? ["in time"]).map((name, row) => {
     const y = base + 12 + row * 16;
     let [svg, owed] = ["", 0];
     for (const [index, { served }] of bars.entries()) {
@@ -115,17 +125,9 @@ function drawOutcomes({ picture }: QueueRun, bars: readonly Bar[], width: number
       svg += owed > 0.5 ? cross(x, y, radius) : dot(x, y, row ? "idle" : "ok", radius + 0.4);
       if (owed > 0.5) owed -= 1;
     }
-    // Groups are smaller, so one bar's rate is too noisy to report.
-    const recent = bars
-      .slice(-(picture.chart.recent ?? (picture.groups ? bars.length : 2)))
-      .map(({ served }) => served[row]!)
-      .filter((share) => share >= 0);
-    if (recent.length === 0) return svg;
-    const share = recent.reduce((sum, each) => sum + each) / recent.length;
-    return (
-      svg +
-      text(right + 6, y + 4, `${Math.round(share * 100)}% ${name}`, `small bold ${share < 0.7 && !row ? "bad" : ""}`)
-    );
+    const percent = measureServed(run, bars, row);
+    if (Number.isNaN(percent)) return svg;
+    return svg + text(right + 6, y + 4, `${percent}% ${name}`, `small bold ${percent < 70 && !row ? "bad" : ""}`);
   });
   return rows.join("");
 }

@@ -3,7 +3,7 @@ import { countUntil } from "../../count-until.ts";
 import { count, crowd, dot, formatLength, path, rect, text, textWidth } from "../../draw.ts";
 import type { Point } from "../../draw.ts";
 import type { SceneKind } from "../../kind.ts";
-import { drawChart, listBars } from "./chart.ts";
+import { drawChart, listBars, measureServed } from "./chart.ts";
 import { layOut } from "./layout.ts";
 import type { Layout } from "./layout.ts";
 import { indexRun, isAbandoned, measureCurrent } from "./queue-run.ts";
@@ -26,7 +26,11 @@ export const drawQueue: SceneKind<QueuePicture> = (picture, view) => {
       text(0, middle + 57, picture.labels.load, narrow ? "ok bold small" : "ok bold") +
       drawWorkers(run, layout, time) +
       (picture.isCompact ? "" : drawChart(run, bars, layout, base, time));
-    return { svg, height: picture.isCompact ? bottom + 35 : base + 40 };
+    const readings = {
+      served: measureServed(run, bars, 0, time),
+      ...(picture.groups && { backgroundServed: measureServed(run, bars, 1, time) }),
+    };
+    return { svg, height: picture.isCompact ? bottom + 35 : base + 40, readings };
   };
 };
 

@@ -14,8 +14,9 @@ import { buildRoute } from "./route.ts";
 export function drawWires(run: QueueRun, layout: Layout, time: number, tail: number, edge: number): string {
   const { clients, door, front, top, middle, narrow, width } = layout;
   const { hasRetries, groups } = run.picture;
-  const recent = listArrivals(run, time - 3_000, time);
-  const rate = (test: (request: Request) => boolean): number => recent.filter(test).length / 3;
+  const period = Math.max(3_000, time - (run.picture.chart.settledAt ?? time));
+  const recent = listArrivals(run, time - period, time);
+  const rate = (test: (request: Request) => boolean): number => recent.filter(test).length / (period / 1_000);
   const rates = [0, 1].map((index) => rate(({ lane }) => lane === index)) as [number, number];
   const rejected = rate(({ outcome }) => outcome === "rejected");
   const bounced = rejected / (rate(({ outcome }) => outcome !== "ok") || 1);

@@ -100,8 +100,15 @@ function buildParts(picture: TimelinePicture, view: SceneView, width: number): P
 
 export const drawTimeline: SceneKind<TimelinePicture> = (picture, view) => {
   let cached: { readonly width: number; readonly parts: readonly Part[] } | undefined;
+  const tallies = picture.tally.map(({ of }) => [of, getStates(view.events, of)] as const);
   return (time, width) => {
     if (cached?.width !== width) cached = { width, parts: buildParts(picture, view, width) };
-    return { svg: cached.parts.map((part) => part(time)).join(""), height: picture.axis + (isNarrow(width) ? 68 : 50) };
+    return {
+      svg: cached.parts.map((part) => part(time)).join(""),
+      height: picture.axis + (isNarrow(width) ? 68 : 50),
+      readings: Object.fromEntries(
+        tallies.map(([of, states]) => [of, states.findLast(({ at }) => at <= time)?.value ?? 0]),
+      ),
+    };
   };
 };
