@@ -1,0 +1,123 @@
+import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import type { SupervisedProcess } from "@fieldbook/harness";
+import { keyedRandom } from "@fieldbook/kernel";
+import { describe, expect, it } from "vitest";
+import { Launcher } from "../launch/launcher.ts";
+import { parseRequests } from "../requests/requests-file.ts";
+import { probeProcesses } from "./backend.ts";
+import type { Instance, ProxyPorts } from "./sandbox.ts";
+
+const node = `"${process.execPath}" traps.mjs`;
+
+class StallingLauncher extends Launcher {
+  readonly #running: SupervisedProcess[] = [];
+
+  override async startInstance(index: number, ports: ProxyPorts): Promise<Instance> {
+    const instance = await super.startInstance(index, ports);
+    this.#running[index] = instance.process;
+    return instance;
+  }
+
+  /** Freezes an instance or the probe itself at random times, often for longer than the probe waits for late work. */
+  async stall(signal: AbortSignal): Promise<number> {
+    const random = keyedRandom(1);
+    let count = 0;
+    for (; !signal.aborted; count++) {
+      const [victim, ms] = [this.#running[random.below(3, count, 0)], random.below(500, count, 1)];
+      victim?.signalAll("SIGSTOP");
+      if (victim) await setTimeout(ms);
+      else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+      victim?.signalAll("SIGCONT");
+      await setTimeout(random.below(1000, count, 2));
+    }
+    return count;
+  }
+}
+
+async function probe(
+  request: string,
+  { mode = "", instances = 2, hasWorker = false, settleMs = 200, stalls = false } = {},
+) {
+  const workers = hasWorker ? [`MODE=worker ${node}`] : [];
+  const cwd = join(import.meta.dirname, "testdata");
+  const service = { cwd, workers, instances, command: node, env: { MODE: mode }, ignore: [] };
+  const launcher = new StallingLauncher({ ...service, database: "postgres", redis: false, schema: "schema.sql" });
+  const finished = new AbortController();
+  try {
+    await launcher.prepare();
+    const stalled = stalls ? launcher.stall(finished.signal) : 0;
+    const plan = {
+      ...service,
+      steps: parseRequests(request, "requests.http"),
+      only: undefined,
+      budgetMs: Infinity,
+      schemaHint: "",
+    };
+    const result = await probeProcesses(plan, launcher, { fakes: new Map(), settleMs, hangMs: 1500 }, () => {});
+    finished.abort();
+    return {
+      ...result,
+      stalls: await stalled,
+      keys: result.findings.map(({ key }) => key),
+      unknown: [...result.unknown, ...result.coverage.flatMap(({ unknown }) => unknown)].join("\n"),
+    };
+  } finally {
+    finished.abort();
+    await launcher.close();
+  }
+}
+
+const race = (request: string): string => `race ${request} with itself (seats)`;
+const options = { timeout: 600_000, skip: process.platform !== "linux" };
+
+describe.concurrent("real processes", options, () => {
+  it.each(["POST /sleepy", "POST /one-statement", "POST /cached"])("finds the race in %s", async (request) => {
+    expect(await probe(request)).toMatchObject({ keys: [race(request)], unknown: "" });
+  });
+
+  it("passes a rival that polls for a lock", async () => {
+    expect(await probe("POST /spin")).toMatchObject({ keys: [], unknown: "" });
+  });
+
+  it("needs the second instance if the server reads one request at a time", async () => {
+    const [one, two] = await Promise.all(
+      [1, 2].map((instances) => probe("POST /plain", { mode: "serial", instances })),
+    );
+    expect(one!.keys).toEqual([]);
+    expect(one!.unknown).toContain("didn't overlap, because the server reads one request at a time");
+    expect(two).toMatchObject({ keys: [race("POST /plain")], unknown: "" });
+    expect(two!.findings[0]!.diagram).toMatch(/app1 -> db +insert.*\n.*FAULT: held back\n.*client -> app2/);
+  });
+
+  it.each([
+    ["POST /file-lock", "waits for something other than the database", {}],
+    ["POST /impatient", "own timeouts fired", { instances: 1 }],
+    ["POST /late-write", "raise --settle", { settleMs: 500 }],
+  ])("has no verdict for %s", async (request, reason, settings) => {
+    expect((await probe(request, settings)).unknown).toContain(reason);
+  });
+
+  it.each([
+    ["POST /late-retry", "duplicate POST /late-retry (seats)", {}],
+    ["POST /job", "lost POST /job (seats)", { hasWorker: true }],
+    ["GET /hang", "hang GET /hang", {}],
+    ["GET /stuck", "stuck GET /stuck (no recovery)", {}],
+    ["GET /exit", "crash GET /exit", {}],
+    ["GET /exit", "crash GET /exit", { mode: "forking" }],
+  ])("probes %s, and reports %s with %o", async (request, key, settings) => {
+    expect(await probe(request, { instances: 1, ...settings })).toMatchObject({ keys: [key], unknown: "" });
+  });
+});
+
+// These freeze the test's own thread, so they run after the others.
+describe.concurrent("real processes with random stalls", options, () => {
+  it.each([
+    ["POST /plain", [race("POST /plain")]],
+    ["POST /locked", []],
+  ])("keeps the verdict for %s", async (request, keys) => {
+    const result = await probe(request, { stalls: true });
+    expect(result).toMatchObject({ keys, unknown: "" });
+    expect(result.stalls).toBeGreaterThan(0);
+  });
+});
