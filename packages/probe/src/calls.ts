@@ -4,6 +4,8 @@ import type { DecodedCall } from "@fieldbook/harness/traffic";
 /** A decoded message from the service. */
 export interface Outgoing {
   readonly to: string;
+  /** Whether it came from a process that takes no requests. */
+  readonly isFromWorker?: boolean;
   readonly decoded: DecodedCall | { readonly kind: "mail"; readonly isWrite: true };
   /** For display only. */
   readonly text: string;
@@ -46,7 +48,8 @@ export class CallLog {
     const [verb, head] = readHead(outgoing);
     // Otherwise, the commits of different transactions would look like a loop.
     const context = verb === "commit" ? ` after ${this.findLast(connection)?.label}` : "";
-    const label = `${to}: ${head.replaceAll(/'[^']*'|[\w-]+/g, (word) => (/['\d]/.test(word) ? "?" : word))}${context}`;
+    const route = outgoing.isFromWorker ? `worker to ${to}` : to;
+    const label = `${route}: ${head.replaceAll(/'[^']*'|[\w-]+/g, (word) => (/['\d]/.test(word) ? "?" : word))}${context}`;
     const nth = this.#counts.get(label) ?? 0;
     const mayLock = "statements" in decoded && decoded.statements.some(({ sql, locksRows }) => locksRows || !sql);
     const call = { ...outgoing, label, nth, verb, isWrite: decoded.isWrite || mayLock };

@@ -19,7 +19,7 @@ export interface CleanRun extends Run {
   /** The time until the last response. */
   readonly durationMs?: number;
   /** The same run with other IDs, times, and random numbers. */
-  readonly varied?: Run;
+  readonly varied?: CleanRun;
 }
 
 /** What a request does without faults. */

@@ -47,6 +47,7 @@ export class Fleet {
     this.#wire = wire;
     this.#stubs = stubs;
     this.#onCrash = onCrash;
+    for (const { name, isWorker } of this.members) if (isWorker) wire.workers.add(name);
   }
 
   get log(): string {

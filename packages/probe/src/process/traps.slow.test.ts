@@ -71,16 +71,19 @@ async function probe(
 const race = (request: string): string => `race ${request} with itself (seats)`;
 const options = { timeout: 600_000, skip: process.platform !== "linux" };
 
-describe.concurrent("real processes", options, () => {
-  it.each(["POST /sleepy", "POST /one-statement", "POST /cached"])("finds the race in %s", async (request) => {
-    expect(await probe(request)).toMatchObject({ keys: [race(request)], unknown: "" });
-  });
+describe("real processes", options, () => {
+  it.concurrent.each(["POST /sleepy", "POST /one-statement", "POST /cached"])(
+    "finds the race in %s",
+    async (request) => {
+      expect(await probe(request)).toMatchObject({ keys: [race(request)], unknown: "" });
+    },
+  );
 
-  it("passes a rival that polls for a lock", async () => {
+  it.concurrent("passes a rival that polls for a lock", async () => {
     expect(await probe("POST /spin")).toMatchObject({ keys: [], unknown: "" });
   });
 
-  it("needs the second instance if the server reads one request at a time", async () => {
+  it.concurrent("needs the second instance if the server reads one request at a time", async () => {
     const [one, two] = await Promise.all(
       [1, 2].map((instances) => probe("POST /plain", { mode: "serial", instances })),
     );
@@ -90,7 +93,7 @@ describe.concurrent("real processes", options, () => {
     expect(two!.findings[0]!.diagram).toMatch(/app1 -> db +insert.*\n.*FAULT: held back\n.*client -> app2/);
   });
 
-  it.each([
+  it.concurrent.each([
     ["POST /file-lock", "waits for something other than the database", {}],
     ["POST /impatient", "own timeouts fired", { instances: 1 }],
     ["POST /late-write", "raise --settle", { settleMs: 500 }],
@@ -98,7 +101,7 @@ describe.concurrent("real processes", options, () => {
     expect((await probe(request, settings)).unknown).toContain(reason);
   });
 
-  it.each([
+  it.concurrent.each([
     ["POST /late-retry", "duplicate POST /late-retry (seats)", {}],
     ["POST /job", "lost POST /job (seats)", { hasWorker: true }],
     ["GET /hang", "hang GET /hang", {}],
@@ -111,8 +114,8 @@ describe.concurrent("real processes", options, () => {
 });
 
 // These freeze the test's own thread, so they run after the others.
-describe.concurrent("real processes with random stalls", options, () => {
-  it.each([
+describe("real processes with random stalls", options, () => {
+  it.concurrent.each([
     ["POST /plain", [race("POST /plain")]],
     ["POST /locked", []],
   ])("keeps the verdict for %s", async (request, keys) => {

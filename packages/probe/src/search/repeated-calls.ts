@@ -9,21 +9,26 @@ const changesData = ({ decoded }: Call): boolean =>
   decoded.isWrite && (!("statements" in decoded) || decoded.statements.some(({ targets }) => targets.length > 0));
 
 /**
- * Keeps the calls that the other runs make too, except for reads that also happen with no request.
+ * Keeps the calls that the other runs make too. A call that also happens with no request only counts if it's a write
+ * that came before the response each time.
  *
  * @param restarted A run on a fresh service. The writes and outside calls that it shares with `run` are kept too.
  */
 export function keepRepeatedCalls(
   run: CleanRun,
-  others: readonly Run[],
+  others: readonly CleanRun[],
   background: ReadonlySet<string>,
   restarted?: Run,
 ): CleanRun {
   const repeats = others.map(({ calls }) => new Set(calls.map(identify)));
   const cold = new Set(restarted?.calls.filter((call) => isHttp(call) || changesData(call)).map(identify));
+  const foregrounds = [run, ...others].map(
+    (given) => new Set(given.calls.slice(0, given.foregroundCalls).map(identify)),
+  );
   const isOwn = (call: Call): boolean => {
-    const isRepeated = repeats.every((calls) => calls.has(identify(call)));
-    return background.has(call.label) ? isRepeated && call.isWrite : isRepeated || cold.has(identify(call));
+    const has = (calls: ReadonlySet<string>): boolean => calls.has(identify(call));
+    if (background.has(call.label)) return call.isWrite && !call.isFromWorker && foregrounds.every(has);
+    return repeats.every(has) || has(cold);
   };
   const foregroundCalls = run.calls.slice(0, run.foregroundCalls).filter(isOwn).length;
   return { ...run, foregroundCalls, calls: run.calls.filter(isOwn) };

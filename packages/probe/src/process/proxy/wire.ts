@@ -27,6 +27,8 @@ export class Wire {
   readonly links = new Set<Link>();
   /** The labels of the calls that happen with no request. */
   readonly background = new Set<string>();
+  /** The names of the senders that take no requests. */
+  readonly workers = new Set<string>();
   timeline: TimelineEntry[] = [];
   /** It rises with each call or reply that isn't background work. */
   activity = 0;
@@ -87,7 +89,8 @@ export class Wire {
 
   /** Takes a call to its server and the reply back, unless a trap catches it. */
   async carry(link: Link, outgoing: Outgoing, exchange: Exchange): Promise<void> {
-    const [call, order] = [this.#log.add(link.id, outgoing), this.#callCount++];
+    const call = this.#log.add(link.id, { ...outgoing, isFromWorker: this.workers.has(link.sender) });
+    const order = this.#callCount++;
     const wanted = this.#snare?.trap.call;
     const snare = wanted?.label === call.label && wanted.nth === call.nth ? this.#snare : undefined;
     const [action, isOwn] = [snare?.trap.action, snare !== undefined || !this.background.has(call.label)];
