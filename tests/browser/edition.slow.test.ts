@@ -116,7 +116,7 @@ describe.skipIf(whyNoChromium !== undefined)("an edition of the handbook", () =>
       expect(await page.locator(".unit h3").first().textContent()).toBe("Your first week");
       expect(await page.locator('.step[data-step="lab:viewstamped-replication"]').count()).toBe(0);
       await page.getByRole("link", { name: "Start", exact: true }).click();
-      await page.locator('.step-end[data-step^="chapter:"] [rel="next"]').click();
+      await page.locator('#lesson .step-end [rel="next"]').click();
       await page.waitForURL(/operate\/two-regions/);
     });
   });

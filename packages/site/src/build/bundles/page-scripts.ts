@@ -48,7 +48,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "incident/client.ts": [has("<fieldbook-incident")],
   "diagram/client.ts": [has(" data-diagram=")],
   "course/client.ts": [is("index"), is("course")],
-  "course/review-score.ts": [has('class="review-score')],
+  "course/review-client.ts": [has('class="review-score')],
   "exercise/client.ts": [has("<fieldbook-exercise")],
   "reading/filter-table.ts": [({ lookup }) => lookup === true],
   "review/readiness-review.ts": [has("<readiness-review")],

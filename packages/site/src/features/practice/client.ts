@@ -12,6 +12,8 @@ function showOnFigure(question: Element, figure: Element): void {
   copy.append(make("p", { class: "question-figure" }, make("a", { href: `#${question.id}` }, "Back to practice")));
   document.querySelector(".claim .question")?.remove();
   figure.querySelector(".claim-statement")!.before(copy);
+  // The parameters belong next to the result that they change.
+  figure.querySelector(".claim-limits")!.before(figure.querySelector(".claim-more")!);
   for (const details of figure.querySelectorAll<HTMLDetailsElement>(".claim-explore, .claim-more")) details.open = true;
 }
 
