@@ -51,8 +51,8 @@ export const lateWriteScene: ClaimScene<TimelinePicture> = {
     },
     {
       when: { "#counter": ["#acknowledged"] },
-      title: "This lease is long enough for this delay.",
-      text: "A’s write lands before B has written anything. A longer delay would still get through, because storage can’t see the lock.",
+      title: "This time, A’s write erases nothing.",
+      text: "B found the lock taken and is still waiting when the write lands. That’s only timing: storage can’t see the lock.",
     },
     {
       title: "A’s late write erases B’s work.",
