@@ -38,7 +38,8 @@ describe.skipIf(whyNoChromium !== undefined)(`a stage ${whyNoChromium ?? ""}`.tr
   });
 
   it("says when a goal is reached, and links to the reader's sliders", async () => {
-    await site.visit(`${path}#stage-complete-stop`, { ...withClipboard, viewport: narrow }, async (page) => {
+    await site.visit(`${path}#practice`, { ...withClipboard, viewport: narrow }, async (page) => {
+      await page.evaluate('location.hash = "stage-complete-stop"');
       const card = page.locator("#stage-complete-stop[data-drawn] .stage-card");
       await card.getByRole("slider", { name: "Retries per request" }).fill("1");
       await card.getByText("That works, but").waitFor();

@@ -41,5 +41,6 @@ export function recordRelease(graph: ServiceGraph, seed: number, record: Recorde
   const { totals } = run.sources["users"]!;
   const failed = Object.values(totals.failures).reduce((sum, count) => sum + count, 0);
   record(state(run.duration / seconds(1), "unfinished", totals.requests - totals.successes - failed));
+  record(mark(run.duration / seconds(1), "noticed"));
   return run;
 }
