@@ -69,6 +69,7 @@ export const bookStyles = `
 .piece .recipe > pre { margin-top: 0.4rem; }
 .piece .table-frame { margin-block: 1.2rem; overflow: visible; }
 .piece .markdown-file { margin-block: 0.4rem; padding: 0.6rem 0.8rem; background: var(--paper-raised); font: 0.95rem / 1.4 var(--font-interface); break-inside: avoid; }
+.piece .markdown-file > p { white-space: pre-line; }
 .piece .markdown-file > * + * { margin-top: 0.5rem; }
 .piece .table-frame :is(th, td) { padding-block: 0.35rem; }
 

@@ -6,6 +6,7 @@ import { numberFigures } from "./figure-numbers.ts";
 import { renderMarkdownFiles } from "./markdown-files.ts";
 import type { Proofs } from "./proofs.ts";
 import { formatRecipes } from "./recipes.ts";
+import { dropRepeatedResults } from "./scene-results.ts";
 import { toSectionName } from "./section.ts";
 import type { NumberedChapter, Section } from "./section.ts";
 import { getChildren, element, toStaticTree } from "./tree.ts";
@@ -21,6 +22,7 @@ export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules
   });
   const tree = toStaticTree(html, rules);
   proofs.extractFrom(tree, `${number}. ${chapter.title}`, (id) => rules.urlOf(chapter.id, id) ?? "");
+  dropRepeatedResults(tree);
   numberFigures(tree, number);
   formatRecipes(tree, item, rules.prefix);
   renderMarkdownFiles(tree);

@@ -122,6 +122,12 @@ describe("the book as one document", () => {
     expect(/ See [^<]*§[^<]*<\/li>/.test(html)).toBe(true);
   });
 
+  it("states a scene's result once", () => {
+    const scene = toPlainText(html.split('--claim-slowest-of-a-hundred"')[1]!.split("claim-note")[0]!);
+    expect(scene.match(/63%/g)).toHaveLength(1);
+    expect(scene).toContain("of calls are slow.");
+  });
+
   it("has unique IDs and no broken links", () => {
     const ids = [...html.matchAll(/\sid="([^"]+)"/g)].map(([, id]) => id);
     expect(new Set(ids).size).toBe(ids.length);
