@@ -1,4 +1,4 @@
-import { formatPercent } from "@fieldbook/kernel/internal";
+import { formatPercent, pluralize } from "@fieldbook/kernel/internal";
 import { formatCount, formatNumber, timeline } from "@fieldbook/playground";
 import type { Fault, FaultKind, Recording } from "@fieldbook/playground";
 import { drawChart } from "../../drawing/dashboard/chart.ts";
