@@ -28,7 +28,7 @@ const toPairs = (items: readonly string[]): [string, unknown][] =>
 /** The keys where Celery, RQ, and Sidekiq register their workers and count their jobs. */
 const workerKeys = [
   /^_kombu\.|\.pidbox\b|^unacked_mutex$/,
-  /^rq:(workers?|queues|clean_registries|scheduler-lock)\b/,
+  /^rq:(workers?|queues|clean_\w+|scheduler-lock)\b/,
   /^stat:(processed|failed)(:[\d-]+)?$|^[jh]\|.*\d$|:\d+:[\da-f]{12}(:work(ers)?)?$/,
 ];
 
