@@ -19,10 +19,10 @@ export function readOpenSlo(document: Entry, lookup: ObjectLookup): readonly Ser
   const name = document.at("metadata", "name").requireText();
   const objectives = spec.at("objectives").list();
   if (objectives.length === 0) spec.reject("The SLO has no objectives.", "Add one with target: 0.999.");
-  const days = parseWindowDays(spec);
   const hasUniqueTargets = new Set(objectives.map(parseTarget)).size === objectives.length;
   return objectives.map((objective, index): ServiceObjective => {
     const target = parseTarget(objective);
+    const days = findWindowDays(spec, objective);
     const owner = [objective, spec].find((entry) => entry.at("indicator").exists || entry.at("indicatorRef").exists);
     const alpha = objective.at("ratioMetrics");
     if (owner === undefined && !alpha.exists)
@@ -52,9 +52,30 @@ export function readOpenSlo(document: Entry, lookup: ObjectLookup): readonly Ser
   });
 }
 
-function parseWindowDays(spec: Entry): number {
-  const [window] = spec.at("timeWindow").list();
-  const [alpha] = spec.at("timeWindows").list();
+/** The window belongs in the spec, but one that's written next to the target is just as clear. */
+function findWindowDays(spec: Entry, objective: Entry): number {
+  const days =
+    parseWindowDays(spec) ?? (Array.isArray(objective.at("timeWindow").value) ? parseWindowDays(objective) : undefined);
+  if (days === undefined)
+    spec.warn("The SLO has no window, so 30 days is assumed. Add timeWindow: [{ duration: 30d }].");
+  return days ?? 30;
+}
+
+/** The units of a v1alpha window. */
+const daysPerUnit = new Map([
+  ["second", 1 / 86_400],
+  ["minute", 1 / 1_440],
+  ["hour", 1 / 24],
+  ["day", 1],
+  ["week", 7],
+  ["month", 30],
+  ["quarter", 90],
+  ["year", 365],
+]);
+
+function parseWindowDays(owner: Entry): number | undefined {
+  const [window] = owner.at("timeWindow").list();
+  const [alpha] = owner.at("timeWindows").list();
   const calendar = (window ?? alpha)?.at("calendar");
   calendar?.accept();
   if (calendar?.exists === true)
@@ -66,9 +87,11 @@ function parseWindowDays(spec: Entry): number {
     const minutes = window.at("duration").minutes();
     return (minutes ?? window.reject("The window has no duration.", "Add duration: 30d.")) / 1_440;
   }
-  const unitDays: Readonly<Record<string, number>> = { day: 1, week: 7, month: 30, quarter: 90, year: 365 };
-  const unit = unitDays[alpha?.at("unit").text()?.toLowerCase() ?? "day"];
-  return unit === undefined ? 30 : (alpha?.at("count").number() ?? 30) * unit;
+  const count = alpha?.at("count").number();
+  if (alpha === undefined || count === undefined) return undefined;
+  const unit = alpha.at("unit").text() ?? "Day";
+  const days = daysPerUnit.get(unit.toLowerCase().replace(/s$/, ""));
+  return count * (days ?? alpha.at("unit").reject(`"${unit}" isn't a unit of time.`, "Use Hour, Day, Week, or Month."));
 }
 
 function parseTarget(objective: Entry): number {

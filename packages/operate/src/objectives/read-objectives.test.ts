@@ -107,3 +107,28 @@ spec:
     expect(() => read(text)).toThrow(message);
   });
 });
+
+describe("an OpenSLO window", () => {
+  function readWindow(inSpec: string, inObjective = "") {
+    const text = buildOpenSlo(`bad: ${metric("errors_total")}\n        total: ${metric("hits_total")}`)
+      .replace(/timeWindow:.*/, inSpec)
+      .replace("99.5", `99.5, ${inObjective}`);
+    const warnings: string[] = [];
+    const [objective] = readObjectives([{ path: "slo.yaml", text }], false, (warning) => warnings.push(warning));
+    return { days: objective!.days, warnings: warnings.join("\n") };
+  }
+
+  it.each([
+    ["", "timeWindow: [{ duration: 7d }]", 7],
+    ["timeWindows: [{ unit: Hour, count: 12 }]", "", 0.5],
+    ["timeWindows: [{ unit: Days, count: 7 }]", "", 7],
+  ])("is read from %s%s", (inSpec, inObjective, days) => {
+    expect(readWindow(inSpec, inObjective)).toEqual({ days, warnings: "" });
+  });
+
+  it("is never assumed silently", () => {
+    expect(readWindow("").warnings).toContain("30 days is assumed");
+    expect(readWindow("", "timeWindow: 7d").warnings).toContain("30 days is assumed");
+    expect(() => readWindow("timeWindows: [{ unit: Sprint, count: 1 }]")).toThrow('"Sprint" isn\'t a unit of time');
+  });
+});
