@@ -32,6 +32,8 @@ export const fieldNames = {
     "state",
     "success",
     "succeeded",
+    // A GitLab deployment may only have its job's status.
+    "deployable.status",
   ],
   finished: [
     ...buildTimeKeys(

@@ -218,10 +218,11 @@ export function measure(service: Service, period: Period, parts: readonly Period
   const knownRules = rules.filter(
     (rule) => rule === "repaired" || (rule === "named" ? isNamed : attribution.unlinked > 0),
   );
-  // With nothing that could reveal a failure, a rate of zero would be a guess.
+  // With nothing that could reveal a failure, a rate of zero would be a guess. A commit that the repository doesn't have
+  // reveals nothing.
   const hasEvidence =
     service.incidents.length + attribution.failures.size + attribution.repairs.size > 0 ||
-    timeline.deployments.some(({ commit }) => commit !== undefined);
+    timeline.deployments.some(({ isKnown }) => isKnown);
   const measurePart = (part: Period): Metrics => ({
     ...measurePeriod(service, timeline, attribution, part, until, defaultRule),
     ...(!hasEvidence && { failed: undefined, rework: undefined }),

@@ -52,7 +52,9 @@ function runGit(dir: string, args: readonly string[], input?: string): string {
 export function openRepository(dir: string, branch: string | undefined): Repository {
   const { out, error, failed } = tryGit(dir, ["rev-parse", "--is-shallow-repository"]);
   if (failed) {
-    const reason = /not a git repository/i.test(error) ? "it isn't a Git repository" : error;
+    const reason = /not a git repository/i.test(error)
+      ? "it isn't a Git repository. Pass the service's repository with --repo"
+      : error;
     throw new UserError(`Can't read the history of ${dir}: ${reason}.`);
   }
   const head = tryGit(dir, ["log", "-1", "--format=%H %ct", "--end-of-options", `${branch ?? "HEAD"}^{commit}`, "--"]);

@@ -47,7 +47,7 @@ function describeRate(rate: Proportion, metric: string): string {
 function formatFailRate({ overall: { failed, frequency }, knownRules, defaultRule }: Measured): string | undefined {
   if (frequency.count === 0) return undefined;
   if (failed === undefined)
-    return "Change fail rate: unknown. No live deployment is marked as failed, and there are no commits or incidents to check.";
+    return "Change fail rate: unknown. No live deployment is marked as failed, and there are no known commits or incidents to check.";
   const strictest = failed[knownRules[0]!];
   const loosest = failed[knownRules.at(-1)!];
   const band =

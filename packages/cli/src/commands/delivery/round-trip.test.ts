@@ -94,6 +94,11 @@ const formats: Readonly<Record<string, Format>> = {
     environment: { name: "production" },
     deployable: { finished_at: item.at },
   })),
+  "GitLab with only job statuses": asJson((item) => ({
+    id: item.id,
+    sha: item.sha,
+    deployable: { status: toStatus(item), finished_at: item.at },
+  })),
   Helm: asJson(({ id, sha, at, isSuccess }) => ({
     revision: id,
     chart: "shop-1.0.0",
@@ -174,6 +179,12 @@ it.each(Object.entries(formats).map(([name, format], seed) => ({ name, format, s
     });
   },
 );
+
+it("only reports a fail rate of zero if the repository has a deployed commit to check", async () => {
+  const deploy = (commit: string) => measure(toLines([{ at: toTime(1), commit, status: "success" }]));
+  expect(await deploy(commits[0]!)).toMatchObject({ live: 1, failed: 0 });
+  expect(await deploy("ab".repeat(20))).toMatchObject({ live: 1, failed: undefined });
+});
 
 describe("a sign of failure", () => {
   const first = { id: "D1", at: toTime(0), status: "success" };
