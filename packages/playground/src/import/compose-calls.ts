@@ -18,6 +18,7 @@ export const outcomes = {
   address: used("with an address"),
   stated: used("from depends_on"),
   startup: unresolved("with only a startup order"),
+  origin: unresolved("with an address that may be a client's"),
   name: unresolved("with a name that may not be a host"),
   broker: unresolved("to a message broker"),
   peer: unresolved("between data stores of one kind"),
@@ -57,7 +58,8 @@ function classify(
   if (from.role === to.role && !servesRequests(to)) return "peer";
   // Producers and consumers both have the broker's address.
   if (to.role === "queue") return "broker";
-  return evidence === "startup" && options.dependsOn === true ? "stated" : evidence;
+  const isStated = options.dependsOn === true && from.startsAfter.includes(to.name);
+  return isStated && evidence !== "address" ? "stated" : evidence;
 }
 
 function listReached(from: readonly Container[], calls: readonly PossibleCall[]): ReadonlySet<Container> {

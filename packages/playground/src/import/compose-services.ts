@@ -1,16 +1,16 @@
 import type { ContainerRole } from "@fieldbook/schema/internal";
-import { identifyContainer } from "@fieldbook/schema/internal";
+import { identifyContainer, runsScript } from "@fieldbook/schema/internal";
 import { rankBy } from "../numbers.ts";
 import type { Fields } from "./draft.ts";
 import { asFields, asList, asText, ImportError } from "./draft.ts";
 
 /**
  * The strongest sign that one container calls another. Only an `address` shows a call. A `name` may or may not be used as
- * a host, `startup` is `depends_on` or `links`, and an `inbound` or `telemetry` address isn't on the request path.
+ * a host, an `origin` may be a backend's address or a client's, `startup` is `depends_on` or `links`, and an `inbound` or `telemetry` address isn't on the request path.
  */
-export type Evidence = "address" | "name" | "startup" | "inbound" | "telemetry";
+export type Evidence = "address" | "origin" | "name" | "startup" | "inbound" | "telemetry";
 
-const strongestFirst: readonly Evidence[] = ["address", "startup", "name", "inbound", "telemetry"];
+const strongestFirst: readonly Evidence[] = ["address", "origin", "startup", "name", "inbound", "telemetry"];
 
 /** The parts of a Compose service that matter for a graph. */
 export interface Container {
@@ -23,6 +23,12 @@ export interface Container {
   readonly isOptional: boolean;
   /** Whether another service waits for it to exit, as with a migration. */
   readonly isJob: boolean;
+  /** Whether it runs a script instead of its image's server, and has no port. */
+  readonly isScript: boolean;
+  /** The services in its `depends_on` and `links`. */
+  readonly startsAfter: readonly string[];
+  /** The hosts in its URLs that the file doesn't define. */
+  readonly outsideHosts: readonly string[];
   /** The other services that its settings or routes mention, by name. */
   readonly mentions: ReadonlyMap<string, Evidence>;
 }
@@ -61,11 +67,21 @@ function extractHosts({ environment, command, entrypoint }: Fields): Mention[] {
       ...value.split(/[^\w.-]+/).map((word): Mention => [word, "name"]),
     ];
     // These name the service's own clients.
-    if (/cors|origin|allowed|public|no_proxy|virtual_host|trusted|redirect/i.test(key))
+    if (/cors|origins|allow.?origin|allowed|public|no_proxy|virtual_host|trusted|redirect/i.test(key))
       return found.map(([host]): Mention => [host, "inbound"]);
+    if (/origin/i.test(key)) return found.map(([host, kind]): Mention => [host, kind === "address" ? "origin" : kind]);
     // Telemetry is exported in the background, whatever the receiver is called.
     const isTelemetry = /(?:^|[-_.])(?:otel|otlp|tracing|zipkin|jaeger|statsd)[-_.]/i.test(key);
     return isTelemetry ? found.map(([host]): Mention => [host, "telemetry"]) : found;
+  });
+}
+
+/** Lists the named hosts in a service's URLs. They're printed, so anything that may be part of a password is skipped. */
+function listRemoteHosts({ environment }: Fields): string[] {
+  return listSettings(environment).flatMap((setting) => {
+    const [, host] = /^[^=]*=[\w:+]+:\/\/(?:[^/@]*@)?([a-z][\w.-]*)(?::\d+)?(?:[/?;,][^@]*)?$/i.exec(setting) ?? [];
+    const isCall = extractHosts({ environment: [setting] }).some(([, evidence]) => evidence === "address");
+    return host !== undefined && host !== "localhost" && isCall ? [host] : [];
   });
 }
 
@@ -140,6 +156,9 @@ export function readContainers(services: Fields): Container[] {
       hasPorts: asList(service["ports"]).length > 0,
       isOptional: asList(service["profiles"]).length > 0 || replicas === 0,
       isJob: awaitedJobs.has(name),
+      isScript: runsScript(service),
+      startsAfter: listStartupOrder(service).map((host) => byHost.get(host) ?? host),
+      outsideHosts: [...new Set(listRemoteHosts(service))].filter((host) => !byHost.has(host)),
       mentions,
     };
   });

@@ -11,8 +11,21 @@ import { buildService, placeholderWorkers } from "./compose-steps.ts";
 import type { Draft, Fields } from "./draft.ts";
 import { asFields, assertSize, createNamer, guessArrivals, ImportError, formatNote } from "./draft.ts";
 
+/** A backup or seed script borrows a data store's image for its client. Unlike a store, it has no clients itself. */
+const isStoreScript = (container: Container, all: readonly Container[]): boolean =>
+  container.isScript &&
+  !servesRequests(container) &&
+  all.some(({ name, role }) => role === container.role && container.mentions.has(name)) &&
+  !all.some(({ mentions }) => mentions.has(container.name));
+
+interface Exclusion {
+  readonly reason: string;
+  readonly note: string;
+  readonly test: (container: Container, all: readonly Container[]) => boolean;
+}
+
 /** The containers that don't belong in a graph. The first match gives the reason. */
-const exclusions: readonly { reason: string; note: string; test: (container: Container) => boolean }[] = [
+const exclusions: readonly Exclusion[] = [
   {
     reason: "for monitoring or development",
     note: "Monitoring, admin, and test tools",
@@ -20,12 +33,14 @@ const exclusions: readonly { reason: string; note: string; test: (container: Con
   },
   { reason: "disabled", note: "Services with a profile or no replicas", test: ({ isOptional }) => isOptional },
   { reason: "run only once", note: "One-off jobs", test: ({ isJob }) => isJob },
+  {
+    reason: "running a script",
+    note: "Scripts on a data store's image that no service refers to",
+    test: isStoreScript,
+  },
 ];
 
-const findExclusion = (container: Container) => exclusions.find(({ test }) => test(container));
-
-function classify(container: Container, isReached: boolean): Disposition {
-  const exclusion = findExclusion(container);
+function classify(container: Container, isReached: boolean, exclusion?: Exclusion): Disposition {
   if (exclusion !== undefined) return omitted(exclusion.reason);
   if (isReached) return used("on the request path");
   return container.role === "control plane"
@@ -43,6 +58,9 @@ const listUnreadSettings = (file: Fields): string[] => [
 const listCalls = (calls: readonly PossibleCall[], ...kinds: readonly PossibleCall["outcome"][]): string[] =>
   calls.filter(({ outcome }) => kinds.includes(outcome)).map(({ from, to }) => `${from.name} → ${to.name}`);
 
+const listOutsideCalls = ({ name, outsideHosts }: Container): string[] =>
+  outsideHosts.map((host) => `${name} → ${host}`);
+
 function describeUnknowns(modeled: readonly Container[], { calls, entries, reached }: Topology): string[] {
   const listNames = (test: (container: Container) => boolean): string[] => modeled.filter(test).map(({ name }) => name);
   const published = listNames((container) => container.hasPorts && servesRequests(container));
@@ -56,7 +74,10 @@ function describeUnknowns(modeled: readonly Container[], { calls, entries, reach
       : [formatNote(`${entry}. These publish a port`, published)[0] ?? `${entry}.`];
   return [
     ...reach,
-    ...formatNote("These may be calls, and are written as comments", listCalls(calls, "startup", "name", "peer")),
+    ...formatNote(
+      "These may be calls, and are written as comments",
+      listCalls(calls, "origin", "startup", "name", "peer"),
+    ),
     ...formatNote(
       "The file doesn't show who publishes to or consumes from these brokers, so both are written as comments",
       listNames(({ role }) => role === "queue"),
@@ -79,6 +100,7 @@ export function fromCompose(file: Fields, options: ComposeOptions): Draft {
   const declared = asFields(file["services"]);
   assertSize(Object.keys(declared).length, "Remove the ones you don't need.");
   const containers = readContainers(declared);
+  const findExclusion = (container: Container) => exclusions.find(({ test }) => test(container, containers));
   const modeled = containers.filter((container) => findExclusion(container) === undefined);
   const topology = findTopology(containers, modeled, options);
   const { calls, entries, reached } = topology;
@@ -106,7 +128,9 @@ export function fromCompose(file: Fields, options: ComposeOptions): Draft {
     services,
     summary: `Imported ${pluralize(modeled.length, "service")} from a Compose file.`,
     input: [
-      accountFor("container", containers, (container) => classify(container, reached.has(container))),
+      accountFor("container", containers, (container) =>
+        classify(container, reached.has(container), findExclusion(container)),
+      ),
       accountFor("possible call", calls, ({ outcome }) => outcomes[outcome]),
     ],
     unknown: describeUnknowns(modeled, topology),
@@ -130,6 +154,7 @@ export function fromCompose(file: Fields, options: ComposeOptions): Draft {
         listNames(({ role }) => role === "control plane"),
       ),
       ...formatNote("Calls that would form a cycle", listCalls(calls, "cycle")),
+      ...formatNote("URLs of hosts that aren't in this file", modeled.flatMap(listOutsideCalls)),
       ...formatNote("Settings in other files", listUnreadSettings(file)),
     ],
   };

@@ -57,3 +57,10 @@ export const identifyContainer = (name: string, image = ""): ContainerRole =>
 export const holdsData = (nameOrImage: string): boolean =>
   findRole(getProduct(nameOrImage)) !== "tool" &&
   [databases, queues, persistentStores].some((pattern) => pattern.test(nameOrImage));
+
+/** Whether a Compose service runs a script and has no port, in which case its image doesn't show what it does. */
+export function runsScript({ entrypoint, command, ports, expose }: Readonly<Record<string, unknown>>): boolean {
+  const [program] = [command].flat();
+  const isShell = typeof program === "string" && /^(?:\S*\/)?(?:ba)?sh(?:\s|$)/.test(program);
+  return (Boolean(entrypoint) || isShell) && ports === undefined && expose === undefined;
+}
