@@ -158,13 +158,15 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
   const decisive = allMet.find((candidate) =>
     allUnmet.every((other) => kind === "copies" && outweighs(candidate, other)),
   );
+  const doubt = matching.find(({ mayBeUnmet }) => mayBeUnmet === true);
+  if (doubt !== undefined && allMet.length > 0) return toResult("unknown", doubt.value, { place: doubt.location });
   if (decisive !== undefined) return toResult("passed", decisive.value, { place: decisive.location });
   const [met] = allMet;
   const [unmet] = allUnmet;
   if (met !== undefined && unmet !== undefined) {
     return toResult(
       "unknown",
-      `its manifests differ: ${met.value} (${formatLocation(met.location)}), ${unmet.value} (${formatLocation(unmet.location)}); list only the production one`,
+      `its manifests differ: ${met.value} (${formatLocation(met.location)}), ${unmet.value} (${formatLocation(unmet.location)}); list only the production one, or list each workload as a service`,
     );
   }
   const patches = facts.filter(({ isPatch }) => isPatch === true);

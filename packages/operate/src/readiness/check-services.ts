@@ -7,6 +7,7 @@ import type { FactKind, Item } from "./item.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { msPerDay, startOfDay, formatDate } from "../input/timestamp.ts";
 import type { ReadinessRecord, SignOffRecord, WaiverRecord } from "./records.ts";
+import { applyOverrides } from "./workload-overrides.ts";
 
 export interface ServiceReport {
   readonly service: string;
@@ -73,7 +74,8 @@ export function checkServices(declaration: Declaration, evidence: Evidence, now:
       .filter((record) => record.kind === "expiry")
       .map(({ what: subject, ...fact }): Fact => ({ ...fact, value: subject }));
     const applicable = shared.filter(({ appliesTo }) => appliesTo!(service.name, names));
-    const serviceFacts = [...(facts.get(key) ?? []), ...applicable, ...keepLatestExpiries(expiries)];
+    const own = (facts.get(key) ?? []).flatMap((fact) => applyOverrides(fact, facts));
+    const serviceFacts = [...own, ...applicable, ...keepLatestExpiries(expiries)];
     const applicableItems = declaration.items.filter(
       (item) => item.for === undefined || service.has === undefined || service.has.includes(item.for),
     );

@@ -14,6 +14,8 @@ interface ChosenServices {
   readonly account: Account;
 }
 
+const dropTag = (image: string): string => image.replace(/[:@][^/]*$/, "");
+
 /** Finds the listed services that refer to a data store or, failing that, the only one defined next to it. */
 function findOwners(store: Fact, listed: readonly Fact[]): readonly string[] {
   const dir = posix.dirname(store.location.path);
@@ -49,12 +51,15 @@ export function chooseServices(preferred: readonly string[], facts: readonly Fac
   const mentioned = new Set(
     components.flatMap(({ service, mentions = [] }) => mentions.filter((name) => name !== service)),
   );
-  const unconfirmed = others.filter(
-    (name) =>
-      preferred.includes(name) &&
-      byName.get(name)?.every(({ mayBeTask }) => mayBeTask === true) === true &&
-      !(mentioned.has(name) || holdsData(name) || holdsData(getImage(name))),
-  );
+  const isStore = (name: string): boolean => holdsData(name) || holdsData(getImage(name));
+  // A backup or seed script borrows a data store's image for its client. The store that it refers to is still listed.
+  const isStoreScript = ({ service, isScript, image = "", mentions = [] }: Fact): boolean =>
+    isScript === true &&
+    holdsData(image) &&
+    mentions.some((other) => other !== service && dropTag(getImage(other)) === dropTag(image));
+  const isTask = (fact: Fact): boolean =>
+    isStore(fact.service) ? isStoreScript(fact) : fact.mayBeTask === true && preferred.includes(fact.service);
+  const unconfirmed = others.filter((name) => !mentioned.has(name) && byName.get(name)?.every(isTask) === true);
   const candidates = ledger.keep(
     others,
     (name) => !unconfirmed.includes(name),
@@ -64,10 +69,9 @@ export function chooseServices(preferred: readonly string[], facts: readonly Fac
   const listed = components.filter(({ service }) => services.has(service));
   const dataOwners = new Set<string>();
   for (const name of candidates.filter((candidate) => !services.has(candidate))) {
-    const isStore = holdsData(name) || holdsData(getImage(name));
-    const owners = isStore ? byName.get(name)!.flatMap((store) => findOwners(store, listed)) : [];
+    const owners = isStore(name) ? byName.get(name)!.flatMap((store) => findOwners(store, listed)) : [];
     for (const owner of owners) dataOwners.add(owner);
-    if (!isStore) ledger.record(name, omitted("missing from the catalog, charts, or manifests"));
+    if (!isStore(name)) ledger.record(name, omitted("missing from the catalog, charts, or manifests"));
     else if (owners.length > 0) ledger.record(name, omitted("counted as another service's data"));
     else services.add(name);
   }

@@ -26,6 +26,8 @@ export interface Fact {
   readonly isMet?: boolean;
   /** The reason it may not describe production, and the fix. It can't fail an item if this is set. */
   readonly caveat?: string;
+  /** Whether a workload may lack the setting. Another workload that shares its label can't pass in its place. */
+  readonly mayBeUnmet?: boolean;
   /** Whether it's from a patch that may change the setting. */
   readonly isPatch?: boolean;
   /** The closest manifest wins. The others are only used if it doesn't have the setting. */
@@ -35,12 +37,16 @@ export interface Fact {
    */
   readonly value: string;
   readonly location: FileLocation;
+  /** The workload's own name, if `service` comes from one of its labels. */
+  readonly workload?: string;
   /** A component's container image. */
   readonly image?: string;
   /** The names in a Compose service's dependencies and settings, some of which are other services. */
   readonly mentions?: readonly string[];
   /** Whether nothing in a Compose service's own settings shows that it keeps running. */
   readonly mayBeTask?: boolean;
+  /** Whether a Compose service runs a script instead of its image's server, and has no port. */
+  readonly isScript?: boolean;
   /** The expiration time. */
   readonly until?: Timestamp;
   /** An alerting rule's threshold. */

@@ -1,3 +1,4 @@
+import { runsScript } from "@fieldbook/schema/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
@@ -6,7 +7,8 @@ import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
 
-const workloads = new Set(["Deployment", "StatefulSet", "DaemonSet", "Rollout"]);
+/** The Kubernetes kinds that run a service. */
+export const workloads = new Set(["Deployment", "StatefulSet", "DaemonSet", "Rollout"]);
 
 /** Returns a workload's names: its own and those in its labels. */
 function listNames(metadata: Data, selector: Data = {}): readonly string[] {
@@ -16,7 +18,10 @@ function listNames(metadata: Data, selector: Data = {}): readonly string[] {
   ].filter((name) => name !== "");
 }
 
-type FactSubject = Pick<Fact, "kind" | "isMet" | "value" | "image" | "mentions" | "mayBeTask">;
+type FactSubject = Pick<
+  Fact,
+  "kind" | "isMet" | "value" | "image" | "mentions" | "mayBeTask" | "mayBeUnmet" | "isScript"
+>;
 
 const describeReplicas = (count: number): string => `it runs ${count === 1 ? "a single replica" : `${count} replicas`}`;
 
@@ -49,7 +54,11 @@ function extractPodFacts(spec: Data): readonly FactSubject[] {
     : "it has no readiness probe and exposes no port";
   return [
     hasAnyProbe && !hasProbe(main)
-      ? { kind: "probe", value: `container ${asText(main["name"])} has no readiness probe, but another one does` }
+      ? {
+          kind: "probe",
+          mayBeUnmet: true,
+          value: `container ${asText(main["name"])} has no readiness probe, but another one does`,
+        }
       : {
           kind: "probe",
           isMet: hasAnyProbe || (exposesPort ? false : undefined),
@@ -74,8 +83,9 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate): readonly
   const resourceName = asText(metadata["name"]);
   const buildServiceFacts = (names: readonly string[], facts: readonly FactSubject[]): readonly Fact[] =>
     names.flatMap((service) => {
-      const distance = service === resourceName ? distances.name : distances.label;
-      return facts.map((fact) => ({ ...fact, service, location, distance }));
+      const match =
+        service === resourceName ? { distance: distances.name } : { distance: distances.label, workload: resourceName };
+      return facts.map((fact) => ({ ...fact, service, location, ...match }));
     });
   if (kind === "Ingress") return extractIngressFacts(spec, location);
   if (kind === "PodDisruptionBudget") {
@@ -181,6 +191,7 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
         image: asText(data["image"]),
         mentions: listMentions(data),
         mayBeTask: !keepsRunning(data),
+        isScript: runsScript(data),
       },
       ...(isComposeDataStore(service, data) ? [{ kind: "trait", value: "data" } as const] : []),
       ...(hasHealthCheck ? [{ kind: "probe", isMet: true, value: "it has a health check" } as const] : []),

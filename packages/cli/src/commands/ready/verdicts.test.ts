@@ -128,7 +128,65 @@ describe("a failure needs production config", () => {
   });
 });
 
+describe("a service that's named by a label", () => {
+  const complete = "readinessProbe: {}, resources: { limits: { memory: 1Gi } }";
+  const labeled = (name: string, container = complete, replicas = 2): string =>
+    deployment(`${name}, labels: { app.kubernetes.io/name: shop }`, replicas, container);
+
+  it.each([
+    ["shop-search", "kind: Deployment", "unknown"],
+    ["shop-search", "kind: {{ .Values.kind }}", "unknown"],
+    ["shop-search", "", "unknown"],
+    ["shop-search", "kind: Secret", "passed"],
+    ["shop", "kind: Deployment", "passed"],
+  ])("with the workload %s and an unrendered '%s' is %s", async (name, template, result) => {
+    const { results } = await check({
+      "chart/Chart.yaml": "apiVersion: v2\nname: shop\n",
+      "chart/templates/a.yaml": labeled(name),
+      "chart/templates/b.yaml": `${template}\n{{ unsupported . }}\n`,
+    });
+    expect(results).toMatchObject({
+      "says-when-it-is-ready": result,
+      "memory-is-limited": result,
+      "one-copy-can-go": result,
+    });
+  });
+
+  it("doesn't pass on one workload's probe if another only has a sidecar's", async () => {
+    const { results } = await check({
+      "search.yaml": labeled("shop-search"),
+      "api.yaml": labeled("shop-api", "ports: [{}] }, { name: sidecar, readinessProbe: {}"),
+    });
+    expect(results["says-when-it-is-ready"]).toBe("unknown");
+  });
+
+  it.each([
+    ["alone", {}, "passed"],
+    ["named like another", { "b.yaml": labeled("shop-api", complete, 1).replace("shop }", "store }") }, "unknown"],
+    ["next to a single replica", { "search.yaml": labeled("shop-search", complete, 1) }, "unknown"],
+  ])("uses the autoscaler of a workload that's %s", async (_, others, result) => {
+    const { results } = await check({
+      "api.yaml": labeled("shop-api", complete, 1),
+      "hpa.yaml":
+        "apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nspec: { minReplicas: 3, scaleTargetRef: { name: shop-api } }\n",
+      ...others,
+    });
+    expect(results["one-copy-can-go"]).toBe(result);
+  });
+});
+
 describe("ready init", () => {
+  it("doesn't list a script that borrows a database's image", async () => {
+    const { services, declaration } = await check({
+      "compose.yml": `services:
+  db: { image: "mysql:8", entrypoint: /start.sh }
+  events: { image: mongo, entrypoint: /start.sh, depends_on: [db] }
+  fill: { image: mysql, entrypoint: /fill.sh, depends_on: [db] }`,
+    });
+    expect(services).toEqual(["db", "events"]);
+    expect(declaration).toContain("# fill:");
+  });
+
   it.each([
     ["extras/prometheus/rules.yaml", rules, "has alerting rules, but looks like an example"],
     ["values.yaml", "extraRules:\n  - alert: Down\n    expr: up == 0\n", "has alerting rules in an unsupported layout"],

@@ -4,6 +4,7 @@ import { asData, asList, asText } from "../../input/yaml-documents.ts";
 import { configuresDatabase } from "../data-stores.ts";
 import type { Fact } from "../fact.ts";
 import { distances } from "../fact.ts";
+import { workloads } from "../workload-facts.ts";
 
 /** A chart, and the parts of it that couldn't be rendered. */
 interface PartialChart {
@@ -18,6 +19,21 @@ function hasTls(values: Data): boolean {
   const { enabled, tls, tlsSecretName } = asData(values["ingress"]);
   return enabled !== false && (asText(tlsSecretName) !== "" || tls === true || asList(tls).length > 0);
 }
+
+/** A template with no literal `kind` could produce anything. */
+function mayDefineWorkload(template: string): boolean {
+  const kinds = [...template.matchAll(/^kind:[ "']*(\w*)/gm)].map(([, kind]) => kind!);
+  return kinds.length === 0 || kinds.some((kind) => kind === "" || workloads.has(kind));
+}
+
+const listUnknownSettings = (service: string, value: string, location: Fact["location"]): readonly Fact[] =>
+  (["probe", "limit", "copies"] as const).map((kind) => ({
+    kind,
+    service,
+    value,
+    location,
+    distance: distances.label,
+  }));
 
 /** Marks a chart's facts as unknown if they depend on templates or dependencies that weren't rendered. */
 export function withUnrendered(rendered: readonly Fact[], chart: PartialChart): readonly Fact[] {
@@ -41,19 +57,20 @@ export function withUnrendered(rendered: readonly Fact[], chart: PartialChart): 
         ? { ...fact, isMet: undefined, value: "its autoscaler couldn't be rendered" }
         : fact,
     );
-    return [...facts, ...services.flatMap(listTraits)];
+    // A chart's workloads often share a label, so the missing one may belong to any service that's named by a label.
+    const labels = new Set(rendered.filter(({ workload }) => workload !== undefined).map(({ service }) => service));
+    const affected = unrenderedTemplates.some(mayDefineWorkload) ? [...labels] : [];
+    const reason = "a workload in its Helm chart couldn't be rendered here; list the output of helm template instead";
+    const doubts = affected
+      .flatMap((service) => listUnknownSettings(service, reason, location))
+      .map((fact) => ({ ...fact, mayBeUnmet: true }));
+    return [...facts, ...doubts, ...services.flatMap(listTraits)];
   }
   // A local dependency is read as a chart in its own right.
   const remote = dependencies.filter(({ repository }) => !/^(?:file:|$)/.test(asText(repository)));
   if (remote.length === 0 && unrenderedTemplates.length === 0) return rendered;
   const value = "its Helm chart couldn't be rendered here; list the output of helm template instead";
-  const unknown = (["probe", "limit", "copies"] as const).map((kind): Fact => ({
-    kind,
-    service: name,
-    value,
-    location,
-    distance: distances.label,
-  }));
+  const unknown = listUnknownSettings(name, value, location);
   // With no rendered workload, only the values show the service's environment variables.
   const data: Fact[] = configuresDatabase(values) ? [{ kind: "trait", service: name, value: "data", location }] : [];
   const component: Fact = { kind: "component", service: name, value: "cluster", location };
