@@ -70,7 +70,11 @@ export class IdleClock {
     try {
       while (this.#waiters.size > 0) {
         const [waiters, { activity }] = [[...this.#waiters], wire];
-        const tickMs = Math.min(maxTickMs, minTickMs * Math.max(1, this.#idleTicks, Math.floor(busyMs / 100)));
+        // Ticks grow while nothing changes, to save CPU.
+        const tickMs = Math.min(
+          maxTickMs,
+          minTickMs * (1 + Math.floor((this.#idleTicks + 2) / 4) + Math.floor(busyMs / 100)),
+        );
         await setTimeout(tickMs);
         const isAsleep = await this.#isAsleep(tickMs, activity);
         // A tick counts for its nominal length, so a stall in the probe adds nothing.

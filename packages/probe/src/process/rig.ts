@@ -1,5 +1,6 @@
 // The running parts of the process back end, and the operations that the survey and the scripts share.
 import type { Socket } from "node:net";
+import type { Call } from "../calls.ts";
 import { subtractRows } from "../data/effects.ts";
 import type { Effect, Row } from "../data/effects.ts";
 import type { Fakes } from "../outside/fakes.ts";
@@ -31,8 +32,13 @@ export const compare = (before: Omit<StoreSnapshot, "restore">, after: StoreSnap
   expiring: compareRows(before.expiring, after.expiring),
 });
 
+const sessionVerbs = new Set(["select", "show", "set", "begin", "start", "commit", "rollback", "listen"]);
+const mayMigrate = ({ decoded }: Call): boolean =>
+  "statements" in decoded &&
+  decoded.statements.some(({ verb, sql }) => !sessionVerbs.has(verb) || /_lock\b/i.test(sql));
+
 /** A request that has no response yet. */
-export interface Flight {
+interface Flight {
   readonly controller: AbortController;
   socket?: Socket;
 }
@@ -54,6 +60,7 @@ export class Rig {
   /** The rare long wait, for a retry or a redelivery. */
   readonly lateMs: number;
   readonly hangMs: number;
+  #canStartTogether: boolean | undefined;
   #fail: ((error: unknown) => void) | undefined;
 
   constructor(sandbox: Sandbox, { fakes, settleMs = 2000, hangMs = 35_000 }: ProcessOptions) {
@@ -83,18 +90,24 @@ export class Rig {
     this.#fail?.(error);
   }
 
-  /** Starts the processes that aren't running. They take turns, because each may run migrations. */
+  /** Starts the processes that aren't running. They take turns until they're known not to migrate or seed at startup. */
   async startAll(): Promise<void> {
-    for (const member of this.fleet.members) {
-      if (member.process !== undefined) continue;
-      await this.fleet.start(member);
-      // A worker has no port to show that it's ready, but waiting for a job shows it too.
-      const isReady = (): boolean =>
-        !member.isWorker ||
-        this.wire.links.values().some(({ sender, state }) => sender === member.name && state === "blocking");
-      await this.clock.until(({ quietMs, idleMs }) => (quietMs >= 2 * briefMs && isReady()) || idleMs >= this.settleMs);
-      member.pids = this.#listPids(member);
-    }
+    const stopped = this.fleet.members.filter(({ process }) => process === undefined);
+    if (this.#canStartTogether) return void (await Promise.all(stopped.map((member) => this.#start(member))));
+    for (const member of stopped) await this.#start(member);
+    // The first instance may have had tables to create, so the others show what a restart does.
+    const later = this.wire.timeline.filter(({ from }) => from !== this.fleet.members[0]!.name);
+    this.#canStartTogether ??= !later.some(({ call }) => call !== undefined && mayMigrate(call));
+  }
+
+  async #start(member: Member): Promise<void> {
+    const { links } = this.wire;
+    await this.fleet.start(member);
+    // A worker has no port to show that it's ready, but waiting for a job shows it too.
+    const isReady = (): boolean =>
+      !member.isWorker || links.values().some(({ sender, state }) => sender === member.name && state === "blocking");
+    await this.clock.until(({ quietMs, idleMs }) => (quietMs >= 2 * briefMs && isReady()) || idleMs >= this.settleMs);
+    member.pids = member.process?.pids() ?? [];
   }
 
   /** Kills processes, and waits until the stores have rolled back their transactions. */
@@ -150,9 +163,5 @@ export class Rig {
       if (socket === undefined) controller.abort();
       else if (!socket.destroyed) socket.resetAndDestroy();
     }
-  }
-
-  #listPids({ process }: Member): number[] {
-    return process?.pids() ?? [];
   }
 }

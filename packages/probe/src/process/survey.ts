@@ -51,7 +51,8 @@ async function observeIdle(rig: Rig, ms: number): Promise<Period> {
 
 /** Watches for rare jobs. A table that changes once and never again was changed by a request's late work instead. */
 async function observeLongIdle(rig: Rig, normalizer: Normalizer, first: Period): Promise<Period[]> {
-  const long = await observeIdle(rig, rig.lateMs);
+  // The last request has already had the first part of this wait.
+  const long = await observeIdle(rig, rig.lateMs - rig.settleMs);
   // Without a write, the only possible change is that a key expired.
   if (!long.entries.some(({ call }) => call.isWrite)) return [{ ...long, effect: { added: [], removed: [] } }];
   const listTables = ({ effect }: Period) => new Set(normalizer.listTouchedTables(effect));

@@ -138,6 +138,7 @@ export class ProcessTools implements Tools {
     const effect = {
       ...compare({ ...start, rows: this.#baseline }, await rig.snapshot()),
       startedAtMs: this.#startedAtMs,
+      existing: start.rows,
     };
     endTimesMs.set(effect, Date.now());
     return effect;
@@ -168,8 +169,9 @@ export class ProcessTools implements Tools {
 
   async vary(from: Effect): Promise<void> {
     await Promise.all(this.#rig.sandbox.stores.map((store) => store.skipIds()));
-    // A time in seconds would look stable. Some databases round it, so the next second's start isn't late enough.
-    await setTimeout(Math.max(0, (endTimesMs.get(from) ?? Date.now()) + 1000 - Date.now()));
+    // A time in seconds would look stable, so it has to differ whether it's truncated or rounded.
+    const halfSeconds = Math.ceil((endTimesMs.get(from) ?? Date.now()) / 500);
+    await setTimeout(Math.max(0, (halfSeconds + 1) * 500 - Date.now()));
   }
 
   endDiagram(): void {

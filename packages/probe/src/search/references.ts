@@ -9,6 +9,7 @@ import type { Effect } from "../data/effects.ts";
 import { Normalizer } from "../data/normalizer.ts";
 import { describeRejection, isDenied, isSuccess } from "../responses.ts";
 import type { SearchPlan, Response, Step } from "../types.ts";
+import { lazy } from "./case.ts";
 import { keepRepeatedCalls } from "./repeated-calls.ts";
 
 /** @throws NoVerdict if the script didn't finish. */
@@ -81,11 +82,14 @@ export class References {
       throw new NoVerdict(describeRejection(step, response!, attempt.log, this.#plan.schemaHint));
     this.wasAccepted = true;
     await this.#watchIdle();
+    const restart = lazy(async () => readValue(await this.#send([step], true)));
+    // A repeat has to wait for the real clock's next second, and a restart uses that time.
+    if (!this.hasVirtualTime) await restart();
     const once = await this.repeat([step], first);
     const warmLabels = new Set(once.varied!.calls.map(({ label }) => label));
     this.hasColdCalls = first.calls.slice(0, first.foregroundCalls).some(({ label }) => !warmLabels.has(label));
     // Findings come from later starts. The very first one may differ, for example by creating a key file.
-    const restarted = readValue(await this.#send([step], true));
+    const restarted = await restart();
     // A real process has a new PID with each start.
     if (!this.hasVirtualTime && this.#agree(first, restarted)) normalizer.learn(first.effect, restarted.effect);
     normalizer.learnFromRestart(first.effect, restarted.effect);

@@ -83,7 +83,11 @@ it("relays PostgreSQL's simple and extended queries", async () => {
   const query = async (text: string, values?: unknown[], rows?: number) => {
     const client = new Client(signIn(store, ports.postgres)).on("error", () => {});
     await client.connect();
-    return client.query({ text, values, ...(rows && { rows }) }).finally(() => client.end());
+    try {
+      return await client.query({ text, values, ...(rows && { rows }) });
+    } finally {
+      await client.end();
+    }
   };
   await query("create table t (n int)");
   await checkFaults(wire, countRows(store), () => query("insert into t values (1)"), true);

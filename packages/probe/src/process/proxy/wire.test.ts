@@ -32,7 +32,7 @@ it("delivers replies in the order of their calls during a lockstep, whichever th
 });
 
 function* cut(bytes: Buffer, seed: number): Generator<Buffer> {
-  for (let at = 0; at < bytes.length;) yield bytes.subarray(at, (at += 1 + keyedRandom(seed).below(12, at)));
+  for (let at = 0; at < bytes.length;) yield bytes.subarray(at, (at += 1 + keyedRandom(seed).below(12, at, 0)));
 }
 
 function createPostgres(): Protocol {
