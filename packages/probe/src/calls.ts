@@ -1,5 +1,6 @@
 // Identifies the service's outgoing calls by their contents, so that a trap finds its call in any run.
 import type { DecodedCall } from "@fieldbook/harness/traffic";
+import { tableOfKey } from "./data/effects.ts";
 
 /** A decoded message from the service. */
 export interface Outgoing {
@@ -75,7 +76,13 @@ export function writesTo({ to, decoded }: Call, table: string): boolean {
   const name = table.split(/[.:]/).at(-1)!;
   if ("statements" in decoded) return decoded.statements.some(({ targets }) => targets.includes(name));
   if (decoded.kind !== "redis") return decoded.isWrite && to === table;
-  return decoded.commands.some(({ isWrite, args }) => isWrite && args.some((arg) => arg.split(":").includes(name)));
+  return decoded.commands.some(({ isWrite, name: command, args }) => {
+    // Any value looks like a key without a prefix, so only its position can tell.
+    const keys = /^(eval|fcall)/.test(command)
+      ? args.slice(2, 2 + Number(args[1]))
+      : args.slice(0, /^(publish|script)$/.test(command) ? 0 : 1);
+    return isWrite && (keys.map(tableOfKey).includes(table) || args.some((arg) => arg.split(":").includes(name)));
+  });
 }
 
 /** Whether the call selects from a table. */

@@ -21,6 +21,8 @@ export type Change = string;
 
 export const readChange = (change: Change) => JSON.parse(change) as [sign: "+" | "-", table: string, fields: Row[1]];
 export const tableOf = (change: Change): string => readChange(change)[1];
+/** Redis keys with the same prefix count as one table. */
+export const tableOfKey = (key: string): string => `redis:${/^[a-z_-]+(?=:)/i.exec(key)?.[0] ?? "keys"}`;
 export const listTables = (changes: readonly Change[]): string[] => [...new Set(changes.map(tableOf))].sort();
 
 /** Returns the items of `left` that `right` doesn't have, counting copies. */

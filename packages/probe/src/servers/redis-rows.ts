@@ -1,4 +1,5 @@
 // Turns Redis's keys into rows, for both back ends.
+import { tableOfKey } from "../data/effects.ts";
 import type { Row } from "../data/effects.ts";
 import { parseBody } from "../responses.ts";
 
@@ -37,7 +38,7 @@ export const isWorkerState = (key: string): boolean => workerKeys.some((pattern)
 
 function toRows({ key, kind, value }: Key): Row[] {
   if (isWorkerState(key)) return [];
-  const table = `redis:${/^[a-z_-]+(?=:)/i.exec(key)?.[0] ?? "keys"}`;
+  const table = tableOfKey(key);
   const items = value as string[];
   if (table === "redis:bull") {
     // A queue's counters, events, and locks are bookkeeping. Only its jobs are data.
