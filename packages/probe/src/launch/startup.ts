@@ -80,7 +80,9 @@ export const quoteLogFiles = (paths: readonly string[]): string[] =>
   paths
     .filter((path) => path.endsWith(".log"))
     .flatMap((path) => {
-      const tail = formatTail(readBytes(path, -maxLogBytes, maxLogBytes).toString());
+      const bytes = readBytes(path, -maxLogBytes, maxLogBytes);
+      // A database's own logs are binary.
+      const tail = bytes.includes(0) ? [] : formatTail(bytes.toString());
       return tail.length === 0 ? [] : [`${path} ends with:`, ...tail].join("\n");
     })
     .slice(0, 3);
