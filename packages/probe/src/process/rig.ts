@@ -101,12 +101,11 @@ export class Rig {
   }
 
   async #start(member: Member): Promise<void> {
-    const { links } = this.wire;
     await this.fleet.start(member);
-    // A worker has no port to show that it's ready, but waiting for a job shows it too.
-    const isReady = (): boolean =>
-      !member.isWorker || links.values().some(({ sender, state }) => sender === member.name && state === "blocking");
-    await this.clock.until(({ quietMs, idleMs }) => (quietMs >= 2 * briefMs && isReady()) || idleMs >= this.settleMs);
+    // A worker has no port to show that it's ready, and Celery's sleeps for a second before it takes jobs.
+    await this.clock.until(
+      ({ quietMs, idleMs }) => idleMs >= this.settleMs || (!member.isWorker && quietMs >= 2 * briefMs),
+    );
     member.pids = member.process?.pids() ?? [];
   }
 

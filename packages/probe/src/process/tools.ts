@@ -190,7 +190,10 @@ export class ProcessTools implements Tools {
   }
 
   #onSpring(snare: Snare): void {
+    const { call, action } = snare.trap;
     this.wasSprung = true;
+    // A worker that loses its queue may pause before it takes the next script's jobs.
+    this.isRestless ||= call.isFromWorker === true && call.decoded.kind === "redis" && !action.startsWith("hold");
     this.#fault = this.#finishFault(snare)
       .catch((error: unknown) => this.#rig.fail(error))
       .finally(() => (this.#fault = undefined));

@@ -35,6 +35,11 @@ const routes = {
     const { rowCount } = await query(`update seats set taken = true ${FIXED ? "where not taken" : ""}`);
     return rowCount === 1 ? 200 : 409;
   },
+  // The rival takes a second to reach its read, so the hold has to last that long.
+  async "/slow"() {
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+    return routes["/book"]();
+  },
   async "/transfer"() {
     const steps = ["update accounts set cents = cents - 5 where id = 1", "update accounts set cents = cents + 5 where id = 2"];
     for (const sql of FIXED ? [steps.join(";")] : steps) await query(sql);
