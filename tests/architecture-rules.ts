@@ -57,7 +57,7 @@ export const workspaces: readonly Workspace[] = [
   library("engine", ["kernel", "check"]),
   library("slo", ["kernel"], internal),
   library("load", ["kernel", "slo"], { "./declare": "./src/declare/index.ts", ...internal }),
-  library("systems", ["engine", "check", "kernel"]),
+  library("systems", ["engine", "check", "kernel"], internal),
   library("lab", ["engine", "load", "systems", "check", "kernel"], {
     "./drills": "./src/released/drills.ts",
     ...internal,
@@ -85,6 +85,7 @@ export const workspaces: readonly Workspace[] = [
       "./hunt": "./operate/hunt/index.ts",
       "./hunt/simulation": "./operate/hunt/simulation.ts",
       "./internal": "./internal.ts",
+      "./puzzles": "./physics/puzzles/index.ts",
     },
   },
   // The server imports only the anchors, not the Markdown pipeline.
@@ -119,10 +120,7 @@ export const workspaces: readonly Workspace[] = [
       "./static": "./src/build/static.ts",
     },
   },
-  library("export", ["content", "lab", "site", "kernel"], {
-    "./chromium": "./src/chromium.ts",
-    ...internal,
-  }),
+  library("export", ["content", "lab", "site", "kernel"], { "./chromium": "./src/chromium.ts", ...internal }),
   library("server", ["content", "lab", "book", "operate", "kernel"], {
     ...internal,
     "./serve": "./src/serve.ts",

@@ -135,6 +135,19 @@ async function rescueService(page: Page): Promise<string> {
   return "met all four goals, and kept them while scrolled away";
 }
 
+async function solvePuzzle(page: Page): Promise<string> {
+  const card = "#card-two-kettles";
+  await page.open("/physics/partial-failure/");
+  await page.scrollTo(card, "start");
+  for (const move of ["deliver.n1.n2.step.1", "drop.n2.n1.step-done.1", "wait", "deliver.n1.n2.step.2"]) {
+    await page.click(`${card} [data-move="${move}"]`);
+  }
+  await page.read(`${card} .card-live .card-feedback`, /Solved/);
+  await page.click(`${card} [data-replay]`);
+  await page.read(`${card} .card-live .card-feedback`, /Same moves, no violation/);
+  return "shipped two kettles, and replayed the moves against the fix";
+}
+
 export const journeys: Readonly<Record<string, Journey>> = {
   scene: playScene,
   claim: runClaim,
@@ -144,5 +157,6 @@ export const journeys: Readonly<Record<string, Journey>> = {
   playground: usePlayground,
   lab: stepThroughLab,
   stage: rescueService,
+  puzzle: solvePuzzle,
   layout: checkLayout,
 };

@@ -23,3 +23,6 @@ export type { ChoiceShot, SceneScript, Shot } from "./scenes/script.ts";
 export { getStepValues, mapStrings } from "./scenes/script.ts";
 export { completeSlider, listSceneSliders, validateSliders } from "./scenes/sliders.ts";
 export type { Slider } from "./scenes/sliders.ts";
+
+export type { HandledEvent, Invocation, RoutedMessage } from "@fieldbook/engine";
+export type * from "@fieldbook/systems/internal";

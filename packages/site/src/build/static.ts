@@ -47,6 +47,7 @@ const names = [
   "features/stage/stage.css",
   "features/stage/card.css",
   "features/breach/breach.css",
+  "features/puzzle/picture.css",
   "features/hunt/hunt.css",
   "features/hunt/charts.css",
   "drawing/dashboard/investigation.css",

@@ -1,6 +1,7 @@
 import { UserError } from "@fieldbook/kernel";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { renderStandalonePuzzle } from "../../features/puzzle/static-puzzle.ts";
 import type { SearchIndex } from "../../features/search/site-search.ts";
 import { bundleWorker, listWorkers } from "../bundles/bundle-scripts.ts";
 import type { ScriptBundle } from "../bundles/bundle-scripts.ts";
@@ -18,6 +19,7 @@ import type { Assets } from "../frame/head.ts";
 import { renderEmbedFrame } from "../frame/render-embed-frame.ts";
 import { renderFrame } from "../frame/render-frame.ts";
 import { buildClaimPages } from "../pages/claim-pages.ts";
+import { buildPuzzlePages } from "../pages/puzzle-pages.ts";
 import { collectRecipeFiles } from "../pages/recipes-page.ts";
 import { formatSourcesAsCsl } from "../pages/reference-pages.ts";
 import { renderPlaygroundLink } from "../sections/playground-link.ts";
@@ -98,6 +100,15 @@ function listClaimJobs(inputs: SiteInputs): readonly Job[] {
   }));
 }
 
+function listPuzzleJobs(inputs: SiteInputs): readonly Job[] {
+  const { job, link } = prepareAssets("puzzle-embed.css", inputs);
+  return [...buildPuzzlePages(inputs.content.book)].map(([id, page]) => {
+    const file = toPageFile(page.url.slice(1, -1));
+    const render = () => renderEmbedFrame(page, renderStandalonePuzzle(id), { assets: link(["puzzle/client.ts"]) });
+    return { outputs: [file], needs: [job], run: () => ({ [file]: render() }) };
+  });
+}
+
 function listWorkerJobs({ book }: SiteContent): readonly Job[] {
   const experiments = new Set([...book.claims.values()].map(({ experiment }) => experiment.id));
   return [
@@ -171,17 +182,17 @@ export function listJobs(inputs: SiteInputs): readonly Job[] {
   const { dir, content } = inputs;
   const url = readSiteUrl(process.env);
   const pages = listPageJobs(inputs);
-  const claims = listClaimJobs(inputs);
+  const embeds = [...listClaimJobs(inputs), ...listPuzzleJobs(inputs)];
   const jobs = [
     copyPublicFiles(),
-    ...new Set([...pages, ...claims].flatMap(({ needs = [] }) => needs)),
+    ...new Set([...pages, ...embeds].flatMap(({ needs = [] }) => needs)),
     ...listWorkerJobs(content),
     ...pages,
     ...listDataJobs(content, url),
     ...listPageFileJobs(content.book),
     ...listSearchJobs(inputs, pages),
-    ...claims,
-    ...(url === undefined ? [] : listPublicUrlJobs(content, url, [...pages, ...claims])),
+    ...embeds,
+    ...(url === undefined ? [] : listPublicUrlJobs(content, url, [...pages, ...embeds])),
   ];
   if (inputs.reloadScript !== undefined) return jobs;
   const run = async (files: readonly string[]) => ({

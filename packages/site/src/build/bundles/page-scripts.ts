@@ -43,6 +43,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "stage/client.ts": [has("<fieldbook-step")],
   "breach/client.ts": [has('data-subject="breach"')],
   "hunt/client.ts": [has('data-subject="hunt"')],
+  "puzzle/client.ts": [has('data-subject="puzzle"')],
   "guess/client.ts": [has("<fieldbook-guess")],
   "practice/client.ts": [has('class="question-figure"')],
   "incident/client.ts": [has("<fieldbook-incident")],
@@ -69,6 +70,7 @@ const pageStyles: Readonly<Record<string, readonly Condition[]>> = {
   "stage/card.css": [has(" data-card=")],
   "breach/breach.css": [has('data-subject="breach"')],
   "breach/breach-spread.css": [has('data-subject="breach"')],
+  "puzzle/puzzle.css": [has('data-subject="puzzle"')],
   "hunt/hunt.css": [has('data-subject="hunt"')],
   "hunt/charts.css": [has('data-subject="hunt"')],
 };

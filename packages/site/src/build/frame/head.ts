@@ -2,7 +2,7 @@ import { getBookTitle } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { readSiteUrl } from "../data/site-url.ts";
 import { escapeHtml } from "../html.ts";
-import type { ClaimPage } from "../pages/claim-pages.ts";
+import type { EmbedPage } from "../pages/claim-pages.ts";
 import { hasTabs } from "../pages/page.ts";
 import type { Page } from "../pages/page.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
@@ -86,9 +86,9 @@ export function renderHead(page: Page, siteBook: Pick<SiteBook, "edition">, asse
   return [...listCommonTags(head, assets), ...links, ...sitemap].join("\n");
 }
 
-/** Returns the content of a standalone claim page's `<head>`. */
-export function renderEmbedHead({ title, labels, url, book }: ClaimPage, assets: Assets): string {
-  const image = url.replace(/\/$/, ".png");
+/** Returns the content of a standalone page's `<head>`. */
+export function renderEmbedHead({ title, labels, url, book, hasImage = true }: EmbedPage, assets: Assets): string {
+  const image = hasImage ? url.replace(/\/$/, ".png") : undefined;
   const head = { documentTitle: title, title, description: labels.join(" · "), book, path: url, image };
   // A renamed claim is also served at its former URL, so it always needs a canonical link.
   const extra =

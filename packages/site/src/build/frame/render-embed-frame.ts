@@ -1,16 +1,21 @@
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { escapeHtml } from "../html.ts";
-import type { ClaimPage } from "../pages/claim-pages.ts";
+import type { EmbedPage } from "../pages/claim-pages.ts";
 import { renderEmbedHead } from "./head.ts";
 import type { Assets } from "./head.ts";
 
+const renderChapterLink = ({ chapter }: EmbedPage): string =>
+  chapter === undefined
+    ? ""
+    : `<a href="${escapeHtml(chapter.url)}" target="_top">${escapeHtml(uiText.readWhy(chapter.title))}</a>`;
+
 /**
- * Returns a standalone claim page, which is small enough to embed on another site.
+ * Returns a standalone page, which is small enough to embed on another site.
  *
- * @param html The rendered claim.
+ * @param html The rendered claim or puzzle.
  */
 export const renderEmbedFrame = (
-  page: ClaimPage & { readonly claim: string },
+  page: EmbedPage,
   html: string,
   { assets }: { readonly assets: Assets },
 ): string => `<!doctype html>
@@ -23,7 +28,7 @@ ${renderEmbedHead(page, assets)}
 <h1 class="sr-only">${escapeHtml(page.title)}</h1>
 ${html}
 <p class="claim-origin">
-<a href="${escapeHtml(page.chapter.url)}" target="_top">${escapeHtml(uiText.readWhy(page.chapter.title))}</a>
+${renderChapterLink(page)}
 <a href="/" target="_top">${escapeHtml(page.book)}</a>
 </p>
 </main>

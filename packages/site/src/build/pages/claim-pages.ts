@@ -17,6 +17,13 @@ export interface ClaimPage {
   readonly book: string;
 }
 
+/** The standalone page of a claim or a puzzle. */
+export interface EmbedPage extends Omit<ClaimPage, "chapter"> {
+  readonly chapter: ClaimPage["chapter"] | undefined;
+  /** Whether there's a preview image next to the page. Default: true. */
+  readonly hasImage?: boolean;
+}
+
 /** Returns a page for each claim in the book's chapters, under its current and former IDs. */
 export function buildClaimPages(book: SiteBook): ReadonlyMap<string, ClaimPage & { readonly claim: string }> {
   // If an edition shows a claim again, the last page wins, and that should be the handbook's.

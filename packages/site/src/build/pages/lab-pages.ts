@@ -18,6 +18,7 @@ import { drawVisualization } from "../../drawing/figures/draw-visualization.ts";
 import type { SystemData } from "../../features/workbench/system-data.ts";
 import { escapeHtml } from "../html.ts";
 import { renderLessonSection } from "../sections/lesson-section.ts";
+import { renderPuzzleLink } from "../sections/puzzle-link.ts";
 import type { Page } from "./page.ts";
 import { buildProbeLabPage } from "./probe-lab-page.ts";
 
@@ -81,7 +82,7 @@ export function buildSystemPage(system: System, code: string, chapters: ChapterT
       list(
         mutants.map(
           (mutant) =>
-            `<strong>${escapeHtml(mutant.id)}</strong>: ${escapeHtml(mutant.says)} Background: ${escapeHtml(mutant.seen)}`,
+            `<strong>${escapeHtml(mutant.id)}</strong>: ${escapeHtml(mutant.says)} Background: ${escapeHtml(mutant.seen)}${renderPuzzleLink(id, mutant.id)}`,
         ),
       ),
     ],

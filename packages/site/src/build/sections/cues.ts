@@ -4,6 +4,8 @@ import { ContentError } from "@fieldbook/content";
 import type { Cue } from "@fieldbook/content/internal";
 import { suggestNames } from "@fieldbook/schema";
 import { renderGuess, renderPrintedGuess } from "../../features/guess/static-guess.ts";
+import { renderPuzzle } from "../../features/puzzle/static-puzzle.ts";
+import { puzzleSubject } from "../../features/puzzle/subject.ts";
 import { renderHandsOnCard, renderPrintedCard } from "../../features/stage/static-card.ts";
 import { emptyStep, renderPrintedStep, renderStep } from "../../features/stage/static-step.ts";
 import type { SiteBook } from "../data/site-book.ts";
@@ -45,6 +47,7 @@ export function createCueRenderer(book: SiteBook, medium: "page" | "paper"): (cu
     const subject = subjects.find(({ cards }) => id !== undefined && Object.hasOwn(cards, id));
     if (subject !== undefined && id !== undefined) {
       if (medium === "paper") return renderPrintedCard(subject, id);
+      if (subject === puzzleSubject) return renderPuzzle(id);
       stepCount += 1;
       return renderHandsOnCard(subject, id, stepCount === 1);
     }

@@ -6,6 +6,7 @@ import type { LessonData, NarratedScene } from "../../features/lesson/lesson-dat
 import { renderPlayerParts } from "../../features/lesson/player.ts";
 import { describeSymbols } from "../../features/lesson/legend.ts";
 import { escapeHtml } from "../html.ts";
+import { renderPuzzleLink } from "./puzzle-link.ts";
 
 /** Widths of the static figures, for laptops and phones. */
 const widths = { wide: { cluster: 600, lanes: 930 }, narrow: { cluster: 340, lanes: 340 } } as const;
@@ -28,7 +29,7 @@ export function renderLessonSection(system: System, lesson: Lesson): string {
     lesson: { record, steps },
     bugs: Object.fromEntries(bugs.map((entry) => [entry.bug.mutant, toScene(entry)])),
   };
-  return `${renderPlayer(lesson, data)}\n${renderBugs(bugs, system.mutants.length - bugs.length)}`;
+  return `${renderPlayer(lesson, data)}\n${renderBugs(system, bugs)}`;
 }
 
 const toScene = ({ bug, played: { record } }: PlayedBug): NarratedScene => ({
@@ -54,8 +55,7 @@ ${parts}
 </fieldbook-lesson>`;
 }
 
-/** @param remaining The number of bugs that don't have a card. */
-function renderBugs(bugs: readonly PlayedBug[], remaining: number): string {
+function renderBugs(system: System, bugs: readonly PlayedBug[]): string {
   if (bugs.length === 0) return "";
   const cards = bugs.map(({ bug: { mutant, title, harm, says, seen }, played: { told: effects } }) => {
     const chips = effects.map((effect) => `<span>${escapeHtml(effect)}</span>`).join(" ");
@@ -63,9 +63,10 @@ function renderBugs(bugs: readonly PlayedBug[], remaining: number): string {
       seen === undefined
         ? ""
         : `<p class="ls-source">Seen in <a href="${escapeHtml(seen.url)}">${escapeHtml(seen.says)}</a></p>`;
-    return `<li><h3>${escapeHtml(title)}</h3><p class="ls-effects">${chips}</p><p>${escapeHtml(harm)}</p><p class="ls-explanation">${escapeHtml(says)}</p>${source}
+    return `<li><h3>${escapeHtml(title)}</h3><p class="ls-effects">${chips}</p><p>${escapeHtml(harm)}</p><p class="ls-explanation">${escapeHtml(says)}</p>${source}${renderPuzzleLink(system.id, mutant)}
 <button type="button" data-mutant="${escapeHtml(mutant)}" aria-label="Break it: ${escapeHtml(title)}">Break it</button></li>`;
   });
+  const remaining = system.mutants.length - bugs.length;
   const subject = remaining === 1 ? "Another known bug is" : `${remaining} more known bugs are`;
   const rest = remaining === 0 ? "" : `\n<p>${subject} <a href="#mutants">listed on the workbench</a>.</p>`;
   return `<h2 id="break-it">Break it</h2>

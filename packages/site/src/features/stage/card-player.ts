@@ -188,7 +188,8 @@ export class CardPlayer implements CardControls {
     const active = document.activeElement;
     if (focused === null || (this.#root.contains(active) && active?.checkVisibility() === true)) return;
     const same = this.#findControl(focused.getAttribute("data-move") ?? undefined);
-    (same ?? this.#find("card-goal")).focus({ preventScroll: true });
+    const next = same ?? this.#card.findNextControl?.(this.#find("card-picture"));
+    (next ?? this.#find("card-goal")).focus({ preventScroll: true });
   }
 
   #findControl(move: string | undefined): HTMLElement | undefined {

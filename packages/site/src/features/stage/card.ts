@@ -81,6 +81,8 @@ export interface Card {
   attach?(picture: HTMLElement, controls: CardControls): void;
   /** Runs in the browser after each drawing. */
   afterDraw?(picture: HTMLElement): void;
+  /** Picks the control to focus when a move removes the focused one. Default: the goal. */
+  findNextControl?(picture: HTMLElement): HTMLElement | null;
 }
 
 /** A set of cards that share a model. Its script and styles load only on pages that show one of them. */

@@ -13,6 +13,9 @@ const { card: text } = uiText;
 /** The reader has moved on to a card's explanation once it starts above this fraction of the viewport's height. */
 const passedLine = 0.4;
 
+/** A card with its own rail is about a screen tall, and is passed once this fraction of a screen has scrolled away. */
+const passedFraction = 0.3;
+
 const isField = (target: unknown): target is HTMLInputElement | HTMLSelectElement =>
   target instanceof HTMLInputElement || target instanceof HTMLSelectElement;
 
@@ -22,7 +25,8 @@ async function copyLink(button: HTMLElement, url: string): Promise<void> {
     button.textContent = uiText.codeCopied;
   } catch {
     // The clipboard needs HTTPS and the reader's permission.
-    history.replaceState(null, "", url);
+    const { search, hash } = new URL(url);
+    history.replaceState(null, "", search + hash);
     button.textContent = text.inAddressBar;
   }
 }
@@ -38,6 +42,12 @@ function readOn(root: HTMLElement): void {
 
 /** Scrolls to the text that sets a card up, but never so far that its answer comes into view. */
 function goToCard(root: HTMLElement): void {
+  if ("inText" in root.dataset) {
+    root.scrollIntoView();
+    const card = root.querySelector<HTMLElement>(".stage-card")!;
+    card.tabIndex = -1;
+    return card.focus({ preventScroll: true });
+  }
   const { top, bottom } = root.getBoundingClientRect();
   const cue = root.querySelector<HTMLElement>(".stage-cue")!;
   const isBeside = cue.checkVisibility();
@@ -49,7 +59,7 @@ function goToCard(root: HTMLElement): void {
 
 /** Numbers a lesson's card, and links it to the next one. */
 function linkToNext(root: HTMLElement): void {
-  const all = [...document.querySelectorAll<HTMLElement>("fieldbook-step[data-card]")];
+  const all = [...document.querySelectorAll<HTMLElement>("[data-card]:is(fieldbook-step, [data-in-text])")];
   const index = all.indexOf(root);
   if (index < 0 || all.length === 1) return;
   root.querySelector(".card-position")!.textContent ||= text.position(index + 1, all.length);
@@ -112,10 +122,12 @@ function drawWhenShown(root: HTMLElement, player: CardPlayer): void {
     // Drawing changes the height, which an observer's callback mustn't do.
     if (isNear && drawnWidth > 0) requestAnimationFrame(() => player.refresh());
   }).observe(picture);
-  if (root.localName !== "fieldbook-step") return;
+  const isInText = "inText" in root.dataset;
+  if (root.localName !== "fieldbook-step" && !isInText) return;
   const update = (): void => {
-    const { bottom, height } = root.getBoundingClientRect();
-    if (height > 0) player.setPassed(bottom < innerHeight * passedLine);
+    const { top, bottom, height } = root.getBoundingClientRect();
+    if (height > 0)
+      player.setPassed(isInText ? top < -innerHeight * passedFraction : bottom < innerHeight * passedLine);
   };
   addEventListener("scroll", update, { passive: true });
   update();
@@ -133,7 +145,9 @@ export function mountCards({ name, cards }: Subject): ReadonlyMap<string, CardCo
     const player = new CardPlayer(root, card, getSession);
     players.set(id, player);
     const getNeeded = () => Object.fromEntries(needs.map((other) => [other, getSession(other).moves]));
-    listen(root, card, player, (moves) => buildCardLink(location.href, id, { ...getNeeded(), [id]: moves }));
+    // A card's own page has no text that could give the answer away.
+    const ownPage = root.querySelector<HTMLAnchorElement>(".card-page")?.href;
+    listen(root, card, player, (moves) => buildCardLink(ownPage ?? location.href, id, { ...getNeeded(), [id]: moves }));
     for (const other of needs) getSession(other).onChange(() => player.refresh());
     linkToNext(root);
     card.attach?.(root.querySelector(".card-picture")!, player);

@@ -39,24 +39,41 @@ ${renderStill(subject, id, false)}</div></div>`.toString();
 const renderLink = (action: string, label: string): Markup =>
   markup`<button type="button" class="scene-link" data-card-action="${action}">${label}</button>`;
 
+interface NextPage {
+  readonly url: string;
+  readonly title: string;
+}
+
 /** The parts that `CardPlayer` fills in. */
-function renderLive({ goal }: Card): Markup {
+function renderLive({ goal }: Card, next: NextPage | undefined): Markup {
+  const nextLink =
+    next === undefined
+      ? markup`<a class="card-button card-next" hidden></a>`
+      : markup`<a class="card-button card-next" href="${next.url}">${text.next(next.title)}</a>`;
   const readOn = markup`<button type="button" class="card-button card-primary" data-card-action="read">${text.readOn}</button>`;
   return markup`<div class="card-live scene-controls"><p class="card-goal" tabindex="-1">${goal}</p>
 <div class="card-picture"></div><div class="card-feedback" role="status"></div><p class="scene-alert" role="alert"></p>
 <div class="card-actions"></div>
-<div class="card-onward">${readOn}<a class="card-button card-next" hidden></a>${renderLink("challenge", text.challenge)}</div>
+<div class="card-onward">${readOn}${nextLink}${renderLink("challenge", text.challenge)}</div>
 <div class="card-tools">${renderLink("hint", text.hint)}${renderLink("show", text.showMe)}${renderLink("undo", text.undo)}${renderLink("reset", uiText.stage.startOver)}${renderLink("link", text.copyLink)}</div></div>`;
+}
+
+/** Renders the attributes of the element that `mountCards` looks for. */
+export const renderCardAttributes = ({ name }: Subject, id: string): Markup =>
+  markup`class="stage not-content" id="${getCardAnchor(id)}" data-subject="${name}" data-card="${id}" data-search-ignore`;
+
+/** @param next The page that the card leads to. Default: the next card on the same page. */
+export function renderCardBody(subject: Subject, id: string, next?: NextPage): Markup {
+  const card = getCard(subject, id);
+  return markup`<div class="stage-card" role="group" aria-label="${card.title}">
+<div class="card-head"><p class="stage-title">${card.title}</p><span class="card-position"></span></div>
+${renderLive(card, next)}${renderStill(subject, id, true)}</div>`;
 }
 
 /** Renders a card for a page. Without JavaScript, it shows its still picture. A page's first card starts active. */
 export function renderHandsOnCard(subject: Subject, id: string, isFirst: boolean): string {
   const card = getCard(subject, id);
-  const body = markup`<div class="stage-card" role="group" aria-label="${card.title}">
-<div class="card-head"><p class="stage-title">${card.title}</p><span class="card-position"></span></div>
-${renderLive(card)}${renderStill(subject, id, true)}</div>`;
-  const attributes = markup`class="stage not-content" id="${getCardAnchor(id)}" data-subject="${subject.name}" data-card="${id}" data-search-ignore`;
-  return markup`<fieldbook-step ${attributes} data-hands-on${isFirst && markup` data-active`}>
+  return markup`<fieldbook-step ${renderCardAttributes(subject, id)} data-hands-on${isFirst && markup` data-active`}>
 <div class="card-pause scene-controls"><button type="button" class="stage-cue">${text.yourTurn(card.title)}</button><p>${card.goal}</p><p class="card-pause-note">${text.answerBelow}</p></div>
-<div class="stage-rail">${body}</div></fieldbook-step>`.toString();
+<div class="stage-rail">${renderCardBody(subject, id)}</div></fieldbook-step>`.toString();
 }

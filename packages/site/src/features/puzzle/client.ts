@@ -1,0 +1,13 @@
+import { onNearViewport } from "../../shared/near-viewport.ts";
+
+const roots = [...document.querySelectorAll('[data-subject="puzzle"]')];
+
+// The engine and protocols only load for a reader who gets as far as a puzzle.
+for (const root of roots) {
+  onNearViewport(root, () => {
+    import("./mount.ts").catch(() => {
+      root.querySelector(".scene-alert")!.textContent =
+        "This puzzle couldn’t be loaded. Check your connection, and reload the page.";
+    });
+  });
+}

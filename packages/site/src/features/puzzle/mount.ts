@@ -1,0 +1,4 @@
+import { mountCards } from "../stage/mount-cards.ts";
+import { puzzleSubject } from "./subject.ts";
+
+mountCards(puzzleSubject);

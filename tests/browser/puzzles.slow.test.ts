@@ -1,0 +1,71 @@
+import type { Locator, Page } from "playwright-core";
+import { describe, expect, it } from "vitest";
+import { findProblemsInAllLayouts } from "./axe.ts";
+import { whyNoChromium } from "./chromium.ts";
+import { narrow, useSite } from "./site-visits.ts";
+
+const site = useSite();
+const leases = "/physics/leases-locks-and-fencing/";
+const still = { reducedMotion: "reduce" } as const;
+
+async function openPuzzle(page: Page, id: string): Promise<Locator> {
+  await page.evaluate(`document.getElementById("card-${id}").scrollIntoView()`);
+  const card = page.locator(`#card-${id} .card-live`);
+  await card.locator(".net").waitFor();
+  return card;
+}
+
+describe.skipIf(whyNoChromium !== undefined)(`puzzles ${whyNoChromium ?? ""}`.trim(), () => {
+  it("can be won by keyboard, replayed against the fix, and sent to a colleague", async () => {
+    const options = { ...still, permissions: ["clipboard-read", "clipboard-write"] };
+    await site.visit("/physics/partial-failure/", options, async (page) => {
+      const card = await openPuzzle(page, "two-kettles");
+      await card.locator(".net-deliver").focus();
+      for (const key of ["Enter", "x", "w", "Enter"]) await page.keyboard.press(key);
+      await card.getByText("Solved.").waitFor();
+      await page.keyboard.press("Enter");
+      await card.getByText("Same moves, no violation.").waitFor();
+      await card.getByRole("button", { name: "Challenge a colleague" }).click();
+      await card.getByText("Copied").waitFor();
+      const link = await page.evaluate<string>("navigator.clipboard.readText()");
+      expect(await findProblemsInAllLayouts(page, "#card-two-kettles")).toEqual([]);
+
+      expect(link).toContain("/c/puzzle-two-kettles/");
+      await page.goto(link);
+      await page.getByText("You are the network.").waitFor();
+      expect(await findProblemsInAllLayouts(page, "main")).toEqual([]);
+      await page.goto(new URL("/exercises/", link).href);
+      await page.locator('[data-puzzle="two-kettles"]').getByText("Solved").waitFor();
+    });
+  });
+
+  it("keeps the answer off the screen, then shows the solved diagram beside it", async () => {
+    await site.visit(leases, { ...still, viewport: { width: 1280, height: 720 } }, async (page) => {
+      const card = await openPuzzle(page, "lost-deposit");
+      const answer = (await page.locator("#card-lost-deposit + p").boundingBox())!;
+      expect(answer.y).toBeGreaterThan(710);
+      await page.evaluate(`scrollBy(0, ${answer.y - 400})`);
+      await card.getByText("Answer:").waitFor();
+      const diagram = (await card.locator(".net-history").boundingBox())!;
+      expect(diagram.y).toBeGreaterThan(0);
+      expect(diagram.x).toBeGreaterThan(answer.x + answer.width);
+      expect(await page.locator("[data-earned]").count()).toBe(0);
+    });
+  });
+
+  it("leads from a bug in the lab to its puzzle, and on to the next one", async () => {
+    await site.visit("/lab/lease-with-fencing/", { ...still, viewport: narrow }, async (page) => {
+      await page.getByRole("link", { name: "Make a confirmed deposit disappear" }).click();
+      const card = await openPuzzle(page, "lost-deposit");
+      await card.getByRole("button", { name: "Show me" }).click();
+      await card.getByRole("link", { name: /^Next/ }).click();
+      await page.locator("#card-half-a-fence .net-deliver").waitFor();
+    });
+  });
+
+  it("shows the solved diagram without JavaScript", async () => {
+    await site.visit(leases, { javaScriptEnabled: false }, async (page) => {
+      expect(await page.getByRole("img", { name: /stores \$110 again/ }).count()).toBe(2);
+    });
+  });
+});
