@@ -1,8 +1,8 @@
+import { completeValues } from "@fieldbook/lab";
 import { buildScript, selectEvents } from "@fieldbook/lab/internal";
 import type { SceneEvent } from "@fieldbook/lab/internal";
 import { describe, expect, it } from "vitest";
 import { claims } from "./index.ts";
-import { expectRecount } from "./scenes.fixture.ts";
 
 const readLast = (events: readonly SceneEvent[], of: string): string | undefined =>
   selectEvents(events, "state")
@@ -52,9 +52,11 @@ describe("the quorum scene", () => {
 
 describe("the deposed leader recording, which an edition's scene can draw", () => {
   it("counts the same stale reads as the claim", () => {
-    expectRecount("a-deposed-leader-gives-old-answers", "staleReads", (events) => {
-      const [stale, reads] = readLast(events, "stale")!.split(" of ").map(Number);
-      return (100 * stale!) / reads!;
-    });
+    const claim = claims.find(({ id }) => id === "a-deposed-leader-gives-old-answers")!;
+    for (const side of [claim, claim.control]) {
+      const values = completeValues(claim, side);
+      const [stale, reads] = readLast(claim.experiment.record!(values, 1).events, "stale")!.split(" of ").map(Number);
+      expect((100 * stale!) / reads!).toBeCloseTo(claim.experiment.run(values, 1).metrics["staleReads"]!, 6);
+    }
   });
 });

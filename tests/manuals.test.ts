@@ -1,5 +1,6 @@
 /** Checks that everything the manuals refer to exists, and that the guides have the agreed shape. */
 import { claims } from "@fieldbook/book";
+import { puzzles } from "@fieldbook/book/puzzles";
 import { assembleBook } from "@fieldbook/content";
 import { splitMarkdown } from "@fieldbook/content/internal";
 import { readManuals } from "@fieldbook/site/internal";
@@ -72,10 +73,15 @@ it("every chapter, block, and checklist ID exists", () => {
   expect(findInvalid(pattern, (id) => bookIds.has(id) || createdIds.has(id))).toEqual([]);
 });
 
-it("every claim ID exists", () => {
+it("every claim and puzzle ID exists", () => {
   const pattern =
     /(?<=claim="|claim\{id="|picture="|\bclaim: |claims: \[(?:[\w-]+, )*|verify (?:-- )?|\/c\/)[a-z0-9]+(?:-[a-z0-9]+)+/g;
-  expect(findInvalid(pattern, (id) => createdIds.has(id) || claims.some((claim) => claim.id === id))).toEqual([]);
+  const ids = new Set([
+    ...createdIds,
+    ...claims.map(({ id }) => id),
+    ...Object.keys(puzzles).map((id) => `puzzle-${id}`),
+  ]);
+  expect(findInvalid(pattern, (id) => ids.has(id))).toEqual([]);
 });
 
 it("every command and flag exists", async () => {

@@ -53,7 +53,7 @@ export const bookStyles = `
 .piece > [data-figure]:has(.scene), .piece .scene { break-inside: auto; }
 .piece .scene { padding-top: 0.8rem; border-top: 1px solid var(--ink); }
 .piece .scene-card { padding: 0; border: 0; }
-.piece .stage-card { padding: 0.8rem 0 0.5rem; border: 0; border-top: 1px solid var(--ink); border-bottom: 1px solid var(--line-strong); border-radius: 0; box-shadow: none; }
+.piece .stage-card { margin-inline: 0; padding: 0.8rem 0 0.5rem; border: 0; border-top: 1px solid var(--ink); border-bottom: 1px solid var(--line-strong); border-radius: 0; box-shadow: none; }
 .piece > .guess { margin-block: 1rem; break-inside: avoid; }
 .piece :is(.scene-title, .scene-setup, .scene-picture, .scene-result) { break-inside: avoid; break-after: avoid; }
 .piece .scene-picture { will-change: auto; }
