@@ -53,6 +53,17 @@ describe.skipIf(whyNoChromium !== undefined)(`puzzles ${whyNoChromium ?? ""}`.tr
     });
   });
 
+  it("fits one phone screen, in the text", async () => {
+    await site.visit(leases, { ...still, viewport: { width: 360, height: 640 } }, async (page) => {
+      await openPuzzle(page, "lost-deposit");
+      const { y, height } = (await page.locator("#card-lost-deposit").boundingBox())!;
+      expect(height).toBeGreaterThan(400);
+      expect(y + height).toBeLessThanOrEqual(640);
+      await page.mouse.wheel(0, 280);
+      await page.locator("#card-lost-deposit[data-answer]").waitFor();
+    });
+  });
+
   it("leads from a bug in the lab to its puzzle, and on to the next one", async () => {
     await site.visit("/lab/lease-with-fencing/", { ...still, viewport: narrow }, async (page) => {
       await page.getByRole("link", { name: "Make a confirmed deposit disappear" }).click();

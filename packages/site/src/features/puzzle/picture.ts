@@ -43,7 +43,7 @@ export function drawPicture(board: Board, { width, isStill, isAnimated }: CardCo
   const events = position.rows.map((row) => describeRow(board, row));
   const history = isStill
     ? markup`<div role="img" aria-label="${events.join(" ")}">${diagram}</div>`
-    : markup`<div class="net-history" data-key="history" role="group" aria-label="Messages"><div class="net-sheet">${diagram}
+    : markup`<div class="net-history" data-key="history" role="group" aria-label="Messages" style="--held:${isPlayable ? position.held.length : 0}"><div class="net-sheet">${diagram}
 <ol class="sr-only">${events.map((event) => markup`<li>${event}</li>`)}</ol>${isPlayable && drawHeld(position, layout)}</div></div>`;
   const lanes = Object.keys(position.rules.cast.lanes).length;
   return markup`<div class="net" data-outcome="${outcome}" data-verdict="${position.verdict}" data-lanes="${lanes}" style="--lanes:${lanes}">${!isStill && drawSwitch(board)}${drawPanels(position, isPlayable)}${history}</div>`;

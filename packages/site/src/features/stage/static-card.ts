@@ -60,7 +60,7 @@ function renderLive({ goal }: Card, next: NextPage | undefined): Markup {
 
 /** Renders the attributes of the element that `mountCards` looks for. */
 export const renderCardAttributes = ({ name }: Subject, id: string): Markup =>
-  markup`class="stage not-content" id="${getCardAnchor(id)}" data-subject="${name}" data-card="${id}" data-search-ignore`;
+  markup`class="stage not-content" id="${getCardAnchor(id)}" data-subject="${name}" data-card="${id}" data-search-ignore data-hands-on`;
 
 /** @param next The page that the card leads to. Default: the next card on the same page. */
 export function renderCardBody(subject: Subject, id: string, next?: NextPage): Markup {
@@ -73,7 +73,7 @@ ${renderLive(card, next)}${renderStill(subject, id, true)}</div>`;
 /** Renders a card for a page. Without JavaScript, it shows its still picture. A page's first card starts active. */
 export function renderHandsOnCard(subject: Subject, id: string, isFirst: boolean): string {
   const card = getCard(subject, id);
-  return markup`<fieldbook-step ${renderCardAttributes(subject, id)} data-hands-on${isFirst && markup` data-active`}>
+  return markup`<fieldbook-step ${renderCardAttributes(subject, id)}${isFirst && markup` data-active`}>
 <div class="card-pause scene-controls"><button type="button" class="stage-cue">${text.yourTurn(card.title)}</button><p>${card.goal}</p><p class="card-pause-note">${text.answerBelow}</p></div>
 <div class="stage-rail">${renderCardBody(subject, id)}</div></fieldbook-step>`.toString();
 }
