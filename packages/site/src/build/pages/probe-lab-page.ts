@@ -35,7 +35,7 @@ ${renderCode("sh", `npm run lab:python --prefix ${dir}`)}
 <p>Each finding shows the rows from a clean run, then the rows from the run that went wrong.</p>
 <p>Add <code>-- --case</code> and a finding’s ID to see the messages behind it.</p>
 <h2 id="fix">Fix the bugs</h2>
-<p>Edit <code>server.mjs</code> or <code>server.py</code> in that directory, and run the command again. You’re done when there are no findings, including the one for review.</p>
+<p>Edit <code>server.mjs</code> or <code>server.py</code> in that directory, and run the command again. You’re done when there are no findings.</p>
 <details><summary>Show the solution</summary>${renderRoutes("solution.mjs")}</details>
 <details><summary>Show the Python solution</summary>${renderRoutes("solution.py")}</details>
 <p>What happens now if the customer clicks Pay twice?</p>
