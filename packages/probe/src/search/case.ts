@@ -38,9 +38,3 @@ export interface Subject extends Baseline {
 }
 
 export const quote = ({ text }: Call): string => `"${shorten(text, 72)}"`;
-
-/** Returns a function that does its work once, on the first call. */
-export function lazy<Value>(create: () => Value): () => Value {
-  let made: { readonly value: Value } | undefined;
-  return () => (made ??= { value: create() }).value;
-}

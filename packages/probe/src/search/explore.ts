@@ -7,7 +7,7 @@ import { listTables } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
 import type { Coverage, SearchPlan, Result, Step } from "../types.ts";
 import { listCacheCases } from "./cache-cases.ts";
-import { lazy } from "./case.ts";
+import { lazy } from "./lazy.ts";
 import type { Case, Subject } from "./case.ts";
 import { findCounters } from "./counters.ts";
 import { listFaultCases } from "./fault-cases.ts";

@@ -14,7 +14,8 @@ import { differ, listTables, subtract } from "../data/effects.ts";
 import type { Effect, Row } from "../data/effects.ts";
 import type { View } from "../data/normalizer.ts";
 import { isAcknowledged } from "../responses.ts";
-import { lazy, quote } from "./case.ts";
+import { lazy } from "./lazy.ts";
+import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { runFault } from "./run-fault.ts";
 

@@ -4,7 +4,7 @@ import type { Race } from "../checks/races.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { differ } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
-import { lazy } from "./case.ts";
+import { lazy } from "./lazy.ts";
 import type { Case, Subject } from "./case.ts";
 import { listOverlaps, sendCopies } from "./race-cases.ts";
 import { readValue } from "./references.ts";

@@ -11,7 +11,8 @@ import type { CleanRun } from "../checks/runs.ts";
 import { noCounters, weigh } from "../checks/weigh.ts";
 import { listTables, readChange } from "../data/effects.ts";
 import { isDenied, isSuccess } from "../responses.ts";
-import { lazy, quote } from "./case.ts";
+import { lazy } from "./lazy.ts";
+import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
 

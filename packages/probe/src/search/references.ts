@@ -9,7 +9,7 @@ import type { Effect } from "../data/effects.ts";
 import { Normalizer } from "../data/normalizer.ts";
 import { describeRejection, isDenied, isSuccess } from "../responses.ts";
 import type { SearchPlan, Response, Step } from "../types.ts";
-import { lazy } from "./case.ts";
+import { lazy } from "./lazy.ts";
 import { keepRepeatedCalls } from "./repeated-calls.ts";
 
 /** @throws NoVerdict if the script didn't finish. */

@@ -64,6 +64,16 @@ export class Decoder {
   }
 }
 
+/** An outage starts with the request. If it would miss every message, it starts with the next call instead. */
+function createOutage(startMicros: number): (message: Message, isCall: boolean) => boolean {
+  let [endMicros, hasHit] = [startMicros + outageMs * 1000, false];
+  return ({ timeMicros }, isCall) => {
+    if (!hasHit && isCall && timeMicros >= endMicros) endMicros = timeMicros + outageMs * 1000;
+    hasHit ||= timeMicros < endMicros;
+    return timeMicros < endMicros;
+  };
+}
+
 export interface TrapWatch extends Watch {
   readonly hold: Hold;
   /** Whether a delay of a fixed length is still running. */
@@ -83,7 +93,7 @@ export function watchCalls(
   let awaitedConnection: string | undefined;
   let heldUntilMicros = 0;
   const hold = new Hold(world);
-  const outageEndMicros = world.scheduler.nowMicros + outageMs * 1000;
+  const isDown = createOutage(world.scheduler.nowMicros);
   const spring = (given: Trap, message: Message): FaultEffect => {
     const effect = effects[given.action];
     awaitedConnection = undefined;
@@ -104,7 +114,7 @@ export function watchCalls(
     }
     const outgoing = decoder.read(message);
     if (trap?.action === "outage")
-      return message.to === trap.host && message.timeMicros < outageEndMicros ? spring(trap, message) : undefined;
+      return message.to === trap.host && isDown(message, outgoing !== undefined) ? spring(trap, message) : undefined;
     if (outgoing?.decoded.kind === "http" && isTelemetry(outgoing.decoded.url, segment.toString()))
       telemetry.add(connection);
     if (outgoing === undefined || telemetry.has(connection)) return undefined;

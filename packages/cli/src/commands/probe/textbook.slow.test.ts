@@ -93,6 +93,11 @@ describe.skipIf(isMissing)("textbook bugs (needs postgres and redis-server)", { 
     expect([exitCode, keys], stdout).toEqual([0, expected]);
   });
 
+  it("holds a write until a slow rival has finished", async () => {
+    const { stdout } = await probe("slow", { "requests.http": post("slow") }, ...withDatabase, service);
+    expect(stdout).toContain('When the second request runs just before "update seats');
+  });
+
   it("finds a crash when the client disconnects", async () => {
     const files = { "requests.http": "curl localhost/hook -d abcd", ".env.example": "FRAGILE=1" };
     const { keys, stdout } = await probe("disconnect", files, service);
