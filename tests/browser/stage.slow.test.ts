@@ -43,12 +43,12 @@ describe.skipIf(whyNoChromium !== undefined)(`a stage ${whyNoChromium ?? ""}`.tr
       const card = page.locator("#stage-complete-stop[data-drawn] .stage-card");
       await card.getByRole("slider", { name: "Retries per request" }).fill("1");
       await card.getByText("That works, but").waitFor();
-      await card.getByRole("slider", { name: "Users send" }).fill("45");
+      await card.getByRole("slider", { name: "Users send" }).fill("40");
       await card.getByText("Goal reached.").waitFor();
       await card.getByRole("button", { name: "Copy link" }).click();
       await card.getByRole("button", { name: "Copied" }).waitFor();
       await page.goto(await page.evaluate<string>("navigator.clipboard.readText()"));
-      await card.getByText("It recovers 88 s after").waitFor();
+      await card.getByText("It recovers 35 s after").waitFor();
       expect(await findProblemsInAllLayouts(page, "#stage-complete-stop")).toEqual([]);
     });
   });

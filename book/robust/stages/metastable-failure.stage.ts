@@ -22,7 +22,7 @@ function dip(
   [from, until]: readonly [number, number],
   drawn: Partial<QueuePicture> = {},
 ): Omit<RecordedStep, "title" | "captions"> {
-  const chart = { ...picture.chart, from: at(-6), until: at(until), step: Math.ceil(until / 40) * 1_000 };
+  const chart = { ...picture.chart, from: at(-6), until: at(until), step: until > 40 ? 2_000 : 1_000 };
   return {
     experiment: retryStorm,
     values: fitParameters(retryStorm.parameters, { ...baseCase, ...values }),
@@ -104,16 +104,15 @@ export const steps: Readonly<Record<string, Step>> = {
     captions: { danger: slowed, "first-timeout": timedOut, restored, end: "**Half the dip, and the same outage.**" },
   },
   "complete-stop": {
-    ...dip({ offered: 20, dipCapacity: 0 }, [-2, 114]),
-    seconds: 22,
+    ...dip({ offered: 20, dipCapacity: 0 }, [-2, 54]),
     title: "A complete stop, at 20 per second",
     goal: {
       text: "Allow only one retry. Then find the highest load that recovers before the chart ends.",
       parameter: "offered",
       given: { retries: 1 },
       when: { "#served": [95] },
-      limit: 45,
-      done: "One retry doubles the load, so the service can only recover below half of its capacity.",
+      limit: 40,
+      done: "One retry doubles the load, which leaves 20 per second to drain the queue. At 50, nothing is left.",
     },
     captions: {
       danger: "**The workers stop,** so every request times out and is retried.",
