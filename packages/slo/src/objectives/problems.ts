@@ -22,9 +22,11 @@ const maxSingleFailureFraction = 0.01;
 /** Formats a percentage: 0.0144 → "1.44%", 1.3913 → "139%". */
 export const percentText = (fraction: number): string => `${Number((fraction * 100).toPrecision(3))}%`;
 
-/** Formats a success rate so that the error rate keeps two significant digits: 0.99861 → "99.86%". */
-export const goodText = (fraction: number): string =>
-  `${Number((100 - Number(((1 - fraction) * 100).toPrecision(2))).toPrecision(12))}%`;
+/** Formats a success rate so that the rarer outcome keeps two significant digits: 0.99861 → "99.86%". */
+export function goodText(fraction: number): string {
+  const rarer = Number((Math.min(fraction, 1 - fraction) * 100).toPrecision(2));
+  return `${fraction < 0.5 ? rarer : Number((100 - rarer).toPrecision(12))}%`;
+}
 
 const formatWindows = ({ long, short }: BurnCondition): string => `${minutesText(long)}/${minutesText(short)}`;
 
