@@ -80,6 +80,13 @@ it("prints the probe's output as shown", { timeout: 300_000 }, async () => {
   expect(stdout).toBe(/^```text\n(.*?)^```/ms.exec(readme)![1]);
 });
 
+it("creates an edition that passes its check", { timeout: 300_000 }, async () => {
+  for (const action of ["new", "check"]) {
+    const { exitCode, stdout, stderr } = await runShell(findCommand(`npx fieldbook edition ${action}`));
+    expect(exitCode, `${stdout}${stderr}`).toBe(0);
+  }
+});
+
 it("runs the test commands", { timeout: 600_000 }, async () => {
   // `.ci/run` runs both tiers in full. Doing that here would recurse.
   for (const [prefix, filter] of [
@@ -98,6 +105,8 @@ it("has no shell block that this file doesn't run", () => {
     "npm start",
     "npm test",
     "npx fieldbook probe",
+    "npx fieldbook edition",
+    "npx fieldbook edition",
     "npm run test:slow",
     "npm run verify",
   ]);

@@ -3,17 +3,18 @@ import { fileURLToPath } from "node:url";
 import { launchChromium } from "@fieldbook/export/chromium";
 import { serveSite } from "../tests/browser/serve-site.ts";
 
-const target = fileURLToPath(new URL("../docs/claim.png", import.meta.url));
-const claim = "dip-with-naive-retries";
+const target = fileURLToPath(new URL("../docs/puzzle.png", import.meta.url));
 
 const site = await serveSite();
 const browser = await launchChromium();
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, reducedMotion: "reduce" });
-  await page.goto(`${site.url}/c/${claim}/`);
-  const element = page.locator(".scene[data-drawn]");
-  await element.evaluate((scene) => scene.style.setProperty("padding", "12px"));
-  await element.screenshot({ path: target });
+  await page.goto(`${site.url}/c/puzzle-two-kettles/`);
+  const card = page.locator(".card-live");
+  await card.locator(".net-deliver").focus();
+  // Deliver the order, drop the reply, and wait for the retry, which leaves the last move to the reader.
+  for (const key of ["Enter", "x", "w"]) await page.keyboard.press(key);
+  await card.screenshot({ path: target });
 } finally {
   await browser.close();
   await site.close();
