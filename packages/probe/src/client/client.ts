@@ -161,7 +161,7 @@ export class Client {
         const sent = step.method === "WEBSOCKET" ? { ...wire, headers: {} } : wire;
         resolve(isSuccess(response) ? response : { ...response, request: formatRequest(sent, step) });
       };
-      if (step.method === "WEBSOCKET") return this.#sendFrame(`ws://${host}:${port}${path}`, body, finish, signal);
+      if (step.method === "WEBSOCKET") return this.#sendFrame(`ws://${host}:${port}${path}`, body, finish, delivery);
       const close = (): void => finish({ status: "closed" });
       const options = { host, port, signal, method: step.method, path, headers, agent: false };
       const outgoing = request(options, (incoming) => {
@@ -180,7 +180,7 @@ export class Client {
   }
 
   /** The response is the last message within a second of the first. */
-  #sendFrame(url: string, body: string, finish: (response: Response) => void, signal?: AbortSignal): void {
+  #sendFrame(url: string, body: string, finish: (response: Response) => void, { signal, isCutOff }: Delivery): void {
     const socket = new WebSocket(url);
     signal?.addEventListener("abort", () => socket.close());
     let last: Response = { status: "closed" };
@@ -188,7 +188,7 @@ export class Client {
     socket.addEventListener("close", () => finish(last));
     socket.addEventListener("message", ({ data }) => {
       last = { status: 200, body: parseBody(String(data)) };
-      setTimeout(() => socket.close(), 1000);
+      if (!isCutOff) setTimeout(() => socket.close(), 1000);
     });
   }
 

@@ -43,7 +43,7 @@ interface Flight {
   socket?: Socket;
 }
 
-interface Delivery {
+export interface Delivery {
   readonly port: number;
   readonly signal: AbortSignal;
   readonly onSocket: (socket: Socket) => void;

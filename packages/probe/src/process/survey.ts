@@ -37,6 +37,7 @@ export interface Survey {
 
 async function observe(rig: Rig, work: () => Promise<unknown>): Promise<Period & { start: StoreSnapshot }> {
   rig.wire.timeline = [];
+  rig.wire.disturbance = undefined;
   const [start, startedAtMs] = [await rig.snapshot(), Date.now()];
   await work();
   const effect = { ...compare(start, await rig.snapshot()), startedAtMs };

@@ -9,14 +9,15 @@ import type { Member } from "./fleet.ts";
 import { overtake, startTogether } from "./overlap.ts";
 import { Snare } from "./proxy/wire.ts";
 import { briefMs, compare } from "./rig.ts";
-import type { Rig } from "./rig.ts";
+import type { Delivery, Rig } from "./rig.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
 import type { Survey } from "./survey.ts";
 import { isAlive } from "./threads.ts";
+import { openTunnel } from "./tunnel.ts";
 
 /** The time at which each effect was read. */
 const endTimesMs = new WeakMap<Effect, number>();
-/** Long enough for a WebSocket's handshake and first reply, and shorter than the client's wait before it closes. */
+/** Longer than the client's wait between a WebSocket's handshake and its message. */
 const abandonSocketMs = 400;
 const never = new Promise<never>(() => {});
 
@@ -62,10 +63,12 @@ export class ProcessTools implements Tools {
     const children = member.pids.filter(isAlive);
     this.#expect(target);
     rig.wire.record({ from: "client", to: member.name, text: target.route });
+    const talk = async (how: Delivery): Promise<Response> => {
+      const port = target.method === "WEBSOCKET" ? await openTunnel(how.port, how.onSocket) : how.port;
+      return survey.client.send(target, { ...how, port, isCutOff });
+    };
     // A script may not be awaiting this request yet, so an error has to end the run directly.
-    const response = await rig
-      .deliver(member, (how) => survey.client.send(target, { ...how, isCutOff }), hangMs)
-      .catch((error: unknown) => rig.fail(error));
+    const response = await rig.deliver(member, talk, hangMs).catch((error: unknown) => rig.fail(error));
     if (response === undefined || this.isOver) return never;
     rig.wire.record({ from: member.name, to: "client", text: String(response.status) });
     this.hasHung ||= response.status === "hung";

@@ -79,6 +79,12 @@ describe("real processes", options, () => {
     },
   );
 
+  it.concurrent("resets a WebSocket", async () => {
+    expect((await probe("# @read\nWEBSOCKET /feed\n\nhello", { instances: 1 })).keys).toEqual([
+      "crash WEBSOCKET /feed",
+    ]);
+  });
+
   it.concurrent("passes a rival that polls for a lock", async () => {
     expect(await probe("POST /spin")).toMatchObject({ keys: [], unknown: "" });
   });

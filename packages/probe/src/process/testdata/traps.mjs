@@ -1,5 +1,6 @@
 // Routes that would fool a probe that guesses from timers. traps.slow.test.ts has each one's verdict.
 import cluster from "node:cluster";
+import { hash } from "node:crypto";
 import { mkdirSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { createServer as createTcpServer } from "node:net";
@@ -70,6 +71,14 @@ const routes = {
 const server = createServer(async (request, response) => {
   const result = await routes[request.url.slice(1)]().catch(() => 500);
   response.writeHead(typeof result === "number" ? result : 201).end();
+});
+
+// An upgraded socket has no error listener, so a reset kills the process.
+server.on("upgrade", ({ headers }, socket) => {
+  const accept = hash("sha1", `${headers["sec-websocket-key"]}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`, "base64");
+  socket.write(`HTTP/1.1 101 OK\r\nconnection: upgrade\r\nupgrade: websocket\r\nsec-websocket-accept: ${accept}\r\n\r\n`);
+  const [close, emptyText] = [Buffer.of(0x88, 0), Buffer.of(0x81, 0)];
+  socket.on("data", (frame) => (frame[0] === close[0] ? socket.end(close) : socket.write(emptyText)));
 });
 
 /** Reads one request at a time, as gunicorn's default worker does. */
