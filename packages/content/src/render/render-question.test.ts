@@ -12,7 +12,7 @@ const options = { glossary: fixtureOptions.glossary, renderClaim: () => "" };
 test("collapses the answer, and links to the figure and to the result's run", () => {
   const { html } = renderChapter(chapter, options);
   expect(html).toMatch(/And with ten\?.*href="#twenty">Try it.*<details>.*It is/s);
-  expect(html).toContain('href="?claim=twenty&#x26;side=claim&#x26;parts=10#claim-twenty">99%</a>');
+  expect(html).toContain('href="?claim=twenty&#x26;side=claim&#x26;parts=10#claim-twenty-says">99%</a>');
 });
 
 test("prints the answer as plain text on paper and in Markdown", () => {

@@ -13,7 +13,8 @@ function withRunLinks(question: Question, claim: string): Question {
   const copy = structuredClone(question);
   visit(copy, "questionResult", (result) => {
     const query = new URLSearchParams({ claim, side: result.side, ...result.parameters });
-    result.url = `?${query.toString()}#claim-${claim}`;
+    // The target is the title of the figure, because a scene above it would still show the default run.
+    result.url = `?${query.toString()}#claim-${claim}-says`;
   });
   return copy;
 }
