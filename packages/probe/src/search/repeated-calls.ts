@@ -9,8 +9,8 @@ const changesData = ({ decoded }: Call): boolean =>
   decoded.isWrite && (!("statements" in decoded) || decoded.statements.some(({ targets }) => targets.length > 0));
 
 /**
- * Keeps the calls that the other runs make too. A call that also happens with no request only counts if it's a write
- * that came before the response each time.
+ * Keeps the calls that the other runs make too. A call that also happens with no request only counts if it
+ * came before the response each time.
  *
  * @param restarted A run on a fresh service. The writes and outside calls that it shares with `run` are kept too.
  */
@@ -27,7 +27,7 @@ export function keepRepeatedCalls(
   );
   const isOwn = (call: Call): boolean => {
     const has = (calls: ReadonlySet<string>): boolean => calls.has(identify(call));
-    if (background.has(call.label)) return call.isWrite && !call.isFromWorker && foregrounds.every(has);
+    if (background.has(call.label)) return !call.isFromWorker && foregrounds.every(has);
     return repeats.every(has) || has(cold);
   };
   const foregroundCalls = run.calls.slice(0, run.foregroundCalls).filter(isOwn).length;
