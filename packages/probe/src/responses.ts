@@ -22,8 +22,10 @@ export const isDenied = ({ status }: Response): boolean => status === 401 || sta
 export const isServerError = ({ status }: Response): boolean =>
   status === "closed" || (Number(status) >= 500 && status !== 503);
 
+const listFields = (body: unknown): [string, unknown][] => Object.entries(typeof body === "object" ? (body ?? {}) : {});
+
 const readFlags = ({ body }: Response): string =>
-  Object.entries(typeof body === "object" ? (body ?? {}) : {})
+  listFields(body)
     .filter(([key, item]) =>
       /^errors?$/.test(key) ? Boolean(item) : typeof item === "boolean" && /^(ok|success|status|\d)$/.test(key),
     )
@@ -34,9 +36,24 @@ const readFlags = ({ body }: Response): string =>
 const readTarget = ({ status, headers }: Response): string =>
   Number(status) >= 300 ? String(headers?.["location"]).replaceAll(/[\w-]*\d[\w-]*/g, "") : "";
 
+const codeField = /^(errno|(err(or)?|status)?_?code)$/i;
+
+/** Whether an RPC-style envelope has `false` for its result, or another code in place of the usual 0 or 200. */
+function hasFailureCode({ body }: Response, good: Response): boolean {
+  const fields = new Map(listFields(body));
+  return listFields(good.body).some(([key, expected]) => {
+    const actual = fields.get(key);
+    if (actual === expected) return false;
+    if (key === "result") return actual === false;
+    if (typeof actual !== "number" || !codeField.test(key)) return false;
+    return expected === 0 || (expected === 200 && (actual < 200 || actual >= 400));
+  });
+}
+
 /** Some APIs report errors with a 200, so an acknowledgment also has to look like the fault-free response. */
 export function isAcknowledged(response: Response, good: Response): boolean {
   if (!isSuccess(response) || (isErrorBody(response.body) && !isErrorBody(good.body))) return false;
+  if (hasFailureCode(response, good)) return false;
   return readFlags(response) === readFlags(good) && readTarget(response) === readTarget(good);
 }
 
