@@ -58,7 +58,7 @@ export const sharedCommands = {
     load: async () => (await import("./commands/list.ts")).addList,
   },
   probe: {
-    says: "Find crashes, races, and half-finished writes in a Node.js service, with no test to write",
+    says: "Find crashes, races, and half-finished writes in a service, with no test to write",
     group: "services",
     load: async () => (await import("./commands/probe/probe.ts")).addProbe,
   },

@@ -47,7 +47,7 @@ export interface Plan {
   /** Each fake's file, by host name. */
   readonly fakes: Variables;
   readonly ignore: readonly string[];
-  /** CPU time for each request. */
+  /** The time for each request: CPU time in the simulator, and elapsed time for real processes. */
   readonly budgetMs: number;
   /** The ID of the only case to run. */
   readonly only: string | undefined;
@@ -102,4 +102,7 @@ export interface Result {
   readonly notes: readonly string[];
 }
 
-export type WorkerMessage = { readonly progress: string } | { readonly result: Result };
+/** @param partial The result to report if the user stops the run now. */
+export type ProgressListener = (text: string, partial?: Result) => void;
+
+export type WorkerMessage = { readonly progress: string; readonly partial?: Result } | { readonly result: Result };

@@ -1,18 +1,18 @@
 // The messages between the command and the process that does the probing.
 import type { ChildProcess } from "node:child_process";
-import type { Result, WorkerMessage } from "./types.ts";
+import type { ProgressListener, Result, WorkerMessage } from "./types.ts";
 
 export const reportToParent = (message: WorkerMessage): Promise<unknown> =>
   new Promise((done) => process.send!(message, done));
 
 /** Sends the plan, and waits until the child has reported its result and exited. */
-export function awaitResult(child: ChildProcess, plan: object, onProgress: (text: string) => void): Promise<Result> {
+export function awaitResult(child: ChildProcess, plan: object, onProgress: ProgressListener): Promise<Result> {
   let result: Result | undefined;
   let errors = "";
   child.stderr!.setEncoding("utf8").on("data", (text: string) => (errors = (errors + text).slice(-4000)));
   child.on("message", (message: WorkerMessage) => {
     if ("result" in message) result = message.result;
-    else onProgress(message.progress);
+    else onProgress(message.progress, message.partial);
   });
   child.send(plan);
   return new Promise((resolve, reject) => {

@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -31,6 +32,32 @@ function assertRunnable({ command, migrate = "", workers }: RunPlan): void {
   }
 }
 
+/** A run can take an hour, so Ctrl-C or a CI timeout reports the findings so far. */
+async function awaitResultOrSignal(
+  child: ChildProcess,
+  plan: RunPlan,
+  onProgress: (text: string) => void,
+): Promise<Result> {
+  let latest: Result = { findings: [], coverage: [], notes: [], unknown: ["the run was interrupted during startup."] };
+  let wasInterrupted = false;
+  const interrupt = (): void => {
+    wasInterrupted = true;
+    child.kill("SIGKILL");
+  };
+  process.on("SIGINT", interrupt).on("SIGTERM", interrupt);
+  try {
+    return await awaitResult(child, plan, (text, partial) => {
+      latest = partial ?? latest;
+      onProgress(text);
+    });
+  } catch (error) {
+    if (wasInterrupted) return latest;
+    throw error;
+  } finally {
+    process.off("SIGINT", interrupt).off("SIGTERM", interrupt);
+  }
+}
+
 /** Probes a real service from a child process, because a running process can't enter all the namespaces. */
 export async function probeCommand(plan: RunPlan, onProgress: (text: string) => void): Promise<Result> {
   assertRunnable(plan);
@@ -46,7 +73,7 @@ export async function probeCommand(plan: RunPlan, onProgress: (text: string) => 
   // Without a PID namespace, the child's own watchdogs have to outlive it.
   if (plan.isIsolated) watchdog.watch(child.pid!);
   try {
-    return await awaitResult(child, plan, onProgress);
+    return await awaitResultOrSignal(child, plan, onProgress);
   } finally {
     watchdog.unwatch(child.pid!);
     watchdog.release();

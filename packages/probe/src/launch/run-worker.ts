@@ -11,7 +11,7 @@ import type { RunPlan } from "./settings.ts";
 import { quoteLogFiles } from "./startup.ts";
 
 const schemaHint = "If its tables are missing, add --migrate COMMAND or --schema FILE.";
-const onProgress = (progress: string): void => void reportToParent({ progress });
+const onProgress = (progress: string, partial?: Result): void => void reportToParent({ progress, partial });
 
 async function probe(plan: RunPlan): Promise<Result> {
   const isolation = plan.isIsolated ? await isolate(plan.cwd, process.argv.slice(2)) : undefined;

@@ -3,7 +3,7 @@ import { NoVerdict } from "../backend.ts";
 import type { Backend } from "../backend.ts";
 import { Normalizer } from "../data/normalizer.ts";
 import { explore } from "../search/explore.ts";
-import type { SearchPlan, Result } from "../types.ts";
+import type { ProgressListener, SearchPlan, Result } from "../types.ts";
 import { Crash } from "./fleet.ts";
 import { Rig } from "./rig.ts";
 import type { ProcessOptions } from "./rig.ts";
@@ -24,7 +24,7 @@ function summarize({ sandbox, stubs, lateMs }: Rig): ReturnType<Backend["summari
   };
 }
 
-async function createBackend(rig: Rig, plan: SearchPlan, onProgress: (text: string) => void): Promise<Backend> {
+async function createBackend(rig: Rig, plan: SearchPlan, onProgress: ProgressListener): Promise<Backend> {
   const { issuedIds, hosts } = rig.stubs.services;
   const hints = { issuedIds, outsideHosts: hosts, keyColumns: new Map<string, string[]>() };
   const surveyed = await rig.supervise(() => survey(rig, plan, new Normalizer(plan.ignore, hints), onProgress));
@@ -38,21 +38,22 @@ async function createBackend(rig: Rig, plan: SearchPlan, onProgress: (text: stri
   };
 }
 
+function describeHangs(result: Result, { hangMs }: Rig): Result {
+  const summary = `gets no response while the service is idle for ${hangMs / 1000} s`;
+  return { ...result, findings: result.findings.map((item) => (item.check === "hang" ? { ...item, summary } : item)) };
+}
+
 /** Probes the service in a sandbox. It stops the service before it returns, but not the sandbox's servers. */
 export async function probeProcesses(
   plan: SearchPlan,
   sandbox: Sandbox,
   options: ProcessOptions,
-  onProgress: (text: string) => void,
+  onProgress: ProgressListener,
 ): Promise<Result> {
   const rig = new Rig(sandbox, options);
   try {
-    const result = await explore(plan, await createBackend(rig, plan, onProgress), onProgress);
-    const summary = `gets no response while the service is idle for ${rig.hangMs / 1000} s`;
-    return {
-      ...result,
-      findings: result.findings.map((item) => (item.check === "hang" ? { ...item, summary } : item)),
-    };
+    const report: ProgressListener = (text, partial) => onProgress(text, partial && describeHangs(partial, rig));
+    return describeHangs(await explore(plan, await createBackend(rig, plan, onProgress), report), rig);
   } catch (error) {
     if (!(error instanceof NoVerdict || error instanceof Crash)) throw error;
     const { notes, unknown } = sandbox.summarize();

@@ -5,7 +5,7 @@ import { writesTo } from "../calls.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { listTables } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
-import type { Coverage, SearchPlan, Result, Step } from "../types.ts";
+import type { Coverage, ProgressListener, SearchPlan, Result, Step } from "../types.ts";
 import { listCacheCases } from "./cache-cases.ts";
 import { lazy } from "./lazy.ts";
 import type { Case, Subject } from "./case.ts";
@@ -41,8 +41,9 @@ interface Turn {
 class Explorer {
   readonly #plan: SearchPlan;
   readonly #backend: Backend;
-  readonly #onProgress: (text: string) => void;
+  readonly #onProgress: ProgressListener;
   readonly #findings = new Findings();
+  readonly #coverage: Coverage[] = [];
   readonly #backgroundTables = new Set<string>();
   readonly #maskedPaths = new Set<string>();
   /** Each optional part that had no verdict, with the reason. */
@@ -52,7 +53,7 @@ class Explorer {
   readonly #notes = new Set<string>();
   #hasCalls = false;
 
-  constructor(plan: SearchPlan, backend: Backend, onProgress: (text: string) => void) {
+  constructor(plan: SearchPlan, backend: Backend, onProgress: ProgressListener) {
     this.#plan = plan;
     this.#backend = backend;
     this.#onProgress = onProgress;
@@ -60,7 +61,7 @@ class Explorer {
 
   async run(): Promise<Result> {
     const { steps, only, workers, ignore } = this.#plan;
-    const coverage: Coverage[] = [];
+    const coverage = this.#coverage;
     let blocker: string | undefined;
     for (const [index, { role, route }] of steps.entries()) {
       if (role === "setup" || (only !== undefined && !only.startsWith(`${index + 1}.`))) continue;
@@ -91,13 +92,23 @@ class Explorer {
     return { findings: this.#findings.list(), coverage, unknown, notes };
   }
 
+  /** A real service works in other processes, so the probe's CPU time wouldn't limit the run. */
+  #readClockMs(): number {
+    return this.#backend.hasVirtualTime ? readCpuMs() : performance.now();
+  }
+
+  #reportProgress(text: string): void {
+    const unknown = ["the run was interrupted, so the remaining cases weren't tried."];
+    this.#onProgress(text, { findings: this.#findings.list(), coverage: this.#coverage, unknown, notes: [] });
+  }
+
   /** Returns whether the request works without faults, which the later requests rely on. */
   async #explore(index: number, counts: Coverage): Promise<boolean> {
     const { steps, budgetMs } = this.#plan;
-    const [step, deadlineMs] = [steps[index]!, readCpuMs() + budgetMs];
+    const [step, deadlineMs] = [steps[index]!, this.#readClockMs() + budgetMs];
     const references = new References(this.#backend.open(steps.slice(0, index)), this.#plan, this.#backend);
     try {
-      this.#onProgress(`${step.route}: running without faults`);
+      this.#reportProgress(`${step.route}: running without faults`);
       const once = await references.begin(step).catch(this.#record(counts, ""));
       if (once === undefined) return references.wasAccepted;
       this.#checkEffect(step, references, once, counts);
@@ -215,7 +226,7 @@ class Explorer {
       const pair = `${Math.min(index, position)} ${Math.max(index, position)}`;
       if (other.role !== "write" || position === index || this.#pairs.has(pair)) continue;
       if (only !== undefined && Math.floor(Number(only.split(".")[1]) / casesPerRival) !== position + 1) continue;
-      if (only === undefined && readCpuMs() > deadlineMs)
+      if (only === undefined && this.#readClockMs() > deadlineMs)
         return void counts.unknown.push(`the budget ran out before it overlapped with ${other.route}. Raise --budget.`);
       const cases = await this.#listCasesWith(turn, other);
       if (cases.length > 0) {
@@ -233,7 +244,7 @@ class Explorer {
     const { subject, counts, deadlineMs } = turn;
     const { steps, only } = this.#plan;
     const offset = (steps.length + 1) * casesPerRival;
-    const isOutOfBudget = readCpuMs() > deadlineMs && counts.unknown.length > 0;
+    const isOutOfBudget = this.#readClockMs() > deadlineMs && counts.unknown.length > 0;
     if (only === undefined ? isOutOfBudget : Number(only.split(".")[1]) < offset) return;
     const limits = await listLimitCases(subject).catch(this.#record(counts, "races at a limit: ", true));
     const caches = await listCacheCases(subject, steps).catch(this.#record(counts, "races with a cache: ", true));
@@ -252,11 +263,11 @@ class Explorer {
         counts.total--;
         continue;
       }
-      if (only === undefined && readCpuMs() > deadlineMs)
+      if (only === undefined && this.#readClockMs() > deadlineMs)
         return void counts.unknown.push(
           `the budget ran out with ${queue.length - position} cases left. Raise --budget.`,
         );
-      this.#onProgress(`${counts.route}: case ${counts.tried + 1} of ${counts.total}`);
+      this.#reportProgress(`${counts.route}: case ${counts.tried + 1} of ${counts.total}`);
       await this.#findings
         .tryCase(subject.references, id, only === undefined ? item : { ...item, needsFreshStart: true })
         .then(() => counts.tried++, this.#record(counts, `case ${id}: `, item.isOptional));
@@ -264,5 +275,5 @@ class Explorer {
   }
 }
 
-export const explore = (plan: SearchPlan, backend: Backend, onProgress: (text: string) => void): Promise<Result> =>
+export const explore = (plan: SearchPlan, backend: Backend, onProgress: ProgressListener): Promise<Result> =>
   new Explorer(plan, backend, onProgress).run();

@@ -62,7 +62,10 @@ export function addProbe(program: Command, terminal: Terminal, exitStatus: ExitS
       "a table, table.column, outside host, refused address, or startup command to leave out (repeatable)",
       collect,
     )
-    .option("--budget <seconds>", "CPU time for each request (default: 600)")
+    .option(
+      "--budget <seconds>",
+      "CPU time for each request (default: 600), or elapsed time with --run (default: 3600)",
+    )
     .option("--case <id>", "rerun one case, and print its sequence diagram")
     .option("--accepted <file>", `findings that don't fail the command (default: ${acceptedFile})`)
     .option("--json [file]", "print the report as JSON, or write it to a .json file")
@@ -140,7 +143,8 @@ async function run(
     workers: options.worker ?? [],
     fakes: Object.fromEntries((options.fake ?? []).map(parseFake)),
     ignore: options.ignore ?? [],
-    budgetMs: parseInteger("--budget", options.budget ?? "600", 1, 86_400) * 1000,
+    budgetMs:
+      parseInteger("--budget", options.budget ?? (options.run === undefined ? "600" : "3600"), 1, 86_400) * 1000,
     only: options.case,
   });
   if (inferred.length > 0) terminal.err(`${inferred.join("\n")}\n\n`);

@@ -112,6 +112,27 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
     await expect.poll(count, { timeout: 60_000 }).toBe(0);
   });
 
+  const crashing = [
+    ...noDatabase,
+    "--settle",
+    "1",
+    "--run",
+    `"${process.execPath}" "${join(import.meta.dirname, "testdata/crashing.mjs")}"`,
+  ];
+
+  it("counts the time spent waiting for the service against the budget", async () => {
+    const { exitCode, output } = await probe([...crashing, "--budget", "1"]);
+    expect(output).toMatch(/the budget ran out.*Tried 0 of/s);
+    expect(exitCode).toBe(2);
+  });
+
+  it("reports the findings so far when it's interrupted", async () => {
+    const script = join(import.meta.dirname, "testdata/interrupt.mjs");
+    const { exitCode, output } = await probe(crashing, { prefix: [`NODE_OPTIONS=--import="${script}"`] });
+    expect(output).toMatch(/Key: crash POST \/pay.*the run was interrupted/s);
+    expect(exitCode).toBe(1);
+  });
+
   it.each([
     ["no-such-server", /exited with code 127 before it listened.*command not found.*Install its dependencies/s],
     ["echo No key > app.log; false", /app\.log ends with:\s+No key/],
