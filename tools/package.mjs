@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { gunzipSync } from "node:zlib";
 import { formatBundledLicenses } from "./bundled-licenses.mjs";
 import { copyLinkedFiles } from "./linked-files.mjs";
 import { binPath, repoPath, pinnedNode } from "./paths.mjs";
@@ -183,9 +184,9 @@ async function bundle() {
     platform: "node",
     // By default, a missing dependency is only a warning, and the package then fails to start.
     onLog: (level, log, handle) => handle(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log),
-    // The simulator and the probe get their own drivers, because the service under test may use others.
+    // The simulator and the probe get their own copy of pg, because the service under test may use another driver.
     external: (id, importer) =>
-      /^pg-(native|cloudflare)$/.test(id) ||
+      /^(pg-native|pg-cloudflare|mysql2\/promise)$/.test(id) ||
       (peers.includes(id.replace(/\/.*/, "")) &&
         !importer?.startsWith(sourcePath("sim")) &&
         !importer?.startsWith(sourcePath("probe")) &&
@@ -329,7 +330,11 @@ async function pack() {
   fs.copyFileSync(repoPath("LICENSE"), repoPath("dist", "LICENSE"));
   const { exitCode, output: log } = await runProgram("npm", ["pack", "./dist", "--pack-destination", "dist"]);
   if (exitCode !== 0) throw new Error(log);
-  process.stdout.write(`Packed: ${repoPath("dist", `${name}-${version}.tgz`)}\n`);
+  const archive = repoPath("dist", `${name}-${version}.tgz`);
+  // Zopfli writes ordinary gzip that's about 4% smaller than npm's.
+  const { gzipAsync } = await import("@gfx/zopfli");
+  fs.writeFileSync(archive, await gzipAsync(gunzipSync(fs.readFileSync(archive)), { numiterations: 1 }));
+  process.stdout.write(`Packed: ${archive}\n`);
 }
 
 const preparing = process.argv.includes("--prepare");
