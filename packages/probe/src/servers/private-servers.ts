@@ -44,7 +44,7 @@ export class PrivateServers {
   ): Promise<Started> {
     const { products, install } = choices[choice];
     for (const product of products) {
-      // The package includes the drivers, so a project doesn't need its own.
+      // The package includes pg, and `startMysql` checks for its own driver.
       const installation = await databases
         .findInstallation({ ...product, client: undefined }, databases.buildServerPath(product))
         .catch((error: unknown) => {
