@@ -23,7 +23,7 @@ const oneServer = (values: Partial<QueueValues>, span = 10_000, room = 40) => ({
   result,
   explanations: [
     {
-      when: { wait: [0, 10] },
+      when: { wait: [0, 10] as const },
       title: "Idle time erases most clumps.",
       text: "The server usually clears one before the next arrives.",
     },
@@ -48,7 +48,7 @@ const pool = (workers: number, values: Partial<QueueValues>) => ({
   result,
   explanations: [
     {
-      when: { wait: [0, 1] },
+      when: { wait: [0, 1] as const },
       title: "A server is usually free.",
       text: "A request only waits while all {workers} are busy at once.",
     },

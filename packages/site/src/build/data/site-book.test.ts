@@ -42,7 +42,8 @@ describe("the current handbook", async () => {
   test("only marks claims as verified if this engine proved them", () => {
     const getIdentity = experimentIdentities();
     for (const [id, evidence] of book.evidence) {
-      expect(evidence.engine, id).toEqual(getIdentity(book.claims.get(id)!.experiment.id));
+      // Evidence keeps the version that first ran this code, so only the digest has to be current.
+      expect(evidence.engine.digest, id).toBe(getIdentity(book.claims.get(id)!.experiment.id).digest);
       expect([evidence.sides.claim.met, evidence.sides.control.met]).toEqual([true, true]);
     }
   });
