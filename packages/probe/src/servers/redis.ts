@@ -5,6 +5,7 @@ import { isWorkerState, parseKeys, readKeys } from "./redis-rows.ts";
 import type { Server } from "./server.ts";
 import { createTurns } from "./turns.ts";
 
+type Command = readonly (string | number)[];
 type Dump = readonly [db: number, key: string, ttlMs: number, value: string];
 
 const dumpKeys = `local keys = {}
@@ -14,7 +15,7 @@ const dumpKeys = `local keys = {}
   end end
   return keys`;
 
-async function transact(send: SendCommand, commands: readonly Parameters<SendCommand>[]): Promise<unknown[]> {
+async function transact(send: SendCommand, commands: readonly Command[]): Promise<unknown[]> {
   const replies = await Promise.all([["MULTI"], ...commands, ["EXEC"]].map((command) => send(...command)));
   const results = replies.at(-1) as unknown[];
   for (const result of results) if (result instanceof Error) throw result;
@@ -27,7 +28,7 @@ const indexDumps = (dumps: unknown): Map<string, Dump> =>
 /** Only touches the keys that differ, so blocked clients, subscriptions, and scripts survive. */
 async function restore(send: SendCommand, wanted: ReadonlyMap<string, Dump>): Promise<void> {
   const current = indexDumps(await send("EVAL", dumpKeys, 0));
-  const commands: Parameters<SendCommand>[] = [];
+  const commands: Command[] = [];
   for (const [id, [db, key]] of current) if (!wanted.has(id)) commands.push(["SELECT", db], ["DEL", key]);
   for (const [id, [db, key, ttlMs, value]] of wanted) {
     const [, , currentTtlMs, currentValue] = current.get(id) ?? [];
