@@ -100,12 +100,14 @@ export function mayTouch({ to, decoded }: Call, table: string): boolean {
   return decoded.statements.some(({ sql }) => sql === "" || sql.toLowerCase().includes(name));
 }
 
+/** Lists the Redis commands in some calls. */
+export const listCommands = (calls: readonly Call[]) =>
+  calls.flatMap(({ decoded }) => (decoded.kind === "redis" ? decoded.commands : []));
+
 /** Lists the Redis keys that were read and then overwritten twice, so that each value may build on the last. */
 export function listRewrittenKeys(calls: readonly Call[]): string[] {
   const [read, rewrites] = [new Set<string>(), new Map<string, number>()];
-  for (const { name, args, isWrite } of calls.flatMap(({ decoded }) =>
-    decoded.kind === "redis" ? decoded.commands : [],
-  )) {
+  for (const { name, args, isWrite } of listCommands(calls)) {
     const [key = ""] = args;
     if (!isWrite) read.add(key);
     else if (!/del|unlink|expire/.test(name) && read.delete(key)) rewrites.set(key, (rewrites.get(key) ?? 0) + 1);

@@ -5,11 +5,12 @@ import { differ, listRows, listTables, readChange, subtract, tableOf } from "../
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { smtpHost } from "../outside/smtp.ts";
-import { isAcknowledged, isServerError } from "../responses.ts";
+import { isAcknowledged, isDenied, isServerError } from "../responses.ts";
 import type { Response } from "../types.ts";
 import { hang, leak, nameTables, raise } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
 import { forgive, isCompensation, isData, isNeeded, isReversal, overshoots } from "./bookkeeping.ts";
+import { findMissingTtl } from "./expiry.ts";
 import type { Baseline, FaultRun } from "./runs.ts";
 import type { Counters } from "./weigh.ts";
 
@@ -29,6 +30,8 @@ interface Facts {
   isNeeded(change: Change): boolean;
   /** Whether the client's retry got the rejection that a duplicate of a finished request gets. */
   readonly isCalledDuplicate: boolean;
+  /** Whether the client's retry was rejected, although a duplicate of a finished request succeeds. */
+  readonly isNewlyRejected: boolean;
   /** The host of an HTTP call that got a 503. */
   readonly failedHost: string | undefined;
 }
@@ -123,6 +126,14 @@ function isStranded(facts: Facts, unfinished: readonly Change[]): boolean {
   );
 }
 
+/** Whether the request deleted rows that it should have replaced, and no longer works without them. */
+function isDestroyed({ isNewlyRejected, extra, actual }: Facts, unfinished: readonly Change[]): boolean {
+  const isEmptied = (table: string): boolean =>
+    listRows(actual, "-", table).length > listRows(actual, "+", table).length &&
+    listRows(unfinished, "+", table).length > 0;
+  return isNewlyRejected && extra.length === 0 && listTables(actual).some(isEmptied);
+}
+
 /** The request failed halfway, and the client's retry didn't repair the data. */
 function findPartial(facts: Facts): Alarm | undefined {
   const { expected, actual, missing, retry } = facts;
@@ -146,9 +157,12 @@ function findPartial(facts: Facts): Alarm | undefined {
     ["lost", nameTables(missing)],
   ];
   const alarm = raise("partial", `fails halfway, and ${summary}`, own.length > 0 ? own : difference);
-  const repeatsCall = own.some((change) => expected.includes(change) && facts.isOutside(tableOf(change)));
+  const repeatsCall = subtract(own, unfinished).some(
+    (change) => expected.includes(change) && facts.isOutside(tableOf(change)),
+  );
   const fix = repeatsCall ? "Give the outside call an idempotency key that a retry of the request reuses." : undefined;
-  return { ...alarm, needsReview: !isWrong && !isStranded(facts, unfinished), formerKeys, fix };
+  const isCertain = isWrong || isStranded(facts, unfinished) || isDestroyed(facts, unfinished);
+  return { ...alarm, needsReview: !isCertain, formerKeys, fix };
 }
 
 /** @throws NoVerdict if the retry never reached the code under test. */
@@ -177,6 +191,8 @@ export function checkFault(
   const actual = forgive(expected, normalizer.apply(run.effect, view), counters.ofService);
   const retried = retry && forgive(expected, normalizer.apply(retry.effect, view), counters.ofAnyone);
   const dataTables = new Map<string, boolean>();
+  const isRejected = retry !== undefined && !isOk(retry.response) && !isServerError(retry.response);
+  const duplicate = baseline.twice?.responses[1];
   const facts: Facts = {
     expected,
     actual,
@@ -191,11 +207,8 @@ export function checkFault(
     },
     isCompensation: (change) => isCompensation(change, baseline, expected),
     isNeeded: (change) => isNeeded(change, baseline, normalizer),
-    isCalledDuplicate:
-      retry !== undefined &&
-      !isOk(retry.response) &&
-      !isServerError(retry.response) &&
-      retry.response.status === baseline.twice?.responses[1]?.status,
+    isCalledDuplicate: isRejected && retry.response.status === duplicate?.status,
+    isNewlyRejected: isRejected && !isDenied(retry.response) && duplicate !== undefined && isOk(duplicate),
     failedHost: run.failedCall?.to,
     isOutside: (table) => normalizer.hints.outsideHosts.has(table),
   };
@@ -208,6 +221,7 @@ export function checkFault(
     findDuplicate(facts) ?? findPartial(facts),
     findLost(facts),
     findStuck(facts),
+    findMissingTtl(normalizer, once, run),
     run.isDrained ? drained : undefined,
     run.held > once.held ? leak : undefined,
   ].filter((alarm) => alarm !== undefined);

@@ -40,6 +40,8 @@ export interface FaultRun {
   readonly failedCall?: Call;
   /** Whether a request hung after the fault was repeated. */
   readonly isDrained?: boolean;
+  /** One more request, if the fault left a Redis key without its TTL. Its effect includes the earlier ones. */
+  readonly next?: Pick<Run, "calls" | "effect">;
   /** The client's retry, if the request failed before its work was done. Its effect includes the first attempt's. */
   readonly retry?: { readonly response: Response; readonly effect: Effect; readonly hasCredentials: boolean };
 }

@@ -1,7 +1,8 @@
 // A read that misses a cache may store its old value after a write has invalidated the entry.
 import { isDeepStrictEqual } from "node:util";
 import { NoVerdict } from "../backend.ts";
-import { overwritesKey } from "../calls.ts";
+import type { Overlapped } from "../backend.ts";
+import { isDurable, listCommands, overwritesKey } from "../calls.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { shorten } from "../data/describe-changes.ts";
 import { listReferences } from "../requests/references.ts";
@@ -24,6 +25,11 @@ function describeStaleRead({ route }: Step, expected: Response, actual: Response
   };
 }
 
+function passIfOverlapped({ obstacle }: Overlapped): Alarm[] {
+  if (obstacle !== undefined) throw new NoVerdict("the read and the write didn't overlap on one instance.");
+  return [];
+}
+
 async function listFills({ references, step, once }: Subject, write: Step): Promise<Case[]> {
   const { responses } = readValue(await references.attempt(references.createScript([step, write, step]), true));
   const [before, , after] = responses;
@@ -42,25 +48,53 @@ async function listFills({ references, step, once }: Subject, write: Step): Prom
       await tools.settle();
       const next = await tools.send(step);
       const isStale = run.responses.every(isSuccess) && isDeepStrictEqual(next.body, before!.body);
-      return async () => {
-        if (isStale) return [describeStaleRead(write, after!, next)];
-        if (run.obstacle !== undefined) throw new NoVerdict("the read and the write didn't overlap on one instance.");
-        return [];
-      };
+      return async () => (isStale ? [describeStaleRead(write, after!, next)] : passIfOverlapped(run));
     },
   }));
 }
 
-/** A read that changes lasting data, such as a Redis key without a TTL, gets the ordinary overlaps instead. */
+/** Holds each commit that follows an invalidation, so that a read can put the old value back. */
+async function listEarlyEvictions({ references, step, once }: Subject, read: Step): Promise<Case[]> {
+  const calls = references.listOwnCalls(once);
+  const eviction = calls.findIndex((call) => listCommands([call]).some(({ name }) => /^(h?del|unlink)$/.test(name)));
+  const commits = calls.slice(eviction + 1).filter((call) => "statements" in call.decoded && isDurable(call));
+  if (eviction < 0 || commits.length === 0) return [];
+  const { responses } = readValue(await references.attempt(references.createScript([read, step, read]), true));
+  // Either read may be a 404, if the write creates or deletes its record.
+  const [before, written, after] = responses;
+  if (!isSuccess(written!) || isDeepStrictEqual(before!.body, after!.body)) return [];
+  const rival = {
+    target: { ...read, instance: references.instances > 1 ? 1 : 0 },
+    alone: await references.run([read]),
+  };
+  return commits.map((call) => ({
+    step: read,
+    when: `it runs between ${quote(calls[eviction]!)} and ${quote(call)}`,
+    isWrite: false,
+    hasTrap: true,
+    isOptional: true,
+    async script(tools) {
+      const run = await tools.overlap(step, rival, { action: "hold", call });
+      await tools.settle();
+      const next = await tools.send(read);
+      const isStale = isSuccess(run.responses[0]!) && isDeepStrictEqual(next.body, before!.body);
+      const fix = "Invalidate the entry after the write commits.";
+      return async () => (isStale ? [{ ...describeStaleRead(step, after!, next), fix }] : passIfOverlapped(run));
+    },
+  }));
+}
+
 export async function listCacheCases(subject: Subject, steps: readonly Step[]): Promise<Case[]> {
   const { references, step, once, twice } = subject;
-  if (step.role !== "read" || twice !== undefined || !(references.hasColdCalls || once.calls.some(overwritesKey)))
-    return [];
-  const index = steps.indexOf(step);
-  const names = new Set(steps.slice(0, index).map(({ name }) => name));
+  // A read that changes lasting data, such as a Redis key without a TTL, gets the ordinary overlaps instead.
+  const fillsCache =
+    step.role === "read" && twice === undefined && (references.hasColdCalls || once.calls.some(overwritesKey));
+  const names = new Set(steps.slice(0, steps.indexOf(step)).map(({ name }) => name));
   const cases: Case[] = [];
-  for (const write of steps)
-    if (write.role === "write" && listReferences(write).every((name) => names.has(name)))
-      cases.push(...(await listFills(subject, write)));
+  for (const other of steps) {
+    if (!listReferences(other).every((name) => names.has(name))) continue;
+    if (fillsCache && other.role === "write") cases.push(...(await listFills(subject, other)));
+    if (step.role === "write" && other.role === "read") cases.push(...(await listEarlyEvictions(subject, other)));
+  }
   return cases;
 }

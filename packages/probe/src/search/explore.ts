@@ -113,7 +113,11 @@ class Explorer {
       if (once === undefined) return references.wasAccepted;
       this.#checkEffect(step, references, once, counts);
       const runTwice = async () => references.repeat([step, step], await references.run([step, step]));
-      const twice = counts.tables.length > 0 ? await runTwice().catch(this.#record(counts, "races: ")) : undefined;
+      // A write to data that isn't compared, such as a one-time code with a short TTL, can still succeed twice.
+      const canRace =
+        counts.tables.length > 0 ||
+        (step.role === "write" && references.listOwnCalls(once).some(({ isWrite }) => isWrite));
+      const twice = canRace ? await runTwice().catch(this.#record(counts, "races: ")) : undefined;
       const baseline = { step, once, twice };
       const subject = {
         ...baseline,

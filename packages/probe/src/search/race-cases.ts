@@ -159,7 +159,7 @@ export function listOverlaps(
   hasTwin = false,
 ): Case[] {
   const { references } = subject;
-  const { pair, alone } = stages.first;
+  const { pair, alone, kind } = stages.first;
   const create = (when: string, trap?: Trap): Case => ({
     step: sortByRoute(pair)[0],
     when,
@@ -174,7 +174,7 @@ export function listOverlaps(
   const writes = calls.filter(({ isWrite }) => isWrite);
   const holds = each(writes, "hold", (call) => `runs just before ${call}`);
   // One overlap is still worth trying, because they may share memory, or read through a view.
-  if (!shareData(subject, stages.first)) return holds.slice(0, 1);
+  if (kind !== "copy" && !shareData(subject, stages.first)) return holds.slice(0, 1);
   const lastWrite = calls.findLastIndex(({ isWrite }) => isWrite);
   // Redis clients share one connection, so holding a write would hold the rival's reads too.
   const beforeRedisWrites = calls

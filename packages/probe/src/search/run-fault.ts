@@ -1,6 +1,7 @@
 // Sends one request with one fault, and then behaves as its client would.
 import type { Tools, Trap } from "../backend.ts";
 import type { Call } from "../calls.ts";
+import { listPermanentKeys } from "../checks/expiry.ts";
 import type { CleanRun, FaultRun } from "../checks/runs.ts";
 import { differ, subtract } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
@@ -48,7 +49,7 @@ async function drain(tools: Tools, { references, step, once }: Request, trap: Tr
   return wasAccepted;
 }
 
-export async function runFault(tools: Tools, request: Request, trap: Trap, drains = false): Promise<FaultRun> {
+async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains: boolean): Promise<FaultRun> {
   const { references, step, once } = request;
   const { normalizer } = references;
   const expected = normalizer.apply(once.effect);
@@ -90,4 +91,13 @@ export async function runFault(tools: Tools, request: Request, trap: Trap, drain
   const repaired = await tools.settle();
   const last = isLost(retried, repaired) ? await tools.settle(lateWork) : repaired;
   return { ...run, retry: { response: retried, effect: last, hasCredentials: tools.hasCredentials(step) } };
+}
+
+export async function runFault(tools: Tools, request: Request, trap: Trap, drains = false): Promise<FaultRun> {
+  const run = await sendWithFault(tools, request, trap, drains);
+  if (listPermanentKeys(request.once, (run.retry ?? run).effect).length === 0) return run;
+  // Many rate limiters repair a missing TTL on the next request.
+  const { calls } = tools.watch();
+  await tools.send(request.step);
+  return { ...run, next: { effect: await tools.settle(), calls: [...calls] } };
 }

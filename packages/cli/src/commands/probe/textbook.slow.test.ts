@@ -93,6 +93,29 @@ describe.skipIf(isMissing)("textbook bugs (needs postgres and redis-server)", { 
     expect([exitCode, keys], stdout).toEqual([0, expected]);
   });
 
+  it.each([
+    ["failed stuck POST /limited (redis:hits)", post("limited"), 0],
+    ["review race GET /status with POST /evict (responses)", `${post("evict")}curl localhost/status`, 0],
+    // The code's key isn't compared, so the fix has no verdict.
+    [
+      "failed race POST /redeem with itself (responses)",
+      `# @setup\n${post("issue")}curl localhost/redeem -H 'token: a' -d a`,
+      2,
+    ],
+  ])("reports a key with a short TTL as %s", async (key, requests, fixedExitCode) => {
+    const run = (env: string) =>
+      probe(
+        `${key} ${env}`.replaceAll(/\W/g, "-"),
+        { "requests.http": requests, ".env.example": env },
+        ...withDatabase,
+        "--redis",
+        service,
+      );
+    const [buggy, fixed] = await Promise.all([run(""), run("FIXED=1")]);
+    expect(buggy.keys, buggy.stdout).toEqual([key]);
+    expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([fixedExitCode, []]);
+  });
+
   it("holds a write until a slow rival has finished", async () => {
     const { stdout } = await probe("slow", { "requests.http": post("slow") }, ...withDatabase, service);
     expect(stdout).toContain('When the second request runs just before "update seats');

@@ -115,6 +115,27 @@ const routes = {
     return { taken };
   },
   "/take": () => query("update seats set taken = true").finally(() => (cache = {})).then(() => {}),
+  // The fix can lose the TTL too, but the next request repairs it.
+  async "/limited"() {
+    if ((await redis("INCR hits:ann"))[0] === ":1" || FIXED) await redis("EXPIRE hits:ann 60");
+    await query("update seats set taken = true");
+  },
+  "/issue": () => redis("SET code:a 1 EX 500").then(() => {}),
+  async "/redeem"() {
+    if ((await redis("GET code:a"))[1] !== "1") return 401;
+    return (await redis("DEL code:a"))[0] === ":1" || !FIXED ? 200 : 401;
+  },
+  async "/status"() {
+    const taken = (await redis("GET seat:1"))[1] || String(await read("select taken from seats"));
+    await redis(`SET seat:1 ${taken} EX 300`);
+    return { taken };
+  },
+  // The fix invalidates the entry again after the write.
+  async "/evict"() {
+    await redis("DEL seat:1");
+    await query("update seats set taken = true");
+    if (FIXED) await redis("DEL seat:1");
+  },
   async "/abort"() {
     const client = await pool.connect();
     client.on("error", console.error);
