@@ -93,6 +93,24 @@ describe("a request that fails halfway", () => {
   const credit: Row = ["entries", { cents: 500 }];
   const deposit: Row = ["entries", { cents: 100 }];
 
+  it.each([
+    [404, [], "failed"],
+    [403, [], "review"],
+    [503, [], "review"],
+    [404, [entry], "review"],
+  ])("judges a row that's deleted but not replaced, if the retry gets %i and %j is left", (status, added, verdict) => {
+    const replaced = balance(1, 1000, 900);
+    const deleted = { ...replaced, added };
+    const alarms = judge(replaced, deleted, { ...retried(deleted, status), twice: replaced });
+    expect(summarize(alarms)).toEqual([`${verdict} partial (accounts)`]);
+  });
+
+  it("only suggests an idempotency key for a call that's repeated", () => {
+    const findFix = (effect: Effect) => judge(add(order, charge), add(order), retried(effect))[0]!.fix;
+    expect(findFix(add(order, charge, charge))).toContain("idempotency key");
+    expect(findFix(add(order))).toBeUndefined();
+  });
+
   it.each<[string, Effect, Effect, Options, string[]]>([
     [
       "money that vanishes",

@@ -208,7 +208,12 @@ export function checkFault(
     isCompensation: (change) => isCompensation(change, baseline, expected),
     isNeeded: (change) => isNeeded(change, baseline, normalizer),
     isCalledDuplicate: isRejected && retry.response.status === duplicate?.status,
-    isNewlyRejected: isRejected && !isDenied(retry.response) && duplicate !== undefined && isOk(duplicate),
+    isNewlyRejected:
+      isRejected &&
+      retry.response.status !== 503 &&
+      !isDenied(retry.response) &&
+      duplicate !== undefined &&
+      isOk(duplicate),
     failedHost: run.failedCall?.to,
     isOutside: (table) => normalizer.hints.outsideHosts.has(table),
   };

@@ -167,7 +167,7 @@ class Explorer {
       this.#backgroundTables.add(table);
       if (calls.some((call) => writesTo(call, table)))
         counts.unknown.push(
-          `it writes to ${table}, which also changes with no request. Disable that job, or add --ignore ${table}.`,
+          `it writes to ${table}, which also changes with no request. Disable that job, or add --ignore ${table}.COLUMN for each column it updates. Ignoring the whole table hides its bugs too.`,
         );
     }
   }
