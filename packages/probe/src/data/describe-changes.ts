@@ -13,6 +13,18 @@ const maxValueLength = 48;
 const maxRows = 200;
 const isFiller = (value: unknown): boolean => value === null || value === "*" || value === "" || value === false;
 
+/** Some schemas keep all their text in binary columns, which the stores return in hex. */
+function decodeText(value: unknown): unknown {
+  if (typeof value !== "string" || !/^\\x[\da-f]*$/.test(value)) return value;
+  const text = Buffer.from(value.slice(2), "hex").toString();
+  return /(?!\s)[\p{C}\uFFFD]/u.test(text) ? value : text;
+}
+
+function readForDisplay(change: Change): ReturnType<typeof readChange> {
+  const [sign, table, fields] = readChange(change);
+  return [sign, table, Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, decodeText(value)]))];
+}
+
 function show(value: unknown, sharedLength = 0): string {
   const text = JSON.stringify(value ?? null);
   const isCutOff = text.length > maxValueLength && sharedLength > 30;
@@ -23,7 +35,7 @@ function show(value: unknown, sharedLength = 0): string {
 export function describeChanges(changes: readonly Change[], differences: Differences = new Map()): string[] {
   const pick = (wanted: string): Row[] =>
     changes
-      .map(readChange)
+      .map(readForDisplay)
       .flatMap(([sign, ...row]): Row[] => (sign === wanted ? [row] : []))
       .slice(0, maxRows);
   const find = (table: string, key: string): number | undefined => differences.get(`${table}.${key}`);
@@ -59,7 +71,7 @@ export function describeChanges(changes: readonly Change[], differences: Differe
 function findDifferences(runs: readonly (readonly Change[])[]): Differences {
   const values = new Map<string, Set<string>[]>();
   for (const [index, changes] of runs.entries()) {
-    for (const [sign, table, fields] of changes.map(readChange)) {
+    for (const [sign, table, fields] of changes.map(readForDisplay)) {
       for (const [key, value] of sign === "+" ? Object.entries(fields) : []) {
         const byRun = values.get(`${table}.${key}`) ?? [];
         (byRun[index] ??= new Set()).add(JSON.stringify(value));
