@@ -46,6 +46,7 @@ describe.skipIf(whyNoChromium !== undefined)(`an exercise ${whyNoChromium ?? ""}
       expect(await findProblems(page, "#new-then-old")).toEqual([]);
       // Elsewhere on the page, this key opens the search.
       await exercise(page).getByRole("textbox", { name: "Your code" }).press("/");
+      await exercise(page).getByText("Esc, then Tab to leave").waitFor();
       expect(await page.getByRole("dialog").count()).toBe(0);
       await submitCode(page, solution);
       await expect.poll(() => getVerdict(page).textContent(), { timeout: 40_000 }).toContain("Solved.");

@@ -40,7 +40,7 @@ export function renderExercise(exercise: AnyExercise, course: readonly AnyExerci
 <p class="ex-task">${withCode(question)}</p>
 <details open><summary>What your code can use</summary><dl>${apiEntries.join("")}</dl></details>
 <div class="ex-code">
-<div class="ex-file"><span>${id}.ts</span><span class="ex-tools" hidden><button type="button" class="ex-edit">Edit</button> <button type="button" class="ex-reset">Start over</button></span></div>
+<div class="ex-file"><span>${id}.ts</span><span class="ex-keys">Esc, then Tab to leave</span><span class="ex-tools" hidden><button type="button" class="ex-edit">Edit</button> <button type="button" class="ex-reset">Start over</button></span></div>
 <pre tabindex="0" role="region" aria-label="${escapeHtml(title)}"><code>${renderLines(readExerciseCode(id, "starter"))}</code></pre>
 </div>
 <div class="ex-actions" hidden><button type="button" class="ex-test">Test it</button> <p role="status">Your code is saved as you type.</p></div>
