@@ -5,7 +5,8 @@ const downtime = { of: "downtime", label: "Service downtime" };
 
 export const dependenciesScene: ClaimScene<TimelinePicture> = {
   title: "Ninety days of outages",
-  setup: "Each row is a dependency that’s up 99.9% of the time. The service is down whenever a hard dependency is.",
+  setup:
+    "Dependencies fill the rows from the top, and each is up 99.9% of the time. The service is down whenever a hard dependency is.",
   result: "Downtime in these 90 days is #downtime",
   sliders: [
     { parameter: "dependencies", label: "Dependencies", from: 1, to: 20, step: 1 },
@@ -46,7 +47,7 @@ export const dependenciesScene: ClaimScene<TimelinePicture> = {
     {
       when: { hoursDown: [0, 1] },
       title: "The service is as available as its one hard dependency.",
-      text: "At 99.9%, that’s about 43 minutes a month, which leaves nothing for the service’s own failures.",
+      text: "Any 90 days can be lucky or unlucky. Over the years, 99.9% averages 43 minutes a month, which leaves nothing for the service’s own failures.",
     },
     {
       title: "The service gets every hard dependency’s outages.",

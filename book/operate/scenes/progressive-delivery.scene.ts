@@ -18,8 +18,8 @@ export const wavesScene: ClaimScene<GridPicture> = {
     ],
     states: {
       old: { tone: "idle", label: "on the old version" },
-      new: { tone: "ok", label: "on the new version" },
-      failing: { tone: "bad", label: "returning errors" },
+      new: { tone: "ok", label: "new and healthy" },
+      failing: { tone: "bad", label: "new and failing" },
     },
     trail: "groups",
     trailLabel: "Each wave over time",
