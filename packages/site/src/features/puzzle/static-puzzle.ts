@@ -12,7 +12,7 @@ const renderInstructions = (id: string): Markup => markup`<div class="net-instru
 <p class="net-turn">${uiText.card.yourTurn(puzzleSubject.cards[id]!.title)}</p>
 <p>Nothing happens until you move. The machines run the real protocol, and a checker watches every step.</p>
 <p>Keys: <kbd>Enter</kbd> delivers, <kbd>X</kbd> drops, <kbd>W</kbd> waits, <kbd>U</kbd> undoes, and <kbd>H</kbd> gives a hint.</p>
-<p><a class="card-page" href="${getPuzzleUrl(id)}">Open this puzzle on its own page</a> to share or embed it.</p>
+<p><a class="card-page" href="${getPuzzleUrl(id)}">Open this puzzle on its own page</a> to share it, or see <a href="/docs/reference/server/#links-from-other-sites">how to embed it</a>.</p>
 <p class="net-answer-below">${uiText.card.answerBelow}</p></div>`;
 
 /** Renders a puzzle in a page's text. It has its own short rail, so the rest of the page keeps its layout. */
