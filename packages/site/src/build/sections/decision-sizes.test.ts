@@ -87,6 +87,15 @@ describe("a decision's conclusion", () => {
   );
 });
 
+it.each(["lost-data-center", "what-saved-means", "release-freeze"])("%s names both costs of an hour down", (id) => {
+  expect(conclude(id, medium)).toMatch(/\$20,000.*\$60,000/);
+});
+
+it("doesn't ask for the cost of an hour down once it's entered", () => {
+  expect(conclude("what-saved-means", { hourLow: "20,000" })).toMatch(/enter the monthly cost of a database server\.$/);
+  expect(conclude("what-saved-means", {})).toContain("an hour down");
+});
+
 it("doesn't quote an overloaded fleet's failures for a fleet with headroom", () => {
   const decision = findDecision("blast-radius");
   const { say, note } = pickAnswer(decision.options[1]!.cells["load"], calculateDecision(decision, huge));

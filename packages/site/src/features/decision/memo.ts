@@ -5,7 +5,7 @@ import { calculateDecision, fillPlain, fillText, pickAnswer } from "./calculate.
 import type { DecisionData } from "./decision-data.ts";
 import { getInputKey, readRecord } from "./entries.ts";
 import type { DecisionRecord, Entries } from "./entries.ts";
-import { formatInput, formatPlain } from "./format-number.ts";
+import { formatInput } from "./format-number.ts";
 
 export const escapeMarkdown = (text: string): string => text.replaceAll(/[\\`*_[\]<>|~&]/g, "\\$&");
 
@@ -51,9 +51,6 @@ function formatBasis(decision: DecisionData, entries: Entries, values: Values, l
     return `${input.ask}: ${formatInput(input, values[input.name]!)}${isExample ? " (the handbook's example)" : ""}.`;
   });
   const claims = [...new Set(Object.values(decision.simulated).map(({ claim }) => `\`${claim}\``))];
-  const sums = decision.let.flatMap(({ name, text }) =>
-    Number.isFinite(values[name]) ? [`  - \`${name} = ${text}\` = ${formatPlain(values[name]!)}`] : [],
-  );
   return [
     ...(estimates.length === 0 ? [] : [`- **Our estimates.** ${escapeMarkdown(estimates.join(" "))}`]),
     ...(claims.length === 0
@@ -61,7 +58,6 @@ function formatBasis(decision: DecisionData, entries: Entries, values: Values, l
       : [`- **Simulated (†)** in a model, not measured on our system. Claims: ${claims.join(", ")}.`]),
     `- **Left out.** ${escapeMarkdown(decision.leavesOut)}`,
     `- **Everything else** is arithmetic or the handbook's reasoning. [Check it or change the numbers](${link}). That link contains our estimates.`,
-    ...sums,
   ].join("\n");
 }
 
