@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { CallLog } from "../calls.ts";
 import type { Effect, Row } from "../data/effects.ts";
 import { listTotals } from "./bookkeeping.ts";
 import { checkFault, checkIdempotent } from "./faults.ts";
@@ -185,26 +184,19 @@ describe("a request that fails halfway", () => {
   });
 
   const user = add(["users", { id: 7 }]);
-  const failedCall = new CallLog().add("a", {
-    to: "pay.example",
-    text: "",
-    commits: 0,
-    decoded: { kind: "data", isWrite: true },
-  });
 
   it.each<[string, Effect, Options, boolean]>([
-    ["a credit", balance(2, 0, 100), {}, true],
+    ["a credit", balance(2, 0, 100), true],
     ["a credit, while the request is still in progress", balance(2, 0, 100), { secondStatus: 200 }, false],
-    ["a row that shares its key", add(["wallets", { owner: 7 }]), {}, true],
-    ["the request's own data", add(order), {}, true],
-    ["a change in another store", update("redis:a", { value: 1 }, { value: 2 }), {}, false],
-    ["a log entry", add(["entries", { user: 7 }]), {}, false],
-    ["a timestamp", update("teams", { seen: null }, { seen: "2033-05-18T03:33:20Z" }), {}, false],
-    ["a call that got a 503", add(charge), { failedCall }, true],
-    ["a call whose outcome is unknown", add(charge), {}, false],
-  ])("judges a retry that's rejected as a duplicate without %s", (_name, missing, options, fails) => {
+    ["a row that shares its key", add(["wallets", { owner: 7 }]), true],
+    ["the request's own data", add(order), true],
+    ["a change in another store", update("redis:a", { value: 1 }, { value: 2 }), false],
+    ["a log entry", add(["entries", { user: 7 }]), false],
+    ["a timestamp", update("teams", { seen: null }, { seen: "2033-05-18T03:33:20Z" }), false],
+    ["an outside call", add(charge), false],
+  ])("judges a retry that's rejected as a duplicate without %s", (_name, missing, fails) => {
     const expected = both(user, missing);
-    const alarms = judge(expected, user, { ...retried(user, 409), twice: expected, secondStatus: 409, ...options });
+    const alarms = judge(expected, user, { ...retried(user, 409), twice: expected, secondStatus: 409 });
     expect(alarms).toMatchObject([{ check: "partial", needsReview: !fails }]);
   });
 

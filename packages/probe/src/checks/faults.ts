@@ -32,8 +32,6 @@ interface Facts {
   readonly isCalledDuplicate: boolean;
   /** Whether the client's retry was rejected, although a duplicate of a finished request succeeds. */
   readonly isNewlyRejected: boolean;
-  /** The host of an HTTP call that got a 503. */
-  readonly failedHost: string | undefined;
 }
 
 /** Lists the extra changes that repeat expected work. */
@@ -115,9 +113,8 @@ function areLeftoversWrong(leftovers: readonly Change[], facts: Facts): boolean 
 function isStranded(facts: Facts, unfinished: readonly Change[]): boolean {
   // An extra change, such as a pending status, leaves a way to finish the work later.
   if (!facts.isCalledDuplicate || facts.extra.length > 0 || unfinished.length === 0) return false;
-  // No transaction covers an outside call. If its outcome is unknown, never repeating it is a valid choice.
-  if (listTables(facts.expected).some((table) => table !== smtpHost && facts.isOutside(table)))
-    return unfinished.every((change) => tableOf(change) === facts.failedHost);
+  // No transaction covers an outside call. Even a 503 may come from a proxy, so never repeating it is a valid choice.
+  if (listTables(facts.expected).some((table) => table !== smtpHost && facts.isOutside(table))) return false;
   // Nor does one cover both Redis and the database.
   const isRedis = (change: Change): boolean => tableOf(change).startsWith("redis:");
   const stores = new Set(facts.actual.map(isRedis));
@@ -214,7 +211,6 @@ export function checkFault(
       !isDenied(retry.response) &&
       duplicate !== undefined &&
       isOk(duplicate),
-    failedHost: run.failedCall?.to,
     isOutside: (table) => normalizer.hints.outsideHosts.has(table),
   };
   const drained: Alarm = {

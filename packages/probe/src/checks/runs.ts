@@ -36,8 +36,6 @@ export interface FaultRun {
   readonly held: number;
   /** Whether the service sent the faulted call more often than it does without a fault. */
   readonly wasResent: boolean;
-  /** The HTTP call that got a 503, so the service knows that it had no effect. */
-  readonly failedCall?: Call;
   /** Whether a request hung after the fault was repeated. */
   readonly isDrained?: boolean;
   /** One more request, if the fault left a Redis key without its TTL. Its effect includes the earlier ones. */

@@ -75,8 +75,7 @@ async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains:
   }
   tools.watch();
   tools.endDiagram();
-  const failedCall = trap.action === "reject" ? call : undefined;
-  const run = { failedCall, response, effect, held, wasResent: wasResent() };
+  const run = { response, effect, held, wasResent: wasResent() };
   if (response.status === "hung") return run;
   const changes = normalizer.apply(effect);
   const isFinished = isOk(response) || (changes.length > 0 && differ(changes, expected).length === 0);
