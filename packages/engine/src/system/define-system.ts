@@ -245,6 +245,7 @@ function buildCorrectVariant<State extends object, Requests extends Body, Replie
 /** Effectively unlimited, because clients keep probing until the system recovers. */
 const unlimitedOperations = 100_000;
 
+/** Runs a plan and checks it. A scripted plan runs to its end, because the violation may come after the last reply. */
 function runPlan<State extends object, Requests extends Body, Replies extends Body, Config>(
   definition: SystemDefinition<State, Requests, Replies, Config>,
   plan: Plan,
@@ -287,7 +288,6 @@ function runPlan<State extends object, Requests extends Body, Replies extends Bo
       operations: plan.operations,
       script: plan.script,
       until: plan.until,
-      // Without a recovery goal, run to the end, because the violation may come after the last reply.
       outliveClients: plan.script !== undefined,
       recovery: plan.recovers ? { from: plan.healedAt, core: plan.core, settled } : undefined,
       errorsAreAlarms: true,
