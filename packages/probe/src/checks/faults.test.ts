@@ -185,18 +185,18 @@ describe("a request that fails halfway", () => {
 
   const user = add(["users", { id: 7 }]);
 
-  it.each<[string, Effect, Options, boolean]>([
+  it.each<[string, Effect, boolean, Options?]>([
     ["a credit", balance(2, 0, 100), true],
-    ["a credit, while the request is still in progress", balance(2, 0, 100), { secondStatus: 200 }, false],
+    ["a credit, while the request is still in progress", balance(2, 0, 100), false, { secondStatus: 200 }],
     ["a row that shares its key", add(["wallets", { owner: 7 }]), true],
     ["the request's own data", add(order), true],
     ["a change in another store", update("redis:a", { value: 1 }, { value: 2 }), false],
     ["a log entry", add(["entries", { user: 7 }]), false],
     ["a timestamp", update("teams", { seen: null }, { seen: "2033-05-18T03:33:20Z" }), false],
     ["an outside call", add(charge), false],
-  ])("judges a retry that's rejected as a duplicate without %s", (_name, missing, fails) => {
+  ])("judges a retry that's rejected as a duplicate without %s", (_name, missing, fails, options = {}) => {
     const expected = both(user, missing);
-    const alarms = judge(expected, user, { ...retried(user, 409), twice: expected, secondStatus: 409 });
+    const alarms = judge(expected, user, { ...retried(user, 409), twice: expected, secondStatus: 409, ...options });
     expect(alarms).toMatchObject([{ check: "partial", needsReview: !fails }]);
   });
 
