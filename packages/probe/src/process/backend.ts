@@ -18,7 +18,7 @@ function summarize({ sandbox, stubs, lateMs }: Rig): ReturnType<Backend["summari
     notes: [
       ...notes,
       ...(stubbed.size > 0 ? [`Stubbed with 200 {}: ${[...stubbed].join(", ")}`] : []),
-      "Not tried: slow replies, outages, and faults in queries that only a new process or connection sends",
+      "Not tried: slow replies, outages, a rival that retries during an overlap, and faults in queries that only a new process or connection sends",
       `Not seen: work that starts after ${lateMs / 1000} s of idle time, or on a timer after an error response`,
     ],
   };

@@ -101,7 +101,7 @@ export class ProcessTools implements Tools {
     if (this.isOver) return { calls: [], sprung: never };
     if (trap !== undefined && (!("call" in trap) || trap.action === "stall" || trap.action === "delay-reply"))
       throw new Error(`The "${trap.action}" fault needs virtual time.`);
-    const snare = (this.#snare = trap && new Snare(trap));
+    const snare = (this.#snare = trap && new Snare(trap, () => this.#checkSender()));
     const sprung = snare?.sprung.promise.then(() => this.#onSpring(snare));
     return { calls: this.#rig.wire.watch(snare), sprung: sprung ?? never };
   }
@@ -190,6 +190,17 @@ export class ProcessTools implements Tools {
       await this.#fault;
       if (!(await this.#rig.settle(ms))) this.isRestless = true;
     } while (this.#fault !== undefined);
+  }
+
+  /** If the request can finish without the held call, that call was a poller's, and the case would test nothing. */
+  async #checkSender(): Promise<void> {
+    const { clock, flights, wire, settleMs } = this.#rig;
+    const waiting = [...flights];
+    const hasFinished = (): boolean => !waiting.some((flight) => flights.has(flight));
+    await clock.until(({ idleMs }) => hasFinished() || idleMs >= settleMs / 2);
+    if (hasFinished())
+      wire.disturbance =
+        "a poller sends the same call, and got its fault. Turn the poller off, or run it with --worker.";
   }
 
   #onSpring(snare: Snare): void {

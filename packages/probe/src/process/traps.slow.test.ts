@@ -102,6 +102,7 @@ describe("real processes", options, () => {
   it.concurrent.each([
     ["POST /file-lock", "waits for something other than the database", {}],
     ["POST /impatient", "own timeouts fired", { instances: 1 }],
+    ["POST /shared", "a poller sends the same call", { mode: "polling", instances: 1, settleMs: 700 }],
     ["POST /late-write", "raise --settle", { settleMs: 500 }],
   ])("has no verdict for %s", async (request, reason, settings) => {
     expect((await probe(request, settings)).unknown).toContain(reason);

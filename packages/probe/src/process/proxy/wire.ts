@@ -17,9 +17,12 @@ export class Snare {
   readonly released = Promise.withResolvers<void>();
   /** The connection that it caught. */
   link: Link | undefined;
+  /** Checks that a held call is the request's, when background work sends the same one. */
+  readonly checkSender: (() => Promise<void>) | undefined;
 
-  constructor(trap: Snare["trap"]) {
+  constructor(trap: Snare["trap"], checkSender?: () => Promise<void>) {
     this.trap = trap;
+    this.checkSender = checkSender;
   }
 }
 
@@ -98,6 +101,7 @@ export class Wire {
     this.record({ from: link.sender, to: call.to, text: call.text, call, action });
     if (isOwn) this.activity++;
     link.pending = { call, sinceMs: performance.now() };
+    if (snare?.checkSender && this.background.has(call.label)) await this.#hold(link, snare.checkSender());
 
     if (action === "drop" || action === "reject") void this.#spring(snare!, link);
     if (action === "drop") link.cut();

@@ -11,6 +11,7 @@ const { PORT, TMPDIR, MODE } = process.env;
 const ignore = () => {};
 const pool = new pg.Pool().on("error", ignore).on("connect", (client) => client.on("error", ignore));
 const add = (kind, db = pool) => db.query("insert into seats (kind) values ($1)", [kind]);
+const readBeats = () => pool.query("select total from beats");
 
 async function book(db = pool) {
   if ((await db.query("select 1 from seats")).rowCount > 0) return 409;
@@ -62,6 +63,7 @@ const routes = {
   },
   "late-retry": () => add("late").catch(() => void sleep(500).then(() => add("late")).catch(ignore)),
   "late-write": () => add("now").then(() => void sleep(2500).then(() => add("later"))),
+  shared: () => sleep(250).then(readBeats).then(() => add("shared"), ignore),
   job: () => pool.query("insert into jobs default values"),
   hang: () => pool.query("select 1").catch(() => new Promise(ignore)),
   stuck: async () => (isBroken ? 503 : pool.query("select 1").catch(() => ((isBroken = true), 503))),
@@ -95,6 +97,7 @@ async function poll() {
   for (const _ of rows) await add("job");
 }
 
+if (MODE === "polling") setInterval(() => readBeats().catch(ignore), 150);
 if (MODE === "worker") for (;;) await sleep(100).then(poll).catch(ignore);
 if (MODE === "forking" && cluster.isPrimary) cluster.on("exit", () => cluster.fork()).fork();
 else (MODE === "serial" ? createSerialServer() : server).listen(Number(PORT), "127.0.0.1");
