@@ -8,10 +8,10 @@ const target = fileURLToPath(new URL("../docs/puzzle.png", import.meta.url));
 const site = await serveSite();
 const browser = await launchChromium();
 try {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, reducedMotion: "reduce" });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 640 }, reducedMotion: "reduce" });
   await page.goto(`${site.url}/c/puzzle-two-kettles/`);
-  const card = page.locator(".card-live");
-  await card.locator(".net-deliver").focus();
+  const card = page.locator(".stage-card");
+  await card.locator(".card-live .net-deliver").focus();
   // Deliver the order, drop the reply, and wait for the retry, which leaves the last move to the reader.
   for (const key of ["Enter", "x", "w"]) await page.keyboard.press(key);
   await card.screenshot({ path: target });
