@@ -21,7 +21,7 @@ describe.skipIf(whyNoChromium !== undefined)(`puzzles ${whyNoChromium ?? ""}`.tr
     await site.visit("/physics/partial-failure/", options, async (page) => {
       const card = await openPuzzle(page, "two-kettles");
       await card.locator(".net-deliver").focus();
-      for (const key of ["Enter", "x", "w", "Enter"]) await page.keyboard.press(key);
+      for (const key of ["Enter", "x", "w", "ArrowUp", "Enter"]) await page.keyboard.press(key);
       await card.getByText("Solved.").waitFor();
       await page.keyboard.press("Enter");
       await card.getByText("Same moves, no violation.").waitFor();

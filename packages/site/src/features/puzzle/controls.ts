@@ -21,6 +21,9 @@ function handleKey(card: HTMLElement, event: KeyboardEvent): void {
       .at((index + step) % held.length)!
       .querySelector("button")!
       .focus();
+  // Wait keeps the focus, so an arrow key leads from there to the newest message.
+  else if (step !== undefined && held.length > 0 && card.querySelector('[data-move="wait"]:focus'))
+    held.at(-1)!.querySelector("button")!.focus();
   else return;
   event.preventDefault();
 }
