@@ -245,6 +245,17 @@ function buildCorrectVariant<State extends object, Requests extends Body, Replie
 /** Effectively unlimited, because clients keep probing until the system recovers. */
 const unlimitedOperations = 100_000;
 
+function buildWorkload<State extends object, Requests extends Body, Replies extends Body, Config>(
+  definition: SystemDefinition<State, Requests, Replies, Config>,
+  plan: Plan,
+) {
+  const operations = plan.recovers || plan.script !== undefined ? unlimitedOperations : plan.operations;
+  return {
+    ...definition.workload({ nodes: plan.nodes, clients: plan.clients, operations }),
+    ...(plan.retry && { retry: plan.retry }),
+  };
+}
+
 /** Runs a plan and checks it. A scripted plan runs to its end, because the violation may come after the last reply. */
 function runPlan<State extends object, Requests extends Body, Replies extends Body, Config>(
   definition: SystemDefinition<State, Requests, Replies, Config>,
@@ -277,14 +288,7 @@ function runPlan<State extends object, Requests extends Body, Replies extends Bo
       faults: plan.faults,
       leads: definition.measures?.leads,
       clocks: plan.clocks,
-      workload: {
-        ...definition.workload({
-          nodes: plan.nodes,
-          clients: plan.clients,
-          operations: plan.recovers || plan.script !== undefined ? unlimitedOperations : plan.operations,
-        }),
-        ...(plan.retry && { retry: plan.retry }),
-      },
+      workload: buildWorkload(definition, plan),
       operations: plan.operations,
       script: plan.script,
       until: plan.until,
