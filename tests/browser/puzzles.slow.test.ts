@@ -67,7 +67,7 @@ describe.skipIf(whyNoChromium !== undefined)(`puzzles ${whyNoChromium ?? ""}`.tr
   it("leads from a bug in the lab to its puzzle, and on to the next one", async () => {
     await site.visit("/lab/lease-with-fencing/", { ...still, viewport: narrow }, async (page) => {
       await page.getByRole("link", { name: "Make a confirmed deposit disappear" }).click();
-      await page.waitForURL((url) => url.pathname === leases);
+      await page.waitForURL(/puzzle-lost-deposit/);
       const card = await openPuzzle(page, "lost-deposit");
       await card.getByRole("button", { name: "Show me" }).click();
       await card.getByRole("link", { name: /^Next/ }).click();
