@@ -15,6 +15,8 @@ export interface Step {
   readonly isIdempotent?: boolean;
   /** The method and path, without IDs or the query. */
   readonly route: string;
+  /** Its names in a finding's key, with the preferred one first. A changed copy keeps them. */
+  readonly labels?: readonly string[];
 }
 
 export interface Response {
@@ -64,22 +66,32 @@ export interface State {
   readonly changes: readonly string[];
 }
 
+export interface Cause {
+  readonly case: string;
+  readonly when: string;
+  readonly error?: string;
+  /** A hash of the route and the calls at fault, for grouping findings. */
+  readonly site?: string;
+}
+
 export interface Finding {
-  /** The check, route, and tables. It's the finding's line in the accepted-findings file. */
+  /** The check, request, and columns. It's the finding's line in the accepted-findings file. */
   readonly key: string;
+  /** The same key with hashes in place of its requests' names. */
+  readonly aliases?: readonly string[];
   readonly check: Check;
   readonly route: string;
   readonly summary: string;
   /** Whether the evidence can't tell a bug from bookkeeping. */
   readonly needsReview: boolean;
-  /** Other keys that accept it, because an earlier release reported it under one of them. */
+  /** Other keys that accept it, because an earlier release reported it under one of them. The first is 0.5.0's. */
   readonly formerKeys: readonly string[];
   /** Advice that fits better than its check's usual fix. */
   readonly fix?: string;
   /** From the first cause, as is the diagram. */
   readonly states: readonly State[];
   readonly diagram: string;
-  readonly causes: readonly { readonly case: string; readonly when: string; readonly error?: string }[];
+  readonly causes: readonly Cause[];
 }
 
 export interface Coverage {

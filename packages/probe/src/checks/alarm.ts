@@ -1,7 +1,8 @@
+import type { Comparison } from "../data/columns.ts";
 import { listTables } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import { hangMs } from "../responses.ts";
-import type { Check, State } from "../types.ts";
+import type { Check, State, Step } from "../types.ts";
 
 /** The part of a finding's key that comes before its route, and the part that comes after. */
 export type KeyParts = readonly [check: Check, detail: string];
@@ -10,11 +11,17 @@ export type KeyParts = readonly [check: Check, detail: string];
 export interface Alarm {
   readonly check: Check;
   readonly summary: string;
-  /** The rest of the finding's key, after its check and route. */
+  /** The rest of the key that 0.5.0 gave it, after its check and route. */
   readonly detail: string;
   readonly states?: readonly State[];
   /** The changes that are missing or extra. */
   readonly changes?: readonly Change[];
+  /** The runs that `changes` came from. The key names the columns in which they differ. */
+  readonly compared?: Comparison;
+  /** The requests that race. */
+  readonly pair?: readonly [Step, Step];
+  /** The problem's name in the key, if only the responses are wrong. */
+  readonly topic?: string;
   readonly needsReview?: boolean;
   readonly formerKeys?: readonly KeyParts[];
   readonly fix?: string;

@@ -232,7 +232,11 @@ export function checkFault(
     [`With the fault (${response.status})`, actual],
     ...(retry ? [[`After the client retries (${retry.response.status})`, retried!] as const] : []),
   ]);
-  return alarms.map((alarm) => ({ ...alarm, states }));
+  return alarms.map((alarm) => ({
+    ...alarm,
+    states,
+    compared: [expected, alarm.check === "duplicate" ? actual : (retried ?? actual)],
+  }));
 }
 
 /** A request that the user declared idempotent changed something when it was sent again. */
@@ -245,5 +249,12 @@ export function checkIdempotent(normalizer: Normalizer, { once, twice }: Baselin
     [`Sent twice (${twice!.responses.map(({ status }) => status).join(", ")})`, actual],
   ]);
   const fix = "Record the event's ID in the same transaction as its work, and derive idempotency keys from it.";
-  return [{ ...raise("duplicate", "does its work again when it's redelivered", difference), states, fix }];
+  return [
+    {
+      ...raise("duplicate", "does its work again when it's redelivered", difference),
+      compared: [expected, actual],
+      states,
+      fix,
+    },
+  ];
 }

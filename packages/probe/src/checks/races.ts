@@ -46,7 +46,7 @@ interface Facts {
   read(run: Run): Change[];
 }
 
-type Problem = Pick<Alarm, "needsReview" | "fix"> & { readonly says: string };
+type Problem = Pick<Alarm, "needsReview" | "fix" | "topic"> & { readonly says: string };
 
 /** The SQLSTATEs with which a database rejects one of two requests: a serialization failure, or a lock or statement timeout. */
 const databaseRejections = new Set(["40001", "55P03", "57014"]);
@@ -75,7 +75,7 @@ function findWrongWinners(facts: Facts): Problem | undefined {
     const [loser, winner] = [race.alone[oks.indexOf(false)]!, race.alone[oks.indexOf(true)]];
     const left = listTables(differ(winner ? facts.read(winner) : [], changes));
     const needsReview = !listTables(facts.read(loser)).every((table) => left.includes(table));
-    return { says: "a rejected request changes the data", needsReview };
+    return { says: "a rejected request changes the data", topic: "rejected", needsReview };
   }
   const losers = race.pair.filter((_step, index) => orders.some((order) => !facts.listOks(order)[index]));
   if (losers.every(({ isIdempotent }) => isIdempotent)) return undefined;
@@ -83,7 +83,7 @@ function findWrongWinners(facts: Facts): Problem | undefined {
   const onlyRemoves = listTables(changes).every((table) => listRows(changes, "+", table).length === 0);
   const isSignOut = onlyRemoves && race.pair[0].body === "" && orders.some(({ responses }) => responses.some(isDenied));
   const needsReview = isSignOut || race.pair.every(({ method }) => method === "DELETE");
-  return { says: "both succeed, although only one can in series", needsReview };
+  return { says: "both succeed, although only one can in series", topic: "both-succeed", needsReview };
 }
 
 /** A request got a server error that it doesn't get in series. */
@@ -94,11 +94,11 @@ function findServerError({ race, run }: Facts): Problem | undefined {
   if (run.calls.some(({ sqlState }) => sqlState === deadlock)) {
     // The data is intact, and no real client may ever send the changed copy.
     const fix = "Lock rows in the same order in every transaction, or retry the one that's rolled back.";
-    return { says: "they deadlock", needsReview: race.kind === "changed", fix };
+    return { says: "they deadlock", topic: "deadlock", needsReview: race.kind === "changed", fix };
   }
   const needsReview = run.calls.some(({ sqlState = "" }) => databaseRejections.has(sqlState));
   const fix = "Handle the conflict: retry the request's work, or reject it with a 409.";
-  return { says: "one gets a server error", needsReview, fix };
+  return { says: "one gets a server error", topic: "error", needsReview, fix };
 }
 
 const readFields = ({ status, body }: Response): Map<string, unknown> =>
@@ -148,7 +148,7 @@ function findOverwrittenValue({ race, run }: Facts): Problem | undefined {
     if (!isGenerated || second!.get(path) !== value || !isStored(value, order)) continue;
     const given = run.responses.map((response) => readFields(response).get(path));
     if (given.some((item) => typeof item === "string" && !isStored(item, run)))
-      return { says: `one gets a value for ${path.replace("body.", "")} that isn't stored` };
+      return { says: `one gets a value for ${path.replace("body.", "")} that isn't stored`, topic: path };
   }
   return undefined;
 }
@@ -170,7 +170,12 @@ function findSharedValue({ race, run }: Facts): Problem | undefined {
       !isView && path !== "status" && (areBothFirst || isIssuedNumber(serial, order.effect, race.pair[0]));
     const says = `both get ${path.replace("body.", "")}=${shorten(JSON.stringify(value), 40)}`;
     return [
-      { says, needsReview: !isWrong, fix: "Respond with the result of the write itself, for example with RETURNING." },
+      {
+        says,
+        topic: path,
+        needsReview: !isWrong,
+        fix: "Respond with the result of the write itself, for example with RETURNING.",
+      },
     ];
   });
   return problems.find(({ needsReview }) => !needsReview) ?? problems[0];
@@ -185,7 +190,7 @@ function findUnseenValue({ race, run }: Facts): Problem | undefined {
     for (const [path, value] of readFields(response)) {
       if (!serial.every((fields) => fields.has(path) && fields.get(path) !== value)) continue;
       const says = `one gets ${path.replace("body.", "")}=${shorten(JSON.stringify(value), 40)}, which it never does in series`;
-      return { says, needsReview: true };
+      return { says, topic: path, needsReview: true };
     }
   }
   return undefined;
@@ -225,7 +230,7 @@ function describeRace({ pair, kind }: Race, detail: string, says?: string): Alar
   const rival = kind !== "other" ? "itself" : isOneRoute ? `another ${route}` : route;
   const formerKeys: KeyParts[] = isOneRoute ? [["race", `with itself ${detail}`]] : [];
   const summary = `races with ${rival}${says === undefined ? "" : `: ${says}`}`;
-  return { check: "race", summary, detail: `with ${rival} ${detail}`, formerKeys };
+  return { check: "race", summary, detail: `with ${rival} ${detail}`, formerKeys, pair };
 }
 
 /** Runs every check for an overlap, in one view of the data. */
@@ -244,7 +249,8 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   const oks = listOks(run);
   const nothing = oks.includes(true) ? [] : [race.lead ? read(race.lead) : []];
   const rejections = [...alone.filter((_run, index) => !oks[1 - index]).map(read), ...nothing];
-  const differences = [...orders.map(read), ...rejections].map(compare);
+  const allowed = [...orders.map(read), ...rejections];
+  const differences = allowed.map(compare);
   const [closest] = differences.toSorted((a, b) => a.length - b.length);
   const leaks = run.held > Math.max(...alone.map(({ held }) => held)) ? [leak] : [];
   const matching = orders.filter((_order, index) => differences[index]!.length === 0);
@@ -262,5 +268,9 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   ]);
   const alarm = describeRace(race, problem ? "(responses)" : nameTables(closest!), problem?.says);
   const needsReview = problem ? problem.needsReview : isMixedRedelivery(facts);
-  return [{ ...alarm, states, changes: closest!, needsReview, fix: problem?.fix }, ...leaks];
+  const compared = [allowed[differences.indexOf(closest!)]!, changes] as const;
+  return [
+    { ...alarm, states, compared, topic: problem?.topic, changes: closest!, needsReview, fix: problem?.fix },
+    ...leaks,
+  ];
 }

@@ -59,7 +59,7 @@ async function probe(
     return {
       ...result,
       stalls: await stalled,
-      keys: result.findings.map(({ key }) => key),
+      keys: [...new Set(result.findings.map(({ formerKeys }) => formerKeys[0]))],
       unknown: [...result.unknown, ...result.coverage.flatMap(({ unknown }) => unknown)].join("\n"),
     };
   } finally {

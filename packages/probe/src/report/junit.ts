@@ -1,5 +1,5 @@
 import { formatJunitXml } from "@fieldbook/kernel/printable";
-import { formatFinding, listSkips } from "./report.ts";
+import { formatFinding, listSkips, listWarnings } from "./report.ts";
 import type { Report } from "./report.ts";
 
 type TestCase = readonly [name: string, element?: "failure" | "error" | "skipped", text?: string];
@@ -7,6 +7,7 @@ type TestCase = readonly [name: string, element?: "failure" | "error" | "skipped
 /** Formats one test case for each finding, missing verdict, and skipped case, and for each request that passed. */
 export function formatJunit(report: Report): string {
   const { findings, coverage, unknown } = report;
+  const routes = new Set(findings.flatMap((finding) => [finding, ...finding.related]).map(({ route }) => route));
   const cases: TestCase[] = [
     ...findings.map((finding): TestCase => [
       finding.key,
@@ -15,9 +16,10 @@ export function formatJunit(report: Report): string {
     ]),
     ...coverage.flatMap(({ route, unknown: reasons }): TestCase[] => {
       if (reasons.length > 0) return [[route, "error", `No verdict: ${reasons.join("\n")}`]];
-      return findings.some((finding) => finding.route === route) ? [] : [[route]];
+      return routes.has(route) ? [] : [[route]];
     }),
     ...listSkips(report).map((note): TestCase => [note.split(": ", 1)[0]!, "skipped", note]),
+    ...listWarnings(report).map((warning): TestCase => ["accepted keys", "skipped", warning]),
     ...unknown.map((reason): TestCase => ["setup", "error", `No verdict: ${reason}`]),
   ];
   const count = (wanted: string): number => cases.filter(([, element]) => element === wanted).length;

@@ -63,23 +63,15 @@ it("accepts a finding by the key that an earlier release gave it", () => {
   expect(report).toMatchObject({ verdict: "passed", unusedKeys: ["lost GET /a (d)"] });
 });
 
-it("reports one race once, and only accepts it by its widest key", () => {
-  const keys = ["(b)", "(b, c)", "(responses)", "(d)"].map((tables) => `race GET /a with itself ${tables}`);
-  const list = (accepted: string) =>
-    build(
-      keys.map((key) => find(key)),
-      accepted,
-    ).findings.map(({ key, status, causes }) => [key, status, causes.length]);
-  expect(list(keys[0]!)).toEqual([
-    [keys[1], "failed", 3],
-    [keys[3], "failed", 1],
-  ]);
-  expect(
-    build(
-      keys.map((key) => find(key)),
-      keys.join("\n"),
-    ),
-  ).toMatchObject({ verdict: "passed", unusedKeys: [] });
+it("accepts every part of a race by the widest key that 0.5.0 gave it, and by no narrower one", () => {
+  const old = (tables: string): string => `race GET /a with itself (${tables})`;
+  const findings = ["b", "b, c", "responses", "d"].map((tables) =>
+    find(`race GET /a @a with itself (${tables})`, { formerKeys: [old(tables)] }),
+  );
+  const listFailed = (accepted: string) =>
+    build(findings, accepted).findings.flatMap(({ status, formerKeys }) => (status === "failed" ? formerKeys : []));
+  expect(listFailed(old("b"))).toEqual([old("b, c"), old("d")]);
+  expect(listFailed(old("b, c"))).toEqual([old("d")]);
 });
 
 it("doesn't hide a failing race behind one for review", () => {

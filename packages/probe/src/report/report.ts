@@ -3,6 +3,8 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { stripVTControlCharacters } from "node:util";
 import type { Check, Finding, Result } from "../types.ts";
+import { isNamedBy, listMatches } from "./accepted.ts";
+import { foldCovered, groupByCause } from "./causes.ts";
 
 const transactions = "physics/transactions-and-sagas";
 const timeouts = "robust/timeouts-retries-idempotency";
@@ -36,6 +38,8 @@ export interface ReportedFinding extends Omit<Finding, "needsReview"> {
   readonly fix: string;
   /** The ID for `fieldbook docs`. */
   readonly section: string;
+  /** Other effects of the same cause. Each has to be accepted by its own key. */
+  readonly related: readonly ReportedFinding[];
 }
 
 export interface Report extends Omit<Result, "findings"> {
@@ -44,6 +48,8 @@ export interface Report extends Omit<Result, "findings"> {
   readonly inferred: readonly string[];
   /** Accepted keys that match no finding. */
   readonly unusedKeys: readonly string[];
+  /** Accepted keys from an earlier release that cover several findings, each with the keys to replace it with. */
+  readonly broadKeys: readonly { readonly key: string; readonly covers: readonly string[] }[];
 }
 
 /** Reads one key from each line. A `#` starts a comment. */
@@ -56,48 +62,29 @@ export function parseAccepted(text: string, file: string): string[] {
   });
 }
 
-/** Whether two keys have the same check and routes, and the first names no table that the second doesn't. */
-function isPartOf(key: string, other: string): boolean {
-  const [[start, tables], [otherStart, otherTables]] = [splitKey(key), splitKey(other)];
-  return start === otherStart && tables.every((table) => table === "responses" || otherTables.includes(table));
-}
-
-function splitKey(key: string): [start: string, tables: string[]] {
-  const at = key.lastIndexOf(" (");
-  return at < 0 ? [key, []] : [key.slice(0, at), key.slice(at + 2, -1).split(", ")];
-}
-
-/** One race leaves different tables wrong depending on the timing, so it's reported under its widest key. */
-function foldRaces(findings: readonly Finding[]): Finding[] {
-  const isInside = (part: Finding, whole: Finding): boolean =>
-    part !== whole &&
-    part.check === "race" &&
-    isPartOf(part.key, whole.key) &&
-    (part.needsReview || !whole.needsReview);
-  const widest = findings.filter((part) => !findings.some((whole) => isInside(part, whole)));
-  return widest.map((whole) => {
-    const parts = findings.filter((part) => widest.find((other) => isInside(part, other)) === whole);
-    return { ...whole, causes: [whole, ...parts].flatMap(({ causes }) => causes) };
-  });
+function toReported([first, ...others]: readonly Finding[], isAccepted: boolean): ReportedFinding {
+  const { needsReview, ...finding } = first!;
+  const [fix, section] = advice[finding.check];
+  const status = isAccepted ? "accepted" : needsReview ? "review" : "failed";
+  const related = others.map((other) => toReported([other], isAccepted));
+  return { ...finding, status, fix: finding.fix ?? fix, section, related };
 }
 
 export function buildReport(result: Result, accepted: readonly string[], inferred: readonly string[]): Report {
-  const listKeys = ({ key, formerKeys }: Finding): string[] => [key, ...formerKeys];
-  const findings = foldRaces(result.findings).map((given): ReportedFinding => {
-    const { needsReview, ...finding } = given;
-    const [fix, section] = advice[finding.check];
-    const isAccepted = listKeys(given).some((key) => accepted.includes(key));
-    return {
-      ...finding,
-      status: isAccepted ? "accepted" : needsReview ? "review" : "failed",
-      fix: finding.fix ?? fix,
-      section,
-    };
+  const matches = new Map(accepted.map((key) => [key, listMatches(key, result.findings)]));
+  const matched = new Set([...matches.values()].flat());
+  const findings = [false, true].flatMap((isAccepted) => {
+    const groups = groupByCause(result.findings.filter((finding) => matched.has(finding) === isAccepted));
+    return groups.map((group) => toReported(group, isAccepted));
+  });
+  const broadKeys = [...matches].flatMap(([key, found]) => {
+    const covers = foldCovered(found.filter((finding) => !isNamedBy(key, finding))).map((finding) => finding.key);
+    return covers.length > 1 ? [{ key, covers }] : [];
   });
   const isUnknown = result.unknown.length > 0 || result.coverage.some(({ unknown }) => unknown.length > 0);
   const verdict = findings.some(({ status }) => status === "failed") ? "failed" : isUnknown ? "unknown" : "passed";
-  const unusedKeys = accepted.filter((key) => !result.findings.flatMap(listKeys).some((found) => isPartOf(key, found)));
-  return { verdict, ...result, findings, inferred, unusedKeys };
+  const unusedKeys = accepted.filter((key) => matches.get(key)!.length === 0);
+  return { verdict, ...result, findings, inferred, unusedKeys, broadKeys };
 }
 
 export function formatFinding(finding: ReportedFinding, withDiagram: boolean): string {
@@ -117,9 +104,20 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
     `  Fix: ${fix}`,
     `  Read: fieldbook docs ${section}`,
     `  Key: ${key}`,
+    ...finding.related.flatMap((other) => [
+      `  From the same call: ${other.route} ${other.summary} (--case ${other.causes[0]!.case})`,
+      ...(other.fix === fix ? [] : [`    Fix: ${other.fix}`]),
+      `    Key: ${other.key}`,
+    ]),
     withDiagram ? `\n${diagram}` : `  Diagram: add --case ${first!.case}`,
   ].join("\n");
 }
+
+export const listWarnings = ({ broadKeys }: Report): string[] =>
+  broadKeys.map(
+    ({ key, covers }) =>
+      `Warning: the old key "${key}" accepts ${covers.length} findings. Replace it with the ones you mean:\n  ${covers.join("\n  ")}`,
+  );
 
 export const listSkips = ({ notes }: Report): string[] => notes.filter((note) => note.startsWith("Skipped "));
 
@@ -155,6 +153,7 @@ export function formatText(report: Report, isOneCase: boolean): string {
           (rivals.length > 0 ? `\n  Also overlapped with ${rivals.join(", ")}` : ""),
       ),
     ...notes,
+    ...listWarnings(report),
     ...(isOneCase ? [] : unusedKeys.map((key) => `Accepted, but not found: ${key}`)),
     ...coverage.flatMap(({ route, unknown: reasons }) => reasons.map((reason) => `No verdict for ${route}: ${reason}`)),
     ...unknown.map((reason) => `No verdict: ${reason}`),

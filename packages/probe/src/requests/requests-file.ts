@@ -4,6 +4,7 @@ import { toVerbatim } from "./bytes.ts";
 import { curlStart, takeCommand } from "./curl-lines.ts";
 import { parseCurl } from "./curl.ts";
 import { parseHttp } from "./http-request.ts";
+import { listLabels } from "./labels.ts";
 import { responseReference } from "./references.ts";
 import { isComment } from "./request.ts";
 import type { Request, SendOptions } from "./request.ts";
@@ -87,6 +88,23 @@ function readTag(line: string, tags: Map<string, string>, where: string): void {
  */
 export function parseRequests(text: string, file: string, nowMs = simulatedStartMs): (Step & SendOptions)[] {
   if (text.length > maxChars) throw new UserError(`${file} is larger than 10 MB. Keep a few sample requests.`);
+  const steps = readSteps(text, file, nowMs);
+  const labels = listLabels(readTemplates(text, file) ?? steps);
+  return steps.map((step, index) => ({ ...step, labels: labels[index] }));
+}
+
+/** Reads the requests without secrets or generated values, which mustn't affect a finding's key. */
+function readTemplates(text: string, file: string): Step[] | undefined {
+  try {
+    return readSteps(text, file, undefined);
+  } catch (error) {
+    // A variable supplies syntax, such as a whole header, so only its real value parses.
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
+function readSteps(text: string, file: string, nowMs: number | undefined): (Step & SendOptions)[] {
   const lines = text.replace(/^\uFEFF/, "").split(/\r?\n/);
   const scope = new Scope(lines, file, nowMs);
   const tags = new Map<string, string>();

@@ -16,7 +16,7 @@ const formValue = /=([^&]+)/dg;
 const pathValue = /[/=]([^/?&=]+)/dg;
 const headerValue = /^(?:\w+ )?(\S+)$/dg;
 /** These describe the message or the browser, and not the operation. */
-const transportHeader =
+export const transportHeader =
   /^(accept|content-|transfer-|sec-|cache-control|connection|host|origin|pragma|priority|referer|user-agent)/;
 
 function findValues(part: RequestValue["part"], whole: string, pattern: RegExp): RequestValue[] {

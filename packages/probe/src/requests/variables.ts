@@ -25,7 +25,8 @@ const maxDepth = 100;
 /** The variables and files that one file of requests can use. Every `index` is a line number that starts at 0. */
 export class Scope {
   readonly #file: string;
-  readonly #nowMs: number;
+  /** Without a time, every system variable gets a fixed stand-in. */
+  readonly #nowMs: number | undefined;
   /** Each name's definitions, in file order. */
   readonly #definitions = new Map<string, Definition[]>();
   /** The named requests so far. */
@@ -38,7 +39,7 @@ export class Scope {
   #draws = 0;
   #addedChars = 0;
 
-  constructor(lines: readonly string[], file: string, nowMs: number) {
+  constructor(lines: readonly string[], file: string, nowMs: number | undefined) {
     this.#file = file;
     this.#nowMs = nowMs;
     for (const [index, line] of lines.entries()) {
@@ -150,6 +151,7 @@ export class Scope {
   }
 
   #generate(expression: string, index: number): string {
+    if (this.#nowMs === undefined) return String(createHash("sha256").update(expression).digest().readUInt32BE());
     const [name = "", ...args] = expression.split(/\s+/);
     const where = this.locate(index);
     if (expression === "$guid") return this.#draw().replace(/^(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-a$4-");

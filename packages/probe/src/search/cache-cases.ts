@@ -12,10 +12,13 @@ import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
 
-function describeStaleRead({ route }: Step, expected: Response, actual: Response): Alarm {
+function describeStaleRead(pair: [read: Step, write: Step], expected: Response, actual: Response): Alarm {
+  const { route } = pair[1];
   const show = (label: string, { body }: Response) => ({ label, changes: [shorten(JSON.stringify(body), 200)] });
   return {
     check: "race",
+    pair,
+    topic: "stale",
     summary: `races with ${route}: it caches a stale value`,
     detail: `with ${route} (responses)`,
     states: [show("The next read, in series", expected), show("The next read, after the overlap", actual)],
@@ -48,7 +51,7 @@ async function listFills({ references, step, once }: Subject, write: Step): Prom
       await tools.settle();
       const next = await tools.send(step);
       const isStale = run.responses.every(isSuccess) && isDeepStrictEqual(next.body, before!.body);
-      return async () => (isStale ? [describeStaleRead(write, after!, next)] : passIfOverlapped(run));
+      return async () => (isStale ? [describeStaleRead([step, write], after!, next)] : passIfOverlapped(run));
     },
   }));
 }
@@ -79,7 +82,8 @@ async function listEarlyEvictions({ references, step, once }: Subject, read: Ste
       const next = await tools.send(read);
       const isStale = isSuccess(run.responses[0]!) && isDeepStrictEqual(next.body, before!.body);
       const fix = "Invalidate the entry after the write commits.";
-      return async () => (isStale ? [{ ...describeStaleRead(step, after!, next), fix }] : passIfOverlapped(run));
+      return async () =>
+        isStale ? [{ ...describeStaleRead([read, step], after!, next), fix }] : passIfOverlapped(run);
     },
   }));
 }

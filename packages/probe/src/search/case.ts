@@ -21,6 +21,8 @@ export interface Case {
   /** Whether its trap is on a write. Those cases run first. */
   readonly isWrite: boolean;
   readonly hasTrap: boolean;
+  /** The call that gets the fault. */
+  readonly faulted?: Call;
   /** Whether it may not apply to this service. If it gets no verdict, the report says so and can still pass. */
   readonly isOptional?: boolean;
   /** Whether it needs a service that hasn't handled the request before. */

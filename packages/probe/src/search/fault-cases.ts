@@ -49,6 +49,7 @@ function createCase(subject: Subject, when: string, trap: Trap, drains = false):
     step: subject.step,
     when,
     hasTrap: true,
+    faulted: "call" in trap ? trap.call : undefined,
     isWrite: "call" in trap && trap.call.isWrite,
     async script(tools) {
       const run = await runFault(tools, subject, trap, drains);

@@ -1,14 +1,22 @@
 // Runs cases, confirms their alarms, and collects them into findings.
+import { createHash } from "node:crypto";
 import { NoVerdict } from "../backend.ts";
 import type { Attempt } from "../backend.ts";
 import { crash } from "../checks/alarm.ts";
 import type { Alarm, KeyParts } from "../checks/alarm.ts";
-import type { Finding, Step } from "../types.ts";
+import { listKeys, reviewSuffix } from "../report/keys.ts";
+import type { Cause, Finding, Step } from "../types.ts";
 import type { Case, Judge } from "./case.ts";
 import { readValue } from "./references.ts";
 import type { References } from "./references.ts";
 
-const formatKey = ({ route }: Step, [check, detail]: KeyParts): string => `${check} ${route} ${detail}`.trim();
+const formatFormerKey = ({ route }: Step, [check, detail]: KeyParts): string => `${check} ${route} ${detail}`.trim();
+
+const identify = (key: string): string => (key.endsWith(reviewSuffix) ? key.slice(0, -reviewSuffix.length) : key);
+
+function hashSite({ step, faulted }: Case): string | undefined {
+  return faulted && createHash("sha256").update(`${step.route} ${faulted.label}`).digest("hex").slice(0, 12);
+}
 
 async function judge({ hasTrap }: Case, attempt: Attempt<Judge>): Promise<Alarm[]> {
   if (attempt.crash !== undefined && (attempt.wasSprung || !hasTrap)) return [crash];
@@ -41,25 +49,26 @@ export class Findings {
         );
     }
     if (alarms.some(({ check }) => check === "stuck" || check === "hang")) await references.close();
-    for (const alarm of alarms) this.#add(item, { case: id, when: item.when, error: attempt.crash }, alarm, attempt);
+    for (const alarm of alarms)
+      this.#add(item, { case: id, when: item.when, error: attempt.crash, site: hashSite(item) }, alarm, attempt);
   }
 
   /** Whether an alarm has a new key, or turns a finding for review into a failure. */
-  #isNew(step: Step, { check, detail, needsReview }: Alarm): boolean {
-    const known = this.#byKey.get(formatKey(step, [check, detail]));
-    return known === undefined || (known.needsReview && !needsReview);
+  #isNew(step: Step, alarm: Alarm): boolean {
+    const known = this.#byKey.get(identify(listKeys(step, alarm)[0]!));
+    return known === undefined || (known.needsReview && !alarm.needsReview);
   }
 
-  #add({ step }: Case, cause: Finding["causes"][number], alarm: Alarm, attempt: Attempt<Judge>): void {
+  #add({ step }: Case, cause: Cause, alarm: Alarm, attempt: Attempt<Judge>): void {
     const { check, detail, summary, states = [], needsReview = false, fix } = alarm;
-    const key = formatKey(step, [check, detail]);
-    const known = this.#byKey.get(key);
+    const [key = "", ...aliases] = listKeys(step, alarm);
+    const known = this.#byKey.get(identify(key));
     const causes = known?.causes ?? [];
-    const others = (alarm.formerKeys ?? []).map((parts) => formatKey(step, parts));
-    const formerKeys = [...new Set([...(known?.formerKeys ?? []), ...others])].filter((other) => other !== key);
+    const others = [[check, detail] as const, ...(alarm.formerKeys ?? [])].map((parts) => formatFormerKey(step, parts));
+    const formerKeys = [...new Set([...(known?.formerKeys ?? []), ...others])];
     if (!this.#isNew(step, alarm))
-      return void this.#byKey.set(key, { ...known!, formerKeys, causes: [...causes, cause] });
-    const described = { key, check, route: step.route, summary, states, diagram: attempt.drawDiagram(), fix };
-    this.#byKey.set(key, { ...described, needsReview, formerKeys, causes: [cause, ...causes] });
+      return void this.#byKey.set(identify(key), { ...known!, formerKeys, causes: [...causes, cause] });
+    const described = { key, aliases, check, route: step.route, summary, states, diagram: attempt.drawDiagram(), fix };
+    this.#byKey.set(identify(key), { ...described, needsReview, formerKeys, causes: [cause, ...causes] });
   }
 }
