@@ -127,8 +127,8 @@ export interface Attempt<Value> {
 export interface Session {
   /** The changes that the next request made the very first time, if the back end sent it ahead of the search. */
   readonly firstEffect?: Effect;
-  /** Reuses the running service if it can, unless `isFresh` is set. */
-  attempt<Value>(script: Script<Value>, isFresh?: boolean): Promise<Attempt<Value>>;
+  /** Reuses the running service if it can, unless `isFresh` is set. In real time, it throws `OutOfBudget` after `maxMs`. */
+  attempt<Value>(script: Script<Value>, isFresh?: boolean, maxMs?: number): Promise<Attempt<Value>>;
   /** Stops the service. The next attempt starts it again. */
   close(): Promise<void>;
 }

@@ -53,10 +53,12 @@ export interface Plan {
   readonly budgetMs: number;
   /** The ID of the only case to run. */
   readonly only: string | undefined;
+  /** Whether to run only the likeliest cases. */
+  readonly isQuick?: boolean;
 }
 
 /** The part of a plan that doesn't depend on how the service runs. */
-export type SearchPlan = Pick<Plan, "steps" | "ignore" | "only" | "budgetMs" | "workers" | "schemaHint">;
+export type SearchPlan = Pick<Plan, "steps" | "ignore" | "only" | "isQuick" | "budgetMs" | "workers" | "schemaHint">;
 
 export type Check = "crash" | "race" | "hang" | "stuck" | "lost" | "duplicate" | "partial";
 
@@ -101,6 +103,8 @@ export interface Coverage {
   readonly rivals: string[];
   tried: number;
   total: number;
+  /** The groups of cases that were left out before they were listed, and so aren't in the total. */
+  readonly unlisted?: readonly string[];
   /** The reasons that this request has no verdict. */
   readonly unknown: string[];
 }
@@ -112,6 +116,8 @@ export interface Result {
   readonly unknown: readonly string[];
   /** Stubs, and data that wasn't compared. */
   readonly notes: readonly string[];
+  /** It's set if only the likeliest cases ran. */
+  readonly quick?: true;
 }
 
 /** @param partial The result to report if the user stops the run now. */

@@ -60,6 +60,8 @@ export class Rig {
   /** The rare long wait, for a retry or a redelivery. */
   readonly lateMs: number;
   readonly hangMs: number;
+  /** The session that used the service last. */
+  owner: object | undefined;
   #canStartTogether: boolean | undefined;
   #fail: ((error: unknown) => void) | undefined;
 

@@ -2,6 +2,7 @@
 import { NoVerdict } from "../backend.ts";
 import type { Attempt, Script, Session } from "../backend.ts";
 import type { Effect } from "../data/effects.ts";
+import { OutOfBudget } from "../search/budget.ts";
 import { drawDiagram } from "./diagram.ts";
 import { Crash } from "./fleet.ts";
 import type { Rig } from "./rig.ts";
@@ -25,14 +26,19 @@ export class ProcessSession implements Session {
     this.#survey = survey;
     this.#firstRun = survey.runs[index];
     this.firstEffect = this.#firstRun?.effect;
-    // A process may have loaded the data when it started, and this request starts from other data.
-    for (const member of rig.fleet.members) member.isUsed = true;
   }
 
   /** A run that didn't go as planned is discarded. */
-  async attempt<Value>(script: Script<Value>, isFresh = false): Promise<Attempt<Value>> {
+  async attempt<Value>(script: Script<Value>, isFresh = false, maxMs = Infinity): Promise<Attempt<Value>> {
+    const deadlineMs = performance.now() + maxMs;
+    if (this.#rig.owner !== this) {
+      this.#rig.owner = this;
+      // A process may have loaded the data when it started, and this request starts from other data.
+      for (const member of this.#rig.fleet.members) member.isUsed = true;
+      await this.close();
+    }
     for (let runs = 1; ; runs++) {
-      const attempt = await this.#run(script, isFresh);
+      const attempt = await this.#run(script, isFresh, deadlineMs);
       const problem = this.#rig.wire.disturbance;
       if (problem === undefined) return attempt;
       if (runs === maxRuns) return { ...attempt, value: undefined, problem };
@@ -44,13 +50,14 @@ export class ProcessSession implements Session {
     this.#start = undefined;
   }
 
-  async #run<Value>(script: Script<Value>, isFresh: boolean): Promise<Attempt<Value>> {
+  async #run<Value>(script: Script<Value>, isFresh: boolean, deadlineMs: number): Promise<Attempt<Value>> {
     const [rig, survey] = [this.#rig, this.#survey];
     const { wire, fleet } = rig;
     const isWarm = !isFresh && this.#start !== undefined && fleet.members.every(({ process }) => process);
     // Once a hang is a finding, the full wait would only add more of its causes.
     const hangMs = isWarm && this.#hasConfirmedHang ? Math.min(rig.hangMs, rig.lateMs) : rig.hangMs;
     let tools: ProcessTools | undefined;
+    let timer: NodeJS.Timeout | undefined;
     let [value, crash, problem]: [Value?, string?, string?] = [];
     try {
       value = await rig.supervise(async () => {
@@ -58,14 +65,19 @@ export class ProcessSession implements Session {
         wire.timeline = [];
         wire.disturbance = undefined;
         tools = new ProcessTools({ rig, survey, start, isWarm, hangMs });
+        // Only the script is cut short, because half a reset would still be running during the next one.
+        if (deadlineMs < Infinity)
+          timer = setTimeout(() => rig.fail(new OutOfBudget()), Math.max(0, deadlineMs - performance.now()));
         return script(tools);
       });
     } catch (error) {
       if (error instanceof Crash) crash = error.message;
       else if (error instanceof NoVerdict) problem = error.message;
       else throw error;
+    } finally {
+      clearTimeout(timer);
+      if (tools) tools.isOver = true;
     }
-    if (tools) tools.isOver = true;
     if (tools?.hasHung && !isWarm) this.#hasConfirmedHang = true;
     const own = wire.timeline.filter(({ call, action }) => action ?? !wire.background.has(call?.label ?? ""));
     for (const member of fleet.members) member.isUsed ||= own.some(({ from }) => from === member.name);

@@ -1,4 +1,4 @@
-import type { Script } from "../backend.ts";
+import type { Script, Trap } from "../backend.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import type { Baseline } from "../checks/runs.ts";
 import type { Counters } from "../checks/weigh.ts";
@@ -27,8 +27,12 @@ export interface Case {
   readonly isOptional?: boolean;
   /** Whether it needs a service that hasn't handled the request before. */
   readonly needsFreshStart?: boolean;
-  /** Whether earlier cases have shown that this one would only repeat another. */
-  isRedundant?(): boolean;
+  /** Whether the same overlap also runs across two instances. */
+  readonly hasTwin?: boolean;
+  /** Whether it runs ahead of the others, and with `--quick`. */
+  readonly isLikely?: boolean;
+  /** It's only used to rank and identify the case. */
+  readonly trap?: Trap;
   readonly script: Script<Judge>;
 }
 

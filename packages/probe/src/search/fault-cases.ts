@@ -48,6 +48,7 @@ function createCase(subject: Subject, when: string, trap: Trap, drains = false):
   return {
     step: subject.step,
     when,
+    trap,
     hasTrap: true,
     faulted: "call" in trap ? trap.call : undefined,
     isWrite: "call" in trap && trap.call.isWrite,

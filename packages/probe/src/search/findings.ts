@@ -27,6 +27,21 @@ async function judge({ hasTrap }: Case, attempt: Attempt<Judge>): Promise<Alarm[
 
 export class Findings {
   readonly #byKey = new Map<string, Finding>();
+  readonly #confirmed: readonly Finding[];
+
+  /** @param confirmed The findings of earlier cases. They aren't listed, but they need no second confirmation. */
+  constructor(confirmed: readonly Finding[] = []) {
+    this.#confirmed = confirmed;
+  }
+
+  /** The first finding with a key describes it, unless a later one turns it from a review item into a failure. */
+  merge(finding: Finding): void {
+    const known = this.#byKey.get(identify(finding.key));
+    if (known === undefined) return void this.#byKey.set(identify(finding.key), finding);
+    const [main, other] = known.needsReview && !finding.needsReview ? [finding, known] : [known, finding];
+    const formerKeys = [...new Set([...known.formerKeys, ...finding.formerKeys])];
+    this.#byKey.set(identify(finding.key), { ...main, formerKeys, causes: [...main.causes, ...other.causes] });
+  }
 
   list(): Finding[] {
     return [...this.#byKey.values()];
@@ -55,20 +70,16 @@ export class Findings {
 
   /** Whether an alarm has a new key, or turns a finding for review into a failure. */
   #isNew(step: Step, alarm: Alarm): boolean {
-    const known = this.#byKey.get(identify(listKeys(step, alarm)[0]!));
+    const id = identify(listKeys(step, alarm)[0]!);
+    const known = [...this.list(), ...this.#confirmed].find(({ key }) => identify(key) === id);
     return known === undefined || (known.needsReview && !alarm.needsReview);
   }
 
   #add({ step }: Case, cause: Cause, alarm: Alarm, attempt: Attempt<Judge>): void {
     const { check, detail, summary, states = [], needsReview = false, fix } = alarm;
     const [key = "", ...aliases] = listKeys(step, alarm);
-    const known = this.#byKey.get(identify(key));
-    const causes = known?.causes ?? [];
     const others = [[check, detail] as const, ...(alarm.formerKeys ?? [])].map((parts) => formatFormerKey(step, parts));
-    const formerKeys = [...new Set([...(known?.formerKeys ?? []), ...others])];
-    if (!this.#isNew(step, alarm))
-      return void this.#byKey.set(identify(key), { ...known!, formerKeys, causes: [...causes, cause] });
     const described = { key, aliases, check, route: step.route, summary, states, diagram: attempt.drawDiagram(), fix };
-    this.#byKey.set(identify(key), { ...described, needsReview, formerKeys, causes: [cause, ...causes] });
+    this.merge({ ...described, needsReview, formerKeys: [...new Set(others)], causes: [cause] });
   }
 }

@@ -165,7 +165,8 @@ export function listOverlaps(
     when,
     isWrite: true,
     hasTrap: trap !== undefined,
-    isRedundant: () => hasTwin && references.obstacle === "unread",
+    trap,
+    hasTwin,
     script: createScript(subject, stages, trap, hasTwin),
   });
   const each = (list: readonly Call[], action: Action, describe: (call: string) => string): Case[] =>

@@ -9,6 +9,7 @@ import type { Effect } from "../data/effects.ts";
 import { Normalizer } from "../data/normalizer.ts";
 import { describeRejection, isDenied, isSuccess } from "../responses.ts";
 import type { SearchPlan, Response, Step } from "../types.ts";
+import { OutOfBudget } from "./budget.ts";
 import { lazy } from "./lazy.ts";
 import { keepRepeatedCalls } from "./repeated-calls.ts";
 
@@ -34,6 +35,8 @@ export class References {
   obstacle: "unread" | "silent" | undefined;
   /** Whether every run needs a restart, because the service remembers earlier ones. */
   needsRestarts = false;
+  /** Returns the time that's left for this request. */
+  readBudgetMs = (): number => Infinity;
   readonly hasVirtualTime: boolean;
   readonly #backgroundCalls = new Set<string>();
   readonly #session: Session;
@@ -56,12 +59,19 @@ export class References {
     if (this.#expiring) await tools.signIn(this.#expiring);
   }
 
-  attempt<Value>(script: Script<Value>, isFresh = false): Promise<Attempt<Value>> {
-    return this.#session.attempt(async (tools) => {
-      this.instances = tools.instances;
-      await this.renewCredentials(tools);
-      return script(tools);
-    }, isFresh || this.needsRestarts);
+  /** @throws OutOfBudget */
+  async attempt<Value>(script: Script<Value>, isFresh = false): Promise<Attempt<Value>> {
+    const leftMs = this.readBudgetMs();
+    if (leftMs <= 0) throw new OutOfBudget();
+    return this.#session.attempt(
+      async (tools) => {
+        this.instances = tools.instances;
+        await this.renewCredentials(tools);
+        return script(tools);
+      },
+      isFresh || this.needsRestarts,
+      leftMs,
+    );
   }
 
   close(): Promise<void> {

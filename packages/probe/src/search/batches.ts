@@ -1,0 +1,122 @@
+// A request's cases come in batches. Listing a batch takes clean runs, so it's put off until the batch is needed.
+import { isAcknowledged } from "../responses.ts";
+import type { Step } from "../types.ts";
+import { listCacheCases } from "./cache-cases.ts";
+import type { Case, Subject } from "./case.ts";
+import { listFaultCases } from "./fault-cases.ts";
+import { markLikelyFaults, markLikelyRaces } from "./likely.ts";
+import { listLimitCases } from "./limit-cases.ts";
+import { listRaceCases } from "./race-cases.ts";
+import type { Rival } from "./race-cases.ts";
+import { record } from "./remarks.ts";
+import type { Remarks } from "./remarks.ts";
+import { describeCopy, findChangedCopies, findRival } from "./rivals.ts";
+
+/** The request whose cases are being listed. */
+export interface Turn {
+  readonly steps: readonly Step[];
+  readonly index: number;
+  readonly subject: Subject;
+  readonly remarks: Remarks;
+}
+
+export interface Batch {
+  /** Its name in the list of what was left out. */
+  readonly name: string;
+  /** Its case numbers start at this multiple of 1,000, after those of the block's earlier batches. */
+  readonly block: number;
+  /** Whether it only applies to a request that changes something. */
+  readonly needsWrite?: boolean;
+  /** The position of the request that it overlaps with. */
+  readonly rival?: number;
+  list(turn: Turn): Promise<Case[]>;
+}
+
+async function listOverlaps({ subject, remarks }: Turn, rival: Rival | undefined): Promise<Case[]> {
+  if (rival === undefined) return [];
+  const prefix = rival.isOptional ? `races with ${rival.name}: ` : "races: ";
+  return (await listRaceCases(subject, rival).catch(record(remarks, prefix, rival.isOptional))) ?? [];
+}
+
+/** Lists the overlaps on both real instances. Many servers take one request at a time, so the second isn't optional. */
+async function listTwinCases(turn: Turn, rival: Rival | undefined): Promise<Case[]> {
+  const { references, step } = turn.subject;
+  if (rival === undefined || references.hasVirtualTime || references.instances === 1) return listOverlaps(turn, rival);
+  const target = { ...rival.target, instance: 1 };
+  const alone = await references.run([target]).catch(record(turn.remarks, "on the second instance: "));
+  const works = alone !== undefined && isAcknowledged(alone.responses[0]!, rival.alone.responses[0]!);
+  if (alone !== undefined && !works && rival.target === step)
+    turn.remarks.unknown.push(
+      `it gets ${alone.responses[0]!.status} from the second instance. If the service keeps sessions in memory, add --instances 1.`,
+    );
+  const name = `${rival.name}, on another instance,`;
+  const twins = works ? await listOverlaps(turn, { ...rival, target, alone, name }) : [];
+  return [...(await listOverlaps(turn, { ...rival, hasTwin: twins.length > 0 })), ...twins];
+}
+
+/** Lists the overlaps with one request, on the same worker and on another. */
+async function listCasesWith(turn: Turn, other: Step): Promise<Case[]> {
+  const { steps, index, subject, remarks } = turn;
+  const cases: Case[] = [];
+  const { instances, hasVirtualTime } = subject.references;
+  for (const instance of hasVirtualTime && instances > 1 ? [0, 1] : [0]) {
+    const isNext = instance === 0 && other === steps[index + 1];
+    const onError = record(remarks, isNext ? "races: " : `races with ${other.route}: `, !isNext);
+    const rival =
+      instance === 0 && other === subject.step
+        ? describeCopy(subject)
+        : await findRival(subject, { ...other, instance }, steps.slice(0, index), isNext).catch(onError);
+    if (rival === undefined && instance > 0 && cases.length > 0)
+      remarks.skipped.push(`${other.route} doesn't work on the second worker.`);
+    cases.push(...(await listTwinCases(turn, rival)));
+  }
+  return cases;
+}
+
+async function listOwnCases(turn: Turn): Promise<Case[]> {
+  const { references, step, once, twice } = turn.subject;
+  const races = twice === undefined ? [] : await listCasesWith(turn, step);
+  return [...markLikelyFaults(listFaultCases(turn.subject)), ...markLikelyRaces(races, references.listOwnCalls(once))];
+}
+
+async function listChangedCopyCases(turn: Turn): Promise<Case[]> {
+  const cases: Case[] = [];
+  for (const rival of await findChangedCopies(turn.subject, turn.steps.slice(0, turn.index)))
+    cases.push(...(await listTwinCases(turn, rival)));
+  return cases;
+}
+
+async function listPairCases(turn: Turn, position: number): Promise<Case[]> {
+  const other = turn.steps[position]!;
+  const cases = await listCasesWith(turn, other);
+  // The later request of a pair only gets to try if the earlier one had no cases.
+  if (cases.length === 0 && position < turn.index && turn.subject.step.role === "write")
+    turn.remarks.skipped.push(`no overlap with ${other.route}, because they never both work from one state.`);
+  return cases;
+}
+
+async function listLimitsAndCaches({ steps, subject, remarks }: Turn): Promise<Case[]> {
+  const limits = await listLimitCases(subject).catch(record(remarks, "races at a limit: ", true));
+  const caches = await listCacheCases(subject, steps).catch(record(remarks, "races with a cache: ", true));
+  return [...(limits ?? []), ...(caches ?? [])];
+}
+
+/** Lists a request's batches. The first one has all the likely cases. */
+export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
+  { name: "faults and races with an exact copy", block: 0, list: listOwnCases },
+  { name: "races with changed copies", block: 0, needsWrite: true, list: listChangedCopyCases },
+  ...steps.flatMap(({ role, route }, rival): Batch[] =>
+    role === "write" && rival !== index
+      ? [
+          {
+            name: `races with ${route}`,
+            block: rival + 1,
+            needsWrite: true,
+            rival,
+            list: (turn) => listPairCases(turn, rival),
+          },
+        ]
+      : [],
+  ),
+  { name: "races at a limit or with a cache", block: steps.length + 1, list: listLimitsAndCaches },
+];

@@ -1,0 +1,117 @@
+// Lists and runs cases on this process's back end.
+import type { Backend } from "../backend.ts";
+import type { SearchPlan } from "../types.ts";
+import { listBatches } from "./batches.ts";
+import { chooseClock, OutOfBudget } from "./budget.ts";
+import type { Case, Subject } from "./case.ts";
+import { Findings } from "./findings.ts";
+import type { BatchOrder, CaseOrder, Debrief, Lane, ListedCase, Listing, Outcome } from "./lane.ts";
+import { References } from "./references.ts";
+import { createRemarks, record } from "./remarks.ts";
+import { listChangedTables, prepareSubject } from "./subject.ts";
+
+interface Request {
+  readonly references: References;
+  readonly batches: Map<number, readonly Case[]>;
+  subject?: Subject;
+  /** Whether cases have run since the service was last seen to behave as usual. */
+  needsCheck?: boolean;
+}
+
+function describeCase({ when, trap, isLikely = false, isWrite, hasTwin = false }: Case): ListedCase {
+  const call = trap !== undefined && "call" in trap ? `${trap.call.nth} ${trap.call.label}` : "";
+  const isRace = trap?.action.startsWith("hold") === true;
+  return { signature: `${when.replace(/".*"/s, "")} ${call}`, isLikely, isWrite, isRace, hasTwin };
+}
+
+export class LocalLane implements Lane {
+  readonly #plan: SearchPlan;
+  readonly #backend: Backend;
+  readonly #requests = new Map<number, Request>();
+
+  constructor(plan: SearchPlan, backend: Backend) {
+    this.#plan = plan;
+    this.#backend = backend;
+  }
+
+  list(order: BatchOrder): Promise<Listing | undefined> {
+    const [{ steps }, { request: index, batch }] = [this.#plan, order];
+    return this.#withinBudget(order, async (request) => {
+      const [{ references }, remarks] = [request, createRemarks()];
+      const subject = (request.subject ??= await prepareSubject(references, steps[index]!, remarks));
+      if (subject === undefined) return { ...remarks, cases: [], wasAccepted: references.wasAccepted };
+      const cases = await listBatches(steps, index)[batch]!.list({ steps, index, subject, remarks });
+      request.batches.set(batch, cases);
+      const baseline = {
+        tables: listChangedTables(references, subject.once),
+        canRace: subject.twice !== undefined,
+        hasCalls: references.listOwnCalls(subject.once).length > 0,
+      };
+      return { ...remarks, cases: cases.map(describeCase), wasAccepted: true, baseline };
+    });
+  }
+
+  run(order: CaseOrder): Promise<Outcome | undefined> {
+    const { batch, position, id, known } = order;
+    return this.#withinBudget(order, async (request) => {
+      const { references, batches } = request;
+      const item = batches.get(batch)![position]!;
+      const [findings, remarks] = [new Findings(known), createRemarks()];
+      references.obstacle = undefined;
+      request.needsCheck = !references.hasVirtualTime;
+      await findings
+        .tryCase(references, id, this.#plan.only === undefined ? item : { ...item, needsFreshStart: true })
+        .catch(record(remarks, `case ${id}: `, item.isOptional));
+      return { ...remarks, findings: findings.list(), obstacle: references.obstacle };
+    });
+  }
+
+  async leave(index: number): Promise<Debrief> {
+    const request = this.#open(index);
+    const [{ references, subject }, remarks] = [request, createRemarks()];
+    if (request.needsCheck) await references.assertUnchanged(subject!.step, subject!.once).catch(record(remarks, ""));
+    request.needsCheck = false;
+    await references.close();
+    const { route } = this.#plan.steps[index]!;
+    return {
+      unknown: remarks.unknown,
+      notes: references.needsRestarts
+        ? [`Restarted for each case of ${route}, because the service remembers earlier requests.`]
+        : [],
+      maskedPaths: [...references.normalizer.maskedPaths],
+      backgroundTables: [...references.backgroundTables],
+    };
+  }
+
+  async summarize(): ReturnType<Lane["summarize"]> {
+    return this.#backend.summarize();
+  }
+
+  #open(index: number): Request {
+    if (!this.#requests.has(index)) {
+      const session = this.#backend.open(this.#plan.steps.slice(0, index));
+      this.#requests.set(index, { references: new References(session, this.#plan, this.#backend), batches: new Map() });
+    }
+    return this.#requests.get(index)!;
+  }
+
+  async #withinBudget<Value>(
+    order: BatchOrder,
+    work: (request: Request) => Promise<Value>,
+  ): Promise<Value | undefined> {
+    const request = this.#open(order.request);
+    const readClockMs = chooseClock(this.#backend.hasVirtualTime);
+    const deadlineMs = readClockMs() + order.leftMs;
+    request.references.readBudgetMs = () => deadlineMs - readClockMs();
+    try {
+      return await work(request);
+    } catch (error) {
+      await request.references.close();
+      if (!(error instanceof OutOfBudget)) throw error;
+      request.needsCheck = false;
+      return undefined;
+    } finally {
+      request.references.readBudgetMs = () => Infinity;
+    }
+  }
+}

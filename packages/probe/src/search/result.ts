@@ -1,0 +1,111 @@
+// Turns the agenda into a result, at any point of a run.
+import { pluralize } from "@fieldbook/kernel/internal";
+import type { Backend } from "../backend.ts";
+import type { Coverage, Result } from "../types.ts";
+import type { Agenda, CaseTask, RequestEntry } from "./agenda.ts";
+import { obstacles } from "./race-cases.ts";
+import type { Remarks } from "./remarks.ts";
+
+const maxListed = 12;
+
+const unique = (items: readonly string[]): string[] => [...new Set(items)];
+
+function formatList(label: string, given: readonly string[]): string[] {
+  const names = unique(given);
+  const more = names.length > maxListed ? `, and ${names.length - maxListed} more` : "";
+  return names.length > 0 ? [`${label}: ${names.slice(0, maxListed).join(", ")}${more}`] : [];
+}
+
+const hasVerdict = ({ outcome }: CaseTask): boolean => outcome?.unknown.length === 0 && outcome.skipped.length === 0;
+
+const listRemarks = (agenda: Agenda, request: RequestEntry, kind: keyof Remarks): string[] =>
+  [
+    ...request.batches.map(({ listing }) => listing),
+    ...agenda.listCases(request).map(({ outcome }) => outcome),
+  ].flatMap((remarks) => remarks?.[kind] ?? []);
+
+function describeShortfall(agenda: Agenda, request: RequestEntry): string[] {
+  const cases = agenda.listCases(request).filter((task) => task.outcome === undefined && agenda.isPlanned(task));
+  const batches = agenda.listUnlisted(request).filter((task) => agenda.isPlanned(task));
+  const parts = [
+    ...(cases.length > 0 ? [`with ${pluralize(cases.length, "case")} left`] : []),
+    ...(batches.length > 0 ? [`before ${batches.map(({ name }) => name).join(", ")}`] : []),
+  ];
+  return parts.length > 0 ? [`the budget ran out ${parts.join(", and ")}. Raise --budget.`] : [];
+}
+
+function measureCoverage(agenda: Agenda, request: RequestEntry, isFinal: boolean): Coverage {
+  const { route, batches, debriefs } = request;
+  const blocker = agenda.findBlocker(request);
+  if (blocker !== undefined) {
+    const unknown = [`not tried, because ${blocker.route} didn't run.`];
+    return { route, tables: [], rivals: [], tried: 0, total: 0, unknown };
+  }
+  const cases = agenda.listCases(request);
+  const unlisted = agenda.listUnlisted(request).map(({ name }) => name);
+  return {
+    route,
+    tables: batches[0]!.listing?.baseline?.tables ?? [],
+    rivals: batches.flatMap((batch) =>
+      batch.rival !== undefined && batch.cases.some(({ outcome }) => outcome)
+        ? agenda.plan.steps[batch.rival]!.route
+        : [],
+    ),
+    tried: cases.filter(hasVerdict).length,
+    total: cases.length,
+    ...(unlisted.length > 0 && { unlisted }),
+    unknown: [
+      ...listRemarks(agenda, request, "unknown"),
+      ...unique(debriefs.flatMap(({ unknown }) => unknown)).sort(),
+      ...(isFinal ? describeShortfall(agenda, request) : []),
+    ],
+  };
+}
+
+/** Returns the result to report if the user stops the run now. */
+export const buildPartialResult = (agenda: Agenda): Result => ({
+  findings: agenda.listFindings(),
+  coverage: agenda.requests.map((request) => measureCoverage(agenda, request, false)),
+  unknown: ["the run was interrupted, so the remaining cases weren't tried."],
+  notes: [],
+  ...(agenda.plan.isQuick && { quick: true }),
+});
+
+export function buildResult(agenda: Agenda, summaries: readonly ReturnType<Backend["summarize"]>[]): Result {
+  const { only, workers, ignore, isQuick } = agenda.plan;
+  const coverage = agenda.requests.map((request) => measureCoverage(agenda, request, true));
+  const requests = agenda.requests.filter((request) => !agenda.findBlocker(request));
+  const skipped = requests.flatMap((request) =>
+    listRemarks(agenda, request, "skipped").map((reason) => `for ${request.route}: ${reason}`),
+  );
+  const unknown = unique(summaries.flatMap((summary) => summary.unknown));
+  if (coverage.every((counts) => counts.unknown.length === 0)) {
+    const hasRun = coverage.some(({ tried }) => tried > 0);
+    if (only !== undefined) {
+      if (!hasRun) unknown.push(skipped[0] ?? `there's no case ${only}. Run without --case for the current IDs.`);
+    } else if (!requests.some(({ batches }) => batches[0]!.listing?.baseline?.hasCalls))
+      unknown.push("no request called a database or another service, so no fault was injected.");
+    else if (isQuick && !hasRun) unknown.push("--quick only tries writes, and it found none to try. Run without it.");
+  }
+  const mayLackWorker = workers.length === 0 && coverage.some(({ tables }) => tables.join() === "redis:bull");
+  const debriefs = requests.flatMap((request) => request.debriefs);
+  const notes = [
+    ...(mayLackWorker ? ["A request only queued a job. If another process runs it, add --worker FILE."] : []),
+    ...summaries.flatMap((summary) => summary.notes),
+    ...requests
+      .flatMap((request) => agenda.listCases(request).flatMap(({ outcome }) => outcome?.obstacle ?? []))
+      .map((obstacle) => `Some requests only overlapped across instances, because ${obstacles[obstacle]}.`),
+    ...debriefs.flatMap((debrief) => debrief.notes),
+    ...formatList("Not compared", ignore),
+    ...formatList(
+      "Not compared, because they change with no request",
+      debriefs.flatMap((debrief) => debrief.backgroundTables),
+    ),
+    ...formatList(
+      "Masked, because they vary between clean runs",
+      debriefs.flatMap((debrief) => debrief.maskedPaths),
+    ),
+    ...skipped.map((reason) => `Skipped ${reason}`),
+  ];
+  return { findings: agenda.listFindings(), coverage, unknown, notes: unique(notes), ...(isQuick && { quick: true }) };
+}

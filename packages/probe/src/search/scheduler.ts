@@ -1,0 +1,148 @@
+// Hands the agenda's tasks to lanes.
+import { isDeepStrictEqual } from "node:util";
+import type { ProgressListener, Result } from "../types.ts";
+import { compareRanks } from "./agenda.ts";
+import type { Agenda, BatchTask, CaseTask, RequestEntry, Task } from "./agenda.ts";
+import type { Lane, Listing } from "./lane.ts";
+import { buildPartialResult, buildResult } from "./result.ts";
+
+/** A lane, and what it's ready for. */
+interface Seat {
+  readonly lane: Lane;
+  readonly listings: Map<BatchTask, Listing | undefined>;
+  request?: RequestEntry;
+  /** Whether it has done a task since it last left a request. */
+  hasWorked?: boolean;
+  isBusy?: boolean;
+}
+
+/** Lists the batches that a lane has to have listed before it takes a task. */
+function listPrerequisites(task: Task): BatchTask[] {
+  const first = task.request.batches[0]!;
+  return task === first ? [] : [...new Set([first, "batch" in task ? task.batch : first])];
+}
+
+/** A lane may only run a batch's cases if it came to the same list as the lane that numbered them. */
+function listDisagreements({ listings }: Seat): BatchTask[] {
+  const agrees = (one: Listing | undefined, other: Listing | undefined): boolean =>
+    isDeepStrictEqual(
+      [one?.cases, one?.baseline, one?.unknown.length],
+      [other?.cases, other?.baseline, other?.unknown.length],
+    );
+  return [...listings.keys()].filter((batch) => !agrees(listings.get(batch), batch.listing));
+}
+
+export class Scheduler {
+  readonly #agenda: Agenda;
+  readonly #onProgress: ProgressListener;
+  readonly #seats: Seat[] = [];
+  readonly #done = Promise.withResolvers<void>();
+  #isOver = false;
+  /** It settles once the lanes have done all the work, or one of them has failed. */
+  readonly result: Promise<Result>;
+
+  constructor(agenda: Agenda, onProgress: ProgressListener) {
+    this.#agenda = agenda;
+    this.#onProgress = onProgress;
+    this.result = this.#done.promise.then(async () =>
+      buildResult(agenda, await Promise.all(this.#seats.map(({ lane }) => lane.summarize()))),
+    );
+  }
+
+  /** A lane can join at any time. */
+  add(lane: Lane): void {
+    this.#seats.push({ lane, listings: new Map() });
+    this.#dispatch();
+  }
+
+  #dispatch(): void {
+    if (this.#isOver) return;
+    for (const seat of this.#seats) {
+      const work = seat.isBusy ? undefined : this.#findWork(seat);
+      if (work !== undefined) void this.#track(seat, work);
+    }
+    // A lane that's only getting ready to help isn't worth waiting for.
+    if (this.#seats.some(({ hasWorked }) => hasWorked) || this.#agenda.listReady().length > 0) return;
+    this.#isOver = true;
+    this.#done.resolve();
+  }
+
+  async #track(seat: Seat, work: Promise<void>): Promise<void> {
+    seat.isBusy = true;
+    try {
+      await work;
+      seat.isBusy = false;
+      this.#dispatch();
+    } catch (error) {
+      this.#isOver = true;
+      this.#done.reject(error);
+    }
+  }
+
+  #findWork(seat: Seat): Promise<void> | undefined {
+    const task = this.#choose(seat);
+    if (seat.hasWorked && task?.request !== seat.request) return this.#leave(seat);
+    seat.request = task?.request;
+    if (task === undefined) return undefined;
+    const missing = listPrerequisites(task).find((batch) => !seat.listings.has(batch));
+    if (missing !== undefined) return this.#list(seat, missing);
+    task.isStarted = true;
+    seat.hasWorked = true;
+    return "batch" in task ? this.#run(seat, task) : this.#list(seat, task);
+  }
+
+  /** Follows the agenda's order, except to avoid the restarts and clean runs that another request or batch needs. */
+  #choose(seat: Seat): Task | undefined {
+    const disagreements = listDisagreements(seat);
+    const ready = this.#agenda
+      .listReady()
+      .filter((task) => !listPrerequisites(task).some((batch) => disagreements.includes(batch)));
+    if (this.#seats.length === 1) return ready[0];
+    const backlogs = Map.groupBy(ready, ({ request }) => request);
+    const choices = ready.map((task) => {
+      const { request, isLikely } = task;
+      const isOwn = request === seat.request;
+      const others = this.#seats.filter((other) => other !== seat && other.request === request).length;
+      const isUrgent = isLikely && (isOwn || others === 0);
+      const backlog = others === 0 ? Number.MAX_SAFE_INTEGER : backlogs.get(request)!.length / others;
+      const missing = listPrerequisites(task).filter((batch) => !seat.listings.has(batch)).length;
+      return { task, rank: [Number(!isUrgent), Number(!isOwn), -backlog, missing] };
+    });
+    return choices.sort(compareRanks)[0]?.task;
+  }
+
+  async #list(seat: Seat, batch: BatchTask): Promise<void> {
+    const { request, index, name } = batch;
+    const isFirst = batch.listing === undefined;
+    if (isFirst) this.#report(`${request.route}: ${index === 0 ? "running without faults" : `preparing ${name}`}`);
+    const listing = await request.budget.spend((leftMs) =>
+      seat.lane.list({ request: request.index, batch: index, leftMs }),
+    );
+    seat.listings.set(batch, listing);
+    if (isFirst && listing !== undefined) this.#agenda.addListing(batch, listing);
+  }
+
+  async #run({ lane }: Seat, task: CaseTask): Promise<void> {
+    const { request, batch, position, id } = task;
+    // If a later case's finding counted, the order of completion would decide which case confirms it.
+    const order = { request: request.index, batch: batch.index, position, id, known: this.#agenda.listFindings(task) };
+    this.#reportCases(request);
+    task.outcome = await request.budget.spend((leftMs) => lane.run({ ...order, leftMs }));
+    this.#reportCases(request);
+  }
+
+  async #leave(seat: Seat): Promise<void> {
+    const request = seat.request!;
+    request.debriefs.push(await seat.lane.leave(request.index));
+    seat.hasWorked = false;
+  }
+
+  #reportCases(request: RequestEntry): void {
+    const cases = this.#agenda.listCases(request).filter((task) => this.#agenda.isPlanned(task));
+    this.#report(`${request.route}: case ${cases.filter(({ isStarted }) => isStarted).length} of ${cases.length}`);
+  }
+
+  #report(text: string): void {
+    this.#onProgress(text, buildPartialResult(this.#agenda));
+  }
+}

@@ -1,0 +1,45 @@
+// Learns what a request does without faults.
+import { writesTo } from "../calls.ts";
+import type { CleanRun } from "../checks/runs.ts";
+import { listTables } from "../data/effects.ts";
+import type { Step } from "../types.ts";
+import type { Subject } from "./case.ts";
+import { findCounters } from "./counters.ts";
+import { lazy } from "./lazy.ts";
+import type { References } from "./references.ts";
+import { record } from "./remarks.ts";
+import type { Remarks } from "./remarks.ts";
+
+export const listChangedTables = ({ normalizer }: References, once: CleanRun): string[] =>
+  listTables(normalizer.apply(once.effect));
+
+function checkEffect(step: Step, references: References, once: CleanRun, { unknown }: Remarks): void {
+  if (step.role === "write" && listChangedTables(references, once).length === 0)
+    unknown.push('it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it.');
+  const calls = references.listOwnCalls(once);
+  for (const table of references.backgroundTables) {
+    if (calls.some((call) => writesTo(call, table)))
+      unknown.push(
+        `it writes to ${table}, which also changes with no request. Disable that job, or add --ignore ${table}.COLUMN for each column it updates. Ignoring the whole table hides its bugs too.`,
+      );
+  }
+}
+
+/** Returns `undefined` if the request has no clean run to compare with. */
+export async function prepareSubject(
+  references: References,
+  step: Step,
+  remarks: Remarks,
+): Promise<Subject | undefined> {
+  const once = await references.begin(step).catch(record(remarks, ""));
+  if (once === undefined) return undefined;
+  checkEffect(step, references, once, remarks);
+  const runTwice = async () => references.repeat([step, step], await references.run([step, step]));
+  // A write to data that isn't compared, such as a one-time code with a short TTL, can still succeed twice.
+  const canRace =
+    listChangedTables(references, once).length > 0 ||
+    (step.role === "write" && references.listOwnCalls(once).some(({ isWrite }) => isWrite));
+  const twice = canRace ? await runTwice().catch(record(remarks, "races: ")) : undefined;
+  const baseline = { step, once, twice };
+  return { ...baseline, references, findCounters: lazy(() => findCounters(references, baseline)) };
+}
