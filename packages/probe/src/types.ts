@@ -58,7 +58,8 @@ export interface Plan {
 }
 
 /** The part of a plan that doesn't depend on how the service runs. */
-export type SearchPlan = Pick<Plan, "steps" | "ignore" | "only" | "isQuick" | "budgetMs" | "workers" | "schemaHint">;
+export type SearchPlan = Partial<Pick<Plan, "env">> &
+  Pick<Plan, "steps" | "ignore" | "only" | "isQuick" | "budgetMs" | "workers" | "schemaHint">;
 
 export type Check = "crash" | "race" | "hang" | "stuck" | "lost" | "duplicate" | "partial";
 
@@ -66,6 +67,23 @@ export type Check = "crash" | "race" | "hang" | "stuck" | "lost" | "duplicate" |
 export interface State {
   readonly label: string;
   readonly changes: readonly string[];
+  /** The response bodies that are errors or otherwise unusual. */
+  readonly bodies?: readonly string[];
+}
+
+/** The evidence from one overlap, and the way to repeat it. */
+export interface Replay {
+  /** The reads that missed `write`, in full, with the likeliest first. */
+  readonly reads: readonly string[];
+  readonly write?: string;
+  /** The place where the first request was held. It's missing if both started at once. */
+  readonly delay?: {
+    readonly position: "before" | "after" | "commit";
+    readonly call: string;
+    readonly seconds: number;
+  };
+  /** The lines of a Bash script. */
+  readonly commands: readonly string[];
 }
 
 export interface Cause {
@@ -74,6 +92,7 @@ export interface Cause {
   readonly error?: string;
   /** A hash of the route and the calls at fault, for grouping findings. */
   readonly site?: string;
+  readonly replay?: Replay;
 }
 
 export interface Finding {

@@ -7,6 +7,8 @@ import { blankQuoted, mayWrite, quoted, splitStatements, standardizeMysql } from
 interface SqlStatement {
   /** The statement without its comments. It's empty for a prepared statement whose SQL wasn't seen. */
   readonly sql: string;
+  /** The statement as it was sent, for display. In a MySQL query, the first statement has the whole text. */
+  readonly source: string;
   /** Its first word, in lowercase. */
   readonly verb: string;
   readonly isWrite: boolean;
@@ -51,6 +53,7 @@ function decodeStatement(text: string): SqlStatement {
   const verb = /\w+/.exec(code)?.[0].toLowerCase() ?? "";
   return {
     sql,
+    source: text,
     verb,
     isWrite: ["commit", "truncate", "replace"].includes(verb) || mayWrite(sql),
     locksRows: /\bfor\s+(no\s+key\s+)?update\b/i.test(code),
@@ -74,7 +77,10 @@ function decodePostgres(bytes: Buffer, prepared: PreparedStatements): DecodedCal
 /** Decodes the text of a MySQL query. An empty text stands for a prepared statement whose SQL wasn't seen. */
 export function decodeMysql(text: string): Extract<DecodedCall, { statements: unknown }> {
   const [first = "", ...others] = splitStatements(standardizeMysql(text));
-  const statements = [first, ...others].map(decodeStatement);
+  const statements = [first, ...others].map((sql, index) => ({
+    ...decodeStatement(sql),
+    source: index === 0 ? text : "",
+  }));
   return { kind: "mysql", statements, isWrite: statements.some(({ isWrite }) => isWrite) };
 }
 

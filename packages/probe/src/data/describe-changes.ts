@@ -91,7 +91,9 @@ function findDifferences(runs: readonly (readonly Change[])[]): Differences {
 }
 
 /** Describes runs side by side. A long list starts with the rows that differ, and leaves out unrelated ones. */
-export function describeRuns(runs: readonly (readonly [label: string, changes: readonly Change[]])[]): State[] {
+export function describeRuns(
+  runs: readonly (readonly [label: string, changes: readonly Change[], bodies?: string[]])[],
+): State[] {
   const all = runs.map(([, changes]) => changes);
   const differing = new Set(all.flatMap((changes) => differ(all[0]!, changes)));
   const identify = (change: Change): string => {
@@ -107,10 +109,10 @@ export function describeRuns(runs: readonly (readonly [label: string, changes: r
   ];
   const shown = isLong ? all.map(focus) : all;
   const differences = findDifferences(shown);
-  return runs.map(([label, changes], index) => {
+  return runs.map(([label, changes, bodies], index) => {
     const lines = describeChanges(shown[index]!, differences);
-    if (shown[index]!.length === changes.length) return { label, changes: lines };
-    if (shown[index]!.length === 0) return { label, changes: ["(only the changes that every run makes)"] };
-    return { label, changes: [...lines, "(and the changes that every run makes)"] };
+    if (shown[index]!.length === changes.length) return { label, bodies, changes: lines };
+    if (shown[index]!.length === 0) return { label, bodies, changes: ["(only the changes that every run makes)"] };
+    return { label, bodies, changes: [...lines, "(and the changes that every run makes)"] };
   });
 }

@@ -5,6 +5,8 @@ import { stripVTControlCharacters } from "node:util";
 import type { Check, Finding, Result } from "../types.ts";
 import { isNamedBy, listMatches } from "./accepted.ts";
 import { foldCovered, groupByCause } from "./causes.ts";
+import { chooseReproduction, formatReproduction } from "./replay.ts";
+import type { Reproduction } from "./replay.ts";
 
 const transactions = "physics/transactions-and-sagas";
 const timeouts = "robust/timeouts-retries-idempotency";
@@ -38,6 +40,7 @@ export interface ReportedFinding extends Omit<Finding, "needsReview"> {
   readonly fix: string;
   /** The ID for `fieldbook docs`. */
   readonly section: string;
+  readonly reproduction?: Reproduction;
   /** Other effects of the same cause. Each has to be accepted by its own key. */
   readonly related: readonly ReportedFinding[];
 }
@@ -67,7 +70,16 @@ function toReported([first, ...others]: readonly Finding[], isAccepted: boolean)
   const [fix, section] = advice[finding.check];
   const status = isAccepted ? "accepted" : needsReview ? "review" : "failed";
   const related = others.map((other) => toReported([other], isAccepted));
-  return { ...finding, status, fix: finding.fix ?? fix, section, related };
+  const causes = finding.causes.map(({ case: id, when, error }) => ({ case: id, when, error }));
+  return {
+    ...finding,
+    causes,
+    reproduction: chooseReproduction(finding.causes),
+    status,
+    fix: finding.fix ?? fix,
+    section,
+    related,
+  };
 }
 
 export function buildReport(result: Result, accepted: readonly string[], inferred: readonly string[]): Report {
@@ -98,9 +110,14 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
   return [
     `${check.toUpperCase()}  ${route} ${summary}${status === "review" ? " (for review)" : ""}`,
     ...describe("When", first!, true),
-    ...states.flatMap(({ label, changes }) => [`  ${label}:`, ...changes.map((line) => `    ${line}`)]),
+    ...states.flatMap(({ label, changes, bodies = [] }) => [
+      `  ${label}:`,
+      ...bodies.map((body) => `    Response: ${body}`),
+      ...changes.map((line) => `    ${line}`),
+    ]),
     ...shown.flatMap((cause) => describe("Also when", cause, cause.error !== first!.error)),
     ...(others.length > shown.length ? [`  And in ${pluralize(others.length - shown.length, "more case")}`] : []),
+    ...formatReproduction(finding.reproduction),
     `  Fix: ${fix}`,
     `  Read: fieldbook docs ${section}`,
     `  Key: ${key}`,

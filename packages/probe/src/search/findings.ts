@@ -1,9 +1,11 @@
 // Runs cases, confirms their alarms, and collects them into findings.
-import { createHash } from "node:crypto";
 import { NoVerdict } from "../backend.ts";
 import type { Attempt } from "../backend.ts";
 import { crash } from "../checks/alarm.ts";
 import type { Alarm, KeyParts } from "../checks/alarm.ts";
+import { explainRace, hashSite, noContext, redact } from "../replay/explain.ts";
+import { record } from "../replay/record.ts";
+import type { Recording } from "../replay/record.ts";
 import { listKeys, reviewSuffix } from "../report/keys.ts";
 import type { Cause, Finding, Step } from "../types.ts";
 import type { Case, Judge } from "./case.ts";
@@ -14,8 +16,25 @@ const formatFormerKey = ({ route }: Step, [check, detail]: KeyParts): string => 
 
 const identify = (key: string): string => (key.endsWith(reviewSuffix) ? key.slice(0, -reviewSuffix.length) : key);
 
-function hashSite({ step, faulted }: Case): string | undefined {
-  return faulted && createHash("sha256").update(`${step.route} ${faulted.label}`).digest("hex").slice(0, 12);
+function toFinding(step: Step, alarm: Alarm, cause: Cause, diagram: string): Finding {
+  const { check, detail, summary, states = [], needsReview = false, fix } = alarm;
+  const [key = "", ...aliases] = listKeys(step, alarm);
+  const formerKeys = [[check, detail] as const, ...(alarm.formerKeys ?? [])].map((parts) =>
+    formatFormerKey(step, parts),
+  );
+  return {
+    key,
+    aliases,
+    check,
+    route: step.route,
+    summary,
+    states,
+    diagram,
+    fix,
+    needsReview,
+    formerKeys,
+    causes: [cause],
+  };
 }
 
 async function judge({ hasTrap }: Case, attempt: Attempt<Judge>): Promise<Alarm[]> {
@@ -48,15 +67,17 @@ export class Findings {
   }
 
   /** A new finding, or a run without a verdict, only counts on a fresh service. */
-  async tryCase(references: Pick<References, "attempt" | "close">, id: string, item: Case): Promise<void> {
-    let attempt = await references.attempt(item.script, item.needsFreshStart);
+  async tryCase(references: Pick<References, "attempt" | "close" | "context">, id: string, item: Case): Promise<void> {
+    let recording: Recording = { before: [], after: [] };
+    const script: Case["script"] = (tools) => item.script(record(tools, (recording = { before: [], after: [] })));
+    let attempt = await references.attempt(script, item.needsFreshStart);
     let alarms = await judge(item, attempt).catch((error: unknown) => {
       if (error instanceof NoVerdict && attempt.isWarm) return undefined;
       throw error;
     });
     if (alarms === undefined || (attempt.isWarm && alarms.some((alarm) => this.#isNew(item.step, alarm)))) {
       const [[warmAlarm], error] = [alarms ?? [], attempt.crash ?? "The request got no response."];
-      attempt = await references.attempt(item.script, true);
+      attempt = await references.attempt(script, true);
       alarms = await judge(item, attempt);
       if ((warmAlarm?.check === "crash" || warmAlarm?.check === "hang") && alarms.length === 0)
         throw new NoVerdict(
@@ -64,8 +85,12 @@ export class Findings {
         );
     }
     if (alarms.some(({ check }) => check === "stuck" || check === "hang")) await references.close();
-    for (const alarm of alarms)
-      this.#add(item, { case: id, when: item.when, error: attempt.crash, site: hashSite(item) }, alarm, attempt);
+    const [{ step, when, faulted }, { context = noContext }] = [item, references];
+    for (const alarm of alarms) {
+      const evidence = faulted ? { site: hashSite(step, faulted) } : explainRace(alarm, recording, context);
+      const cause = { case: id, when, error: attempt.crash, ...evidence };
+      this.merge(redact(toFinding(step, alarm, cause, attempt.drawDiagram()), context));
+    }
   }
 
   /** Whether an alarm has a new key, or turns a finding for review into a failure. */
@@ -75,11 +100,15 @@ export class Findings {
     return known === undefined || (known.needsReview && !alarm.needsReview);
   }
 
-  #add({ step }: Case, cause: Cause, alarm: Alarm, attempt: Attempt<Judge>): void {
-    const { check, detail, summary, states = [], needsReview = false, fix } = alarm;
-    const [key = "", ...aliases] = listKeys(step, alarm);
-    const others = [[check, detail] as const, ...(alarm.formerKeys ?? [])].map((parts) => formatFormerKey(step, parts));
-    const described = { key, aliases, check, route: step.route, summary, states, diagram: attempt.drawDiagram(), fix };
-    this.merge({ ...described, needsReview, formerKeys: [...new Set(others)], causes: [cause] });
+  /** Adds a finding, or adds its causes to the one with the same key. A failure replaces a finding for review. */
+  merge(finding: Finding): void {
+    const known = this.#byKey.get(identify(finding.key));
+    const parts =
+      known === undefined ? [finding] : known.needsReview && !finding.needsReview ? [finding, known] : [known, finding];
+    this.#byKey.set(identify(finding.key), {
+      ...parts[0]!,
+      formerKeys: [...new Set(parts.flatMap(({ formerKeys }) => formerKeys))],
+      causes: parts.flatMap(({ causes }) => causes),
+    });
   }
 }

@@ -7,9 +7,11 @@ import { describeChanges } from "../data/describe-changes.ts";
 import { differ, listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import { Normalizer } from "../data/normalizer.ts";
+import type { Context } from "../replay/explain.ts";
 import { describeRejection, isDenied, isSuccess } from "../responses.ts";
 import type { SearchPlan, Response, Step } from "../types.ts";
 import { OutOfBudget } from "./budget.ts";
+import { createContext } from "./context.ts";
 import { lazy } from "./lazy.ts";
 import { keepRepeatedCalls } from "./repeated-calls.ts";
 
@@ -37,6 +39,8 @@ export class References {
   needsRestarts = false;
   /** Returns the time that's left for this request. */
   readBudgetMs = (): number => Infinity;
+  /** It's set by `begin`. */
+  context?: Context;
   readonly hasVirtualTime: boolean;
   readonly #backgroundCalls = new Set<string>();
   readonly #session: Session;
@@ -81,6 +85,7 @@ export class References {
   /** Runs the request on a fresh service, and then watches that service while it's idle. */
   async begin(step: Step, canStartOver = true): Promise<CleanRun> {
     const { normalizer } = this;
+    this.context = createContext(this.#plan, step, this.#backgroundCalls);
     let attempt = await this.#send([step], true);
     if (isDenied(readValue(attempt).responses[0]!)) {
       this.#expiring = step;

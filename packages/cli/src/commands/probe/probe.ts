@@ -2,16 +2,17 @@ import { whichTool } from "../../which-tool.ts";
 import * as probe from "@fieldbook/probe";
 import { inferProject, runProbe } from "@fieldbook/sim/probe";
 import type { Command } from "commander";
-import { existsSync } from "node:fs";
 import type { ExitStatus } from "../../command-line.ts";
 import { assertWritable, readTextFile, writeFile } from "../../files.ts";
 import { parseInteger } from "../../numbers.ts";
 import type { Terminal } from "../../terminal.ts";
 import { createProgressLine, UserError } from "../../terminal.ts";
+import { acceptedFile, acceptFindings, readAccepted } from "./accepted-file.ts";
+import type { AcceptedOptions } from "./accepted-file.ts";
 import { addRunOptions, readRunOptions, rejectRunOptions } from "./run-options.ts";
 import type { RunOptions } from "./run-options.ts";
 
-interface ProbeOptions extends RunOptions {
+interface ProbeOptions extends RunOptions, AcceptedOptions {
   readonly env?: string;
   readonly migrate?: string;
   readonly redis?: true;
@@ -20,12 +21,10 @@ interface ProbeOptions extends RunOptions {
   readonly ignore?: string[];
   readonly budget?: string;
   readonly case?: string;
-  readonly accepted?: string;
   readonly json?: true | string;
   readonly junit?: true | string;
 }
 
-const acceptedFile = "probe-accepted.txt";
 /** How often to print progress to a log, such as CI's. */
 const logIntervalMs = 30_000;
 const collect = (value: string, previous: readonly string[] = []): string[] => [...previous, value];
@@ -68,6 +67,7 @@ export function addProbe(program: Command, terminal: Terminal, exitStatus: ExitS
     )
     .option("--case <id>", "rerun one case, and print its sequence diagram")
     .option("--accepted <file>", `findings that don't fail the command (default: ${acceptedFile})`)
+    .option("--write-accepted", "add this run's findings to the accepted file, as a baseline")
     .option("--json [file]", "print the report as JSON, or write it to a .json file")
     .option("--junit [file]", "print JUnit XML, or write it to an .xml file")
     .addHelpText("after", help)
@@ -135,8 +135,7 @@ async function run(
       "Pass a file of requests, after the optional entry file: fieldbook probe server.js requests.http",
     );
   const steps = probe.parseRequests(readTextFile(requests), requests);
-  const acceptedPath = options.accepted ?? (existsSync(acceptedFile) ? acceptedFile : undefined);
-  const accepted = acceptedPath === undefined ? [] : probe.parseAccepted(readTextFile(acceptedPath), acceptedPath);
+  const accepted = readAccepted(options);
   const { inferred, start } = chooseBackend(files.at(-2), args, options, {
     steps,
     redis: options.redis === true,
@@ -157,7 +156,8 @@ async function run(
     terminal.err(`${text}\n`);
   };
   const result = await start(showProgress).finally(() => line.clear());
-  const report = probe.buildReport(result, accepted, inferred);
+  if (options.writeAccepted) terminal.err(acceptFindings(result, options));
+  const report = probe.buildReport(result, options.writeAccepted ? readAccepted(options) : accepted, inferred);
   const [json, junit] = [`${JSON.stringify(report, null, 2)}\n`, probe.formatJunit(report)];
   if (typeof options.json === "string") writeFile(options.json, json, true);
   if (typeof options.junit === "string") writeFile(options.junit, junit, true);

@@ -1,0 +1,50 @@
+import { pluralize } from "@fieldbook/kernel/internal";
+import { toPrintable } from "@fieldbook/kernel/printable";
+import { buildReport, parseAccepted } from "@fieldbook/probe";
+import type { Result } from "@fieldbook/probe";
+import { existsSync, realpathSync, statSync } from "node:fs";
+import { assertWritable, readFileBytes, readTextFile, writeFile } from "../../files.ts";
+
+export const acceptedFile = "probe-accepted.txt";
+
+export interface AcceptedOptions {
+  readonly accepted?: string;
+  readonly writeAccepted?: true;
+}
+
+export function readAccepted({ accepted, writeAccepted }: AcceptedOptions): string[] {
+  const path = accepted ?? acceptedFile;
+  if (writeAccepted) assertWritable(path, true);
+  const isOptional = accepted === undefined || writeAccepted === true;
+  return isOptional && !existsSync(path) ? [] : parseAccepted(readTextFile(path), path);
+}
+
+function append(path: string, lines: readonly string[]): void {
+  if (!existsSync(path)) return writeFile(path, `${lines.join("\n")}\n`, true);
+  const text = Buffer.from(readFileBytes(path)).toString();
+  const newline = text.includes("\r\n") ? "\r\n" : "\n";
+  const added = [...(/[^\n]$/.test(text) ? [""] : []), ...lines, ""].join(newline);
+  writeFile(realpathSync(path), text + added, true, statSync(path).mode);
+}
+
+/**
+ * Appends the keys that the file doesn't accept yet, and returns a message that lists them. It never removes a line,
+ * because this run may have left out the case that the line is for.
+ */
+export function acceptFindings(result: Result, options: AcceptedOptions): string {
+  const path = options.accepted ?? acceptedFile;
+  // The user may have edited the file during the run.
+  const keys = buildReport(result, readAccepted(options), [])
+    .findings.flatMap((finding) => (finding.status === "accepted" ? [] : [finding, ...finding.related]))
+    .map(({ key }) => key)
+    .sort();
+  if (keys.length > 0) append(path, keys);
+  else if (!existsSync(path)) append(path, ["# Findings that don't fail fieldbook probe, one key per line."]);
+  const isIncomplete = buildReport({ ...result, findings: [] }, [], []).verdict === "unknown";
+  return [
+    `Added ${pluralize(keys.length, "key")} to ${path}${keys.length > 0 ? ":" : "."}`,
+    ...keys.map((key) => `  ${toPrintable(key)}`),
+    ...(isIncomplete ? ["The run is incomplete, so a later one may have more findings."] : []),
+    "",
+  ].join("\n");
+}

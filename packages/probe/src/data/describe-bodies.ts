@@ -1,0 +1,19 @@
+import { isAcknowledged } from "../responses.ts";
+import type { Response } from "../types.ts";
+import { listLeaves } from "./effects.ts";
+
+/**
+ * Returns a response's body if it's an error, or has other fields than usual, since some errors come with a 200.
+ * An ordinary body is left out, because it may hold a token.
+ */
+export function listUnusualBody(response: Response, good: Response, again = good): string[] {
+  const [fields, usual, repeated] = [response, good, again].map(({ body }) => new Map(listLeaves(body ?? "")));
+  const isUsual =
+    isAcknowledged(response, good) &&
+    fields!.size === usual!.size &&
+    [...usual!].every(
+      ([path, value]) => fields!.has(path) && (repeated!.get(path) !== value || fields!.get(path) === value),
+    );
+  const { body = "" } = response;
+  return isUsual || body === "" ? [] : [typeof body === "string" ? body : JSON.stringify(body)];
+}

@@ -1,0 +1,100 @@
+// Adds a race's evidence to its cause, and removes the user's secrets from everything that a finding prints.
+import { createHash } from "node:crypto";
+import type { Call } from "../calls.ts";
+import type { Alarm } from "../checks/alarm.ts";
+import { listWrongColumns } from "../data/columns.ts";
+import { shorten } from "../data/describe-changes.ts";
+import { listTables } from "../data/effects.ts";
+import { hideSecrets } from "../requests/secrets.ts";
+import type { Secrets } from "../requests/secrets.ts";
+import type { Cause, Finding, Replay, Step } from "../types.ts";
+import { findConflict, findHeld, formatCall } from "./conflict.ts";
+import { formatCommands } from "./curl.ts";
+import type { RecordedOverlap, Recording } from "./record.ts";
+
+export interface Context {
+  /** The requests that built the case's starting state. */
+  readonly earlier: readonly Step[];
+  /** The values that the requests took from the user's environment. */
+  readonly secrets: Secrets;
+  /** The service's own settings, which its queries and error pages may repeat. */
+  readonly settings: Secrets;
+  readonly backgroundCalls: ReadonlySet<string>;
+}
+
+export const noContext: Context = { earlier: [], secrets: [], settings: [], backgroundCalls: new Set() };
+
+export const hashSite = ({ route }: Step, { label }: Call): string =>
+  createHash("sha256").update(`${route} ${label}`).digest("hex").slice(0, 12);
+
+/** Settings are only hidden whole, because part of one is often a table's or a host's name. */
+function hideAll(text: string, { secrets, settings }: Context): string {
+  let hidden = text;
+  for (const [placeholder, value] of settings) hidden = hidden.replaceAll(value, () => placeholder);
+  return hideSecrets(hidden, secrets);
+}
+
+const maxBodyLength = 600;
+
+export function redact(finding: Finding, context: Context): Finding {
+  const hide = (text: string): string => hideSecrets(text, context.secrets);
+  const showBody = (body: string): string => shorten(hideAll(body, context).replaceAll(/\s+/g, " "), maxBodyLength);
+  return {
+    ...finding,
+    summary: hide(finding.summary),
+    diagram: hide(finding.diagram),
+    states: finding.states.map(({ label, changes, bodies }) => ({
+      label,
+      changes: changes.map(hide),
+      bodies: bodies?.map(showBody),
+    })),
+    causes: finding.causes.map((cause) => ({
+      ...cause,
+      when: hide(cause.when),
+      error: cause.error && hide(cause.error),
+    })),
+  };
+}
+
+function describeDelay(overlap: RecordedOverlap, show: (call: Call) => string): Replay["delay"] {
+  const { trap, calls } = overlap;
+  if (trap === undefined || !("call" in trap)) return undefined;
+  const position = trap.action === "hold-commit" ? "commit" : trap.action === "hold-reply" ? "after" : "before";
+  return { position, seconds: trap.action === "stall" ? 40 : 2, call: show(calls[findHeld(overlap)] ?? trap.call) };
+}
+
+export function explainRace(alarm: Alarm, recording: Recording, context: Context): Pick<Cause, "site" | "replay"> {
+  if (recording.overlap === undefined) return {};
+  const { first, rival, trap, calls } = recording.overlap;
+  const own = new Set(
+    [...rival.alone.calls.slice(0, rival.alone.foregroundCalls), calls[findHeld(recording.overlap)]].map(
+      (call) => call?.label,
+    ),
+  );
+  const overlap = {
+    ...recording.overlap,
+    calls: calls.filter(({ label }) => own.has(label) || !context.backgroundCalls.has(label)),
+  };
+  const { changes = [], compared } = alarm;
+  const tables = listTables(changes);
+  const columns = tables.flatMap((table) =>
+    compared ? listWrongColumns(compared, table).filter((it) => it !== table) : [],
+  );
+  const conflict = alarm.check === "race" ? findConflict(overlap, tables, columns) : undefined;
+  const show = (call: Call): string => hideAll(formatCall(call), context);
+  const delay = describeDelay(overlap, show);
+  const commands = formatCommands(
+    {
+      before: [...context.earlier, ...recording.before],
+      pair: [first, rival.target],
+      after: recording.after,
+      headStartSeconds: trap === undefined ? 0 : trap.action === "stall" ? 35 : 1,
+      retries: rival.retries,
+    },
+    context.secrets,
+  );
+  return {
+    site: conflict && `race ${hashSite(first, conflict.reads[0] ?? conflict.write)}`,
+    replay: { reads: conflict?.reads.map(show) ?? [], write: conflict && show(conflict.write), delay, commands },
+  };
+}

@@ -1,0 +1,28 @@
+import type { Context } from "../replay/explain.ts";
+import type { SendOptions } from "../requests/request.ts";
+import type { SearchPlan, Step } from "../types.ts";
+import { changeValue } from "./changed-copies.ts";
+
+/** A shorter setting, such as "production," is likelier to be a word in a query than a secret. */
+const minSettingLength = 12;
+
+/** Collects the facts that a finding needs about the request that's being probed. */
+export function createContext(
+  { steps, env = {} }: Pick<SearchPlan, "steps" | "env">,
+  step: Step,
+  backgroundCalls: ReadonlySet<string>,
+): Context {
+  const given = [...new Map(steps.flatMap(({ secrets = [] }: Step & SendOptions) => secrets))];
+  // A changed copy of a request would give away all but one character of a secret.
+  const changed = given
+    .filter(([, value]) => value.length >= 4)
+    .map(([placeholder, value]) => [placeholder.replace("}}", "_OTHER}}"), changeValue(value)] as const);
+  return {
+    earlier: steps.slice(0, steps.indexOf(step)),
+    secrets: [...given, ...changed],
+    settings: Object.entries(env).flatMap(([name, value]) =>
+      value.length >= minSettingLength ? [[`$${name}`, value] as const] : [],
+    ),
+    backgroundCalls,
+  };
+}
