@@ -105,7 +105,7 @@ export const german: UiText = {
     drag: "Ziehen Sie zuerst den Balken auf Ihre Schätzung.",
     prediction: "Ihre Schätzung",
     rightChoice: (choice) => `Die Antwort: ${choice}`,
-    rightRange: (low, high) => `Der Wert liegt zwischen ${low} und ${high}.`,
+    rightRange: (low, high) => `Alles von ${low} bis ${high} zählt als richtig.`,
     failedRuns: "fehlgeschlagene Läufe",
     count: (count, runs) => `${count} von ${runs}`,
     simulated: "In der Simulation gemessen",
