@@ -39,6 +39,24 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
     });
   });
 
+  it("takes a tap on the bar's handle as a prediction of zero", async () => {
+    await site.visit(`${chapter}#practice`, {}, async (page) => {
+      const question = page.locator(".question").nth(1);
+      await question.getByLabel("Your prediction").dispatchEvent("click");
+      await question.getByRole("button", { name: "Check" }).click();
+      expect(await question.getAttribute("data-verdict")).toBe("wrong");
+    });
+  });
+
+  it("keeps a choice that's still unchecked when other progress arrives", async () => {
+    await site.visit(`${chapter}#practice`, {}, async (page) => {
+      const choice = page.locator(".question").first().getByLabel("Nearly all");
+      await choice.check();
+      await page.evaluate('dispatchEvent(new StorageEvent("storage"))');
+      expect(await choice.isChecked()).toBe(true);
+    });
+  });
+
   it("runs the answer's numbers in place, once it's open", async () => {
     await site.visit("/secure/how-a-breach-spreads/#practice", {}, async (page) => {
       const question = page.locator(".question").nth(1);

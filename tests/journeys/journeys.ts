@@ -154,6 +154,19 @@ async function solvePuzzle(page: Page): Promise<string> {
   return "shipped two kettles, replayed the moves against the fix, and found the result on two pages";
 }
 
+async function answerQuestions(page: Page): Promise<string> {
+  await page.open("/physics/partial-failure/#practice");
+  await page.click(".question-options label", "Nearly all");
+  await page.click(".question button", "Check");
+  await page.read('.question[data-verdict="right"] .question-results[data-state="done"]', /100%/);
+  await page.click(".predict-track input", "", 0.7);
+  await page.click(".question button", "Check");
+  await page.read('.question[data-verdict="wrong"] .question-results[data-state="done"]', /10%/);
+  await page.open("/course/failure/");
+  await page.read("main", /1 of 2 predictions right/);
+  return "answered with a choice and a bar, ran both, and found the score at the end of the unit";
+}
+
 export const journeys: Readonly<Record<string, Journey>> = {
   scene: playScene,
   claim: runClaim,
@@ -164,5 +177,6 @@ export const journeys: Readonly<Record<string, Journey>> = {
   lab: stepThroughLab,
   stage: rescueService,
   puzzle: solvePuzzle,
+  question: answerQuestions,
   layout: checkLayout,
 };
