@@ -49,6 +49,8 @@ export interface Contender {
   readonly alone: CleanRun;
   /** Whether it's sent again if it's rejected during the hold. It needs virtual time. */
   readonly retries?: boolean;
+  /** Whether to hold the first request for as long as this one would take, without sending it. */
+  readonly isAbsent?: boolean;
 }
 
 export interface Overlapped {

@@ -25,6 +25,7 @@ export { endsMail, openMailSession, smtpHost, smtpPorts } from "./outside/smtp.t
 export { isTelemetry } from "./outside/telemetry.ts";
 export { formatJunit } from "./report/junit.ts";
 export { buildReport, formatText, parseAccepted } from "./report/report.ts";
+export { addUnreadDeclarations } from "./report/settle.ts";
 export { createExpander, parseDotenv } from "./requests/dotenv.ts";
 export { parseRequests } from "./requests/requests-file.ts";
 export { splitCommands } from "./requests/shell-words.ts";

@@ -1,4 +1,5 @@
 import { isErrorBody } from "@fieldbook/harness/traffic";
+import { selectText } from "./requests/references.ts";
 import type { SentResponse } from "./requests/wire.ts";
 import type { Response, Step } from "./types.ts";
 
@@ -55,6 +56,18 @@ export function isAcknowledged(response: Response, good: Response): boolean {
   if (!isSuccess(response) || (isErrorBody(response.body) && !isErrorBody(good.body))) return false;
   if (hasFailureCode(response, good)) return false;
   return readFlags(response) === readFlags(good) && readTarget(response) === readTarget(good);
+}
+
+/** Reads `Retry-After`, which is in seconds or a date. Without a valid one, it's 0. */
+export function readRetryAfterMs({ headers }: Response, nowMs = Date.now()): number {
+  const text = String(headers?.["retry-after"]);
+  return Math.max(0, Number.isFinite(Number(text)) ? Number(text) * 1000 : Date.parse(text) - nowMs) || 0;
+}
+
+/** Returns the value at a path such as `$.number`, if both responses have the same one. */
+export function readSharedValue(responses: readonly Response[], path: string): string | undefined {
+  const [one, other] = responses.map((response) => selectText(response, `body.${path}`));
+  return one === other ? one : undefined;
 }
 
 const tail = (log: string): string =>

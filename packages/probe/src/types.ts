@@ -13,6 +13,18 @@ export interface Step {
   readonly role: "setup" | "read" | "write";
   /** Whether the user declared that sending it again must change nothing. */
   readonly isIdempotent?: boolean;
+  /** Whether the user declared that only one of two copies may succeed. */
+  readonly isOnce?: boolean;
+  /** Whether its findings for review fail. */
+  readonly isStrict?: boolean;
+  /** Paths in the response body, such as `$.number`, whose values two requests must never share. */
+  readonly unique?: readonly string[];
+  /** The hosts and tables whose writes a fault may lose. */
+  readonly bestEffort?: readonly string[];
+  /** The file and line where it starts. */
+  readonly location?: string;
+  /** A warning for each nearby comment that resembles a declaration, but isn't one. */
+  readonly unread?: readonly string[];
   /** The method and path, without IDs or the query. */
   readonly route: string;
   /** Its names in a finding's key, with the preferred one first. A changed copy keeps them. */
@@ -109,6 +121,12 @@ export interface Finding {
   readonly formerKeys: readonly string[];
   /** Advice that fits better than its check's usual fix. */
   readonly fix?: string;
+  /** The declarations that settle it, and the file and line of the request that they go above. */
+  readonly toFail?: string;
+  readonly toPass?: string;
+  readonly location?: string;
+  /** Whether it fails even if it's for review. */
+  readonly isStrict?: boolean;
   /** From the first cause, as is the diagram. */
   readonly states: readonly State[];
   readonly diagram: string;

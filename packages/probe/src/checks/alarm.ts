@@ -25,6 +25,11 @@ export interface Alarm {
   readonly needsReview?: boolean;
   readonly formerKeys?: readonly KeyParts[];
   readonly fix?: string;
+  /** The declarations that would settle it. */
+  readonly toFail?: string;
+  readonly toPass?: string;
+  /** The run that showed that an overlap's alarm needs no rival. */
+  readonly solo?: { readonly step: Step; readonly when: string; readonly diagram: string };
 }
 
 export const nameTables = (changes: readonly Change[]): string => `(${listTables(changes).join(", ")})`;
@@ -48,6 +53,11 @@ export const inheritKeys = (alarms: readonly Alarm[], others: readonly Alarm[]):
 
 export const crash: Alarm = { check: "crash", summary: "kills the process", detail: "" };
 export const hang: Alarm = { check: "hang", summary: `gets no response within ${hangMs / 1000} s`, detail: "" };
+export const drained: Alarm = {
+  check: "stuck",
+  summary: "stops responding after the fault is repeated",
+  detail: "(no recovery)",
+};
 export const leak: Alarm = {
   check: "stuck",
   summary: "leaves a transaction or an advisory lock open",

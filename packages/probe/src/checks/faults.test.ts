@@ -1,29 +1,28 @@
 import { describe, expect, it } from "vitest";
 import type { Effect, Row } from "../data/effects.ts";
-import { listTotals } from "./bookkeeping.ts";
 import { checkFault, checkIdempotent } from "./faults.ts";
-import { add, both, createNormalizer, createRun, createStep, summarize, update } from "./runs.fixture.ts";
-import type { FaultRun } from "./runs.ts";
+import { add, both, createNormalizer, createQuery, createRun, createStep, summarize, update } from "./runs.fixture.ts";
+import type { Baseline, FaultRun } from "./runs.ts";
 import { weigh } from "./weigh.ts";
 
-interface Options extends Partial<FaultRun> {
+interface Options extends Partial<FaultRun>, Partial<Pick<Baseline, "step" | "polls">> {
   readonly twice?: Effect;
   /** The status of a second request without faults. */
   readonly secondStatus?: number;
-  readonly counters?: string[];
 }
 
 const step = createStep("POST /a", { body: '{"item":"tea"}' });
 
 /** Judges a request that made the changes in `effect` instead of those in `expected`. */
-function judge(expected: Effect, effect: Effect, { twice, secondStatus = 200, counters = [], ...rest }: Options = {}) {
-  const baseline = { step, once: createRun(expected, 200), twice: twice && createRun(twice, 200, secondStatus) };
+function judge(expected: Effect, effect: Effect, { twice, secondStatus = 200, polls, ...rest }: Options = {}) {
+  const baseline = {
+    step: rest.step ?? step,
+    polls,
+    once: createRun(expected, 200),
+    twice: twice && createRun(twice, 200, secondStatus),
+  };
   const run = { response: { status: 200 }, effect, held: 0, wasResent: false, ...rest };
-  const columns = new Set(counters);
-  return weigh((view, given) => checkFault(createNormalizer([], { wallets: ["owner"] }), baseline, run, view, given), {
-    ofService: columns,
-    ofAnyone: columns,
-  });
+  return weigh((view, given) => checkFault(createNormalizer([], { wallets: ["owner"] }), baseline, run, view, given));
 }
 
 /** A request that got a 500, and whose retry left `effect`. */
@@ -56,14 +55,29 @@ describe("a request that succeeds", () => {
     if (count === 3) expect(alarms[0]!.formerKeys).toContainEqual(["lost", "(totals)"]);
   });
 
+  const job = (fields: Row[1]) => add(["jobs", { attempts: 1, cents: 5, error: null, state: "done", ...fields }]);
+  const polls = [createQuery("select * from jobs")];
+
+  it.each<[Row[1], Options, string[]]>([
+    [{ attempts: 2 }, {}, ["review"]],
+    [{ attempts: 2 }, { wasReplayed: true }, ["failed"]],
+    [{ attempts: 3, error: "503" }, { polls }, []],
+    [{ attempts: 2 }, { polls: [createQuery("select * from others")] }, ["review"]],
+    [{ attempts: 0 }, { polls }, ["failed"]],
+    [{ cents: 10 }, { polls }, ["failed"]],
+    [{ attempts: 2, state: "failed" }, { polls }, ["failed"]],
+  ])("only lets a job's row record its attempts: %j, row %#", (fields, options, statuses) => {
+    const alarms = judge(job({}), job(fields), { wasResent: true, ...options });
+    expect(summarize(alarms)).toEqual(statuses.map((status) => `${status} duplicate (jobs)`));
+  });
+
   it.each([
-    [{ attempts: 2 }, [], "failed duplicate (jobs)"],
-    [{ attempts: 2 }, ["jobs.attempts"], "review duplicate (jobs)"],
-    [{ attempts: 0 }, ["jobs.attempts"], "failed duplicate (jobs)"],
-    [{ attempts: 2, state: "failed" }, ["jobs.attempts"], "failed duplicate (jobs)"],
-  ])("only allows a higher value in a column that was seen to count attempts: %j %j", (fields, counters, key) => {
-    const job = (changed: Row[1]) => add(["jobs", { attempts: 1, state: "done", ...changed }]);
-    expect(summarize(judge(job({}), job(fields), { wasResent: true, counters }))).toEqual([key]);
+    [[], "failed"],
+    [[charge], "review"],
+  ])("fails a total that's raised twice, unless it could count calls: %j", (calls, status) => {
+    const raise = (to: number) => both(add(...calls), balance(1, 0, to));
+    const alarms = judge(raise(1), raise(2), { wasResent: true, polls: [createQuery("select * from accounts")] });
+    expect(summarize(alarms)).toEqual([`${status} duplicate (accounts)`]);
   });
 
   it.each([{ status: "error" }, { errors: ["try again"] }])("isn't acknowledged by a 200 with %j", (body) => {
@@ -163,11 +177,18 @@ describe("a request that fails halfway", () => {
       ["failed partial (entries)"],
     ],
     [
-      "a second ledger entry",
+      "a second entry, whatever amount it holds",
       both(add(deposit), balance(2, 0, 100)),
       add(deposit),
       retried(both(add(deposit, deposit), balance(2, 0, 100))),
-      ["failed partial (entries)"],
+      ["review partial (entries)"],
+    ],
+    [
+      "a count of both requests",
+      both(balance(1, 0, 1), add(order)),
+      balance(1, 0, 1),
+      retried(both(balance(1, 0, 2), add(order))),
+      ["review partial (accounts)"],
     ],
     ["a clean failure with an error log", add(order), add(error), retried(add(error, order)), []],
     [
@@ -201,11 +222,11 @@ describe("a request that fails halfway", () => {
   });
 
   it.each([
-    [{}, "failed duplicate (entries)"],
-    [{ cents: 500 }, "review partial (entries)"],
-  ])("takes an error path's row for a refund if only its table has the amount: %j", (fields, key) => {
-    const expected = add(["entries", { kind: "a", cents: 500 }], ["orders", fields]);
-    const actual = both(expected, add(["entries", { kind: "b", cents: 500 }]));
+    [-500, "failed duplicate (entries)"],
+    [500, "review partial (entries)"],
+  ])("takes an error path's row for a refund if it cancels an amount: %i", (cents, key) => {
+    const expected = add(["entries", { kind: "a", cents: 500 }], order);
+    const actual = both(expected, add(["entries", { kind: "b", cents }]));
     expect(summarize(judge(expected, actual, retried(actual)))).toEqual([key]);
   });
 
@@ -273,7 +294,20 @@ it("shows a difference among many rows, in a null field, or at the end of a long
   ]);
 });
 
-it("tells a running total from a job's attempts", () => {
-  const job = update("jobs", { count: 0, state: "new" }, { count: 1, state: "done" });
-  expect(listTotals(createNormalizer().apply(both(job, balance(1, 0, 1))))).toEqual(["accounts.cents"]);
+describe("a best-effort host", () => {
+  const declared = { step: { ...step, bestEffort: ["pay.example"] } };
+
+  it.each<[string, Effect, string[]]>([
+    ["may lose its call", add(order), []],
+    ["doesn't excuse another table", add(), ["failed lost (orders)"]],
+    ["may not get a call twice", add(order, charge, charge), ["failed duplicate (pay.example)"]],
+    ["may not get the wrong call", add(order, ["pay.example", { call: "POST /b" }]), ["failed lost (pay.example)"]],
+  ])("%s", (_name, effect, keys) => {
+    expect(summarize(judge(add(order, charge), effect, declared))).toEqual(keys);
+  });
+
+  it("is only offered if nothing else is lost", () => {
+    const offers = [add(order), add()].map((effect) => judge(add(order, charge), effect)[0]!.toPass);
+    expect(offers).toEqual(["# @best-effort pay.example", undefined]);
+  });
 });

@@ -1,18 +1,21 @@
 // The checks for a run with a fault. Each is a pure function that compares it with the clean runs.
 import { NoVerdict } from "../backend.ts";
+import { readsFrom } from "../calls.ts";
 import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listRows, listTables, readChange, subtract, tableOf } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { smtpHost } from "../outside/smtp.ts";
 import { isAcknowledged, isDenied, isServerError } from "../responses.ts";
-import type { Response } from "../types.ts";
-import { hang, leak, nameTables, raise } from "./alarm.ts";
+import type { Response, Step } from "../types.ts";
+import { drained, hang, leak, nameTables, raise } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
-import { forgive, isCompensation, isData, isNeeded, isReversal, overshoots } from "./bookkeeping.ts";
+import { isData, isNeeded, isReversal, overshoots } from "./bookkeeping.ts";
+import { forgive, listAllowed } from "./counts.ts";
+import type { Recount } from "./counts.ts";
 import { findMissingTtl } from "./expiry.ts";
 import type { Baseline, FaultRun } from "./runs.ts";
-import type { Counters } from "./weigh.ts";
+import type { Leeway } from "./weigh.ts";
 
 /** A run, in the terms that the checks share. */
 interface Facts {
@@ -26,7 +29,7 @@ interface Facts {
   /** Whether a second copy of an expected change is known to be harmful. */
   isData(change: Change): boolean;
   isOutside(table: string): boolean;
-  isCompensation(change: Change): boolean;
+  isRead(table: string): boolean;
   isNeeded(change: Change): boolean;
   /** Whether the client's retry got the rejection that a duplicate of a finished request gets. */
   readonly isCalledDuplicate: boolean;
@@ -56,7 +59,9 @@ function isHarmful(change: Change, facts: Facts): boolean {
   if (expected.includes(change)) return facts.isData(change);
   const [, table, { call }] = readChange(change);
   const isNewEndpoint = facts.isOutside(table) && !listRows(expected, "+", table).some((row) => row["call"] === call);
-  return isNewEndpoint || isReversal(change, expected) || facts.isCompensation(change);
+  return (
+    isNewEndpoint || isReversal(change, expected) || (listRows(expected, "+", table).length > 0 && facts.isRead(table))
+  );
 }
 
 /** The service's own retry or error handling repeated a side effect. */
@@ -83,7 +88,9 @@ function findLost(facts: Facts): Alarm | undefined {
     const lost = subtract(facts.missing, listOvershot(facts));
     if (lost.length === 0 || isReapplied(facts)) return undefined;
     const formerKeys: KeyParts[] = [["lost", nameTables(facts.missing)]];
-    return { ...raise("lost", "succeeds, but its work isn't done", lost), formerKeys };
+    const isOnlyCalls = facts.extra.length === 0 && listTables(lost).every((table) => facts.isOutside(table));
+    const toPass = isOnlyCalls ? `# @best-effort ${listTables(lost).join(" ")}` : undefined;
+    return { ...raise("lost", "succeeds, but its work isn't done", lost), formerKeys, toPass };
   }
   const lost = retry?.isOk && actual.length === 0 ? subtract(expected, retry.changes) : [];
   return lost.length > 0 ? raise("lost", "succeeds on a retry, but its work isn't done", lost) : undefined;
@@ -162,6 +169,13 @@ function findPartial(facts: Facts): Alarm | undefined {
   return { ...alarm, needsReview: !isCertain, formerKeys, fix };
 }
 
+/** Fills in the missing writes that the user declared best effort. A wrong or repeated one still counts. */
+function addBestEffort({ bestEffort = [] }: Step, expected: Change[], actual: Change[], isOk: boolean): Change[] {
+  if (bestEffort.length === 0 || (!isOk && actual.length === 0)) return actual;
+  const excused = subtract([...new Set(bestEffort)], listTables(subtract(actual, expected)));
+  return [...actual, ...subtract(expected, actual).filter((change) => excused.includes(tableOf(change)))];
+}
+
 /** @throws NoVerdict if the retry never reached the code under test. */
 function assertRetried({ retry }: FaultRun): void {
   if (retry?.response.status === 429)
@@ -177,16 +191,24 @@ export function checkFault(
   baseline: Baseline,
   run: FaultRun,
   view: View,
-  counters: Counters,
+  leeway: Leeway,
 ): Alarm[] {
   const { response, retry, wasResent } = run;
   if (response.status === "hung") return [hang];
   assertRetried(run);
-  const { once } = baseline;
+  const { step, once, polls } = baseline;
   const isOk = (given: Response): boolean => isAcknowledged(given, once.responses[0]!);
   const expected = normalizer.apply(once.effect, view);
-  const actual = forgive(expected, normalizer.apply(run.effect, view), counters.ofService);
-  const retried = retry && forgive(expected, normalizer.apply(retry.effect, view), counters.ofAnyone);
+  const isOutside = (table: string): boolean => normalizer.hints.outsideHosts.has(table);
+  // With no outside call, a total or a replayed increment has no attempts to count.
+  const isIncrement = ({ isTotal }: Recount) => (isTotal || run.wasReplayed) && !listTables(expected).some(isOutside);
+  const read = (given: Pick<FaultRun, "effect" | "response">): Change[] => {
+    const changes = addBestEffort(step, expected, normalizer.apply(given.effect, view), isOk(given.response));
+    const recounts = listAllowed(expected, changes, leeway, polls);
+    return forgive(changes, given === retry ? recounts : recounts.filter((row) => !isIncrement(row)));
+  };
+  const actual = read(run);
+  const retried = retry && read(retry);
   const dataTables = new Map<string, boolean>();
   const isRejected = retry !== undefined && !isOk(retry.response) && !isServerError(retry.response);
   const duplicate = baseline.twice?.responses[1];
@@ -202,7 +224,7 @@ export function checkFault(
       if (!dataTables.has(tableOf(change))) dataTables.set(tableOf(change), isData(change, baseline, normalizer));
       return dataTables.get(tableOf(change))!;
     },
-    isCompensation: (change) => isCompensation(change, baseline, expected),
+    isRead: (table) => once.calls.some((call) => readsFrom(call, table)),
     isNeeded: (change) => isNeeded(change, baseline, normalizer),
     isCalledDuplicate: isRejected && retry.response.status === duplicate?.status,
     isNewlyRejected:
@@ -211,12 +233,7 @@ export function checkFault(
       !isDenied(retry.response) &&
       duplicate !== undefined &&
       isOk(duplicate),
-    isOutside: (table) => normalizer.hints.outsideHosts.has(table),
-  };
-  const drained: Alarm = {
-    check: "stuck",
-    summary: "stops responding after the fault is repeated",
-    detail: "(no recovery)",
+    isOutside,
   };
   const alarms = [
     findDuplicate(facts) ?? findPartial(facts),

@@ -22,7 +22,7 @@ const count = (value: number) => update("counters", { value: 0 }, { value });
 const ok = (body: unknown) => ({ status: 200, body });
 
 it.each([
-  [[200, 200], ["failed (responses)"]],
+  [[200, 200], ["review (responses)"]],
   [[409, 200], []],
   [[200, 503], []],
   [[200, 500], ["failed (responses)"]],
@@ -33,7 +33,7 @@ it.each([
 
 it("reads a rejection inside a 200", () => {
   const twice = createRun(seat, ok({ ok: true }), ok({ ok: false }));
-  expect(judgeCopy(seat, twice, createRun(seat, ok({ ok: true }), ok({ ok: true })))).toEqual(["failed (responses)"]);
+  expect(judgeCopy(seat, twice, createRun(seat, ok({ ok: true }), ok({ ok: true })))).toEqual(["review (responses)"]);
 });
 
 it.each([
@@ -55,9 +55,11 @@ it("doesn't blame the rival for a timeout, and lists a serialization failure for
 });
 
 it.each([
-  ["DELETE /a", {}, 404, ["review (responses)"]],
+  ["DELETE /a", {}, 404, []],
+  ["DELETE /a", { isOnce: true }, 404, ["failed (responses)"]],
   ["POST /a", {}, 401, ["review (responses)"]],
-  ["POST /a", { body: "code=1" }, 401, ["failed (responses)"]],
+  ["POST /a", { body: "code=1" }, 401, ["review (responses)"]],
+  ["POST /a", { isOnce: true }, 401, ["failed (responses)"]],
   ["POST /a", { isIdempotent: true }, 404, []],
 ])("judges two removals that both succeed: %s %j", (route, rest, status, keys) => {
   const removal: Effect = { added: [], removed: [["codes", { code: 1 }]] };
@@ -67,9 +69,9 @@ it.each([
 
 it.each([
   ["two numbers, swapped", [1, 2], [2, 1], []],
-  ["one number", [1, 2], [2, 2], ["failed (responses)"]],
-  ["one invoice number", ["A-1", "A-2"], ["A-1", "A-1"], ["failed (responses)"]],
-  ["first place", [true, false], [true, true], ["failed (responses)"]],
+  ["one number", [1, 2], [2, 2], ["review (responses)"]],
+  ["one invoice number", ["A-1", "A-2"], ["A-1", "A-1"], ["review (responses)"]],
+  ["first place", [true, false], [true, true], ["review (responses)"]],
   ["a total that includes the other's write", [100, 200], [200, 200], ["review (responses)"]],
   ["a list that includes the other's write", [[1], [2]], [[2], [2]], ["review (responses)"]],
   ["a value from no order", [1, 2], [1, 7], ["review (responses)"]],
@@ -109,13 +111,13 @@ it("lists a rejected request's log entry for review", () => {
 });
 
 it.each([
-  ["POST /a", { id: 7 }, "failed"],
-  ["POST /a/7/b", { id: 7 }, "review"],
-  ["POST /a", { id: 7, title: "Hello" }, "review"],
-])("lets a record's count be read back, but not a sequence's number: %s %j", (route, fields, status) => {
-  const raise = (value: number) => update("counters", { ...fields, value: 0 }, { value });
-  const run = (...values: number[]) => createRun(raise(2), ...values.map((value) => ok({ value })));
-  expect(judgeCopy(raise(1), run(1, 2), run(2, 2), createStep(route))).toEqual([`${status} (responses)`]);
+  ["$.value", [2, 2], ["failed (responses)"]],
+  ["$.value", [2, 1], []],
+  ["$.shop", [2, 1], []],
+])("checks a unique %s, even if it varies between clean runs: %j", (path, values, keys) => {
+  const run = (...given: number[]) => createRun(count(2), ...given.map((value) => ok({ value, shop: 7 })));
+  const step = createStep("POST /a", { unique: [path] });
+  expect(judgeCopy(count(1), { ...run(1, 2), varied: run(8, 9) }, run(...values), step)).toEqual(keys);
 });
 
 it("finds a generated value that the other request overwrote", () => {

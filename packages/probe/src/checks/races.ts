@@ -1,18 +1,17 @@
 // The checks for two overlapping requests: their responses and data have to match the same serial order.
 import { describeRuns, shorten } from "../data/describe-changes.ts";
-import { differ, listLeaves, listRows, listTables } from "../data/effects.ts";
-import type { Change, Effect } from "../data/effects.ts";
+import { differ, listLeaves, listTables } from "../data/effects.ts";
+import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { time } from "../data/times.ts";
-import { listReferences } from "../requests/references.ts";
-import { listValues } from "../requests/values.ts";
-import { isAcknowledged, isDenied, isServerError } from "../responses.ts";
+import { selectText } from "../requests/references.ts";
+import { isAcknowledged, isServerError, readSharedValue } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
-import { forgive } from "./bookkeeping.ts";
-import type { CleanRun, Run } from "./runs.ts";
-import type { Counters } from "./weigh.ts";
+import { forgive, listAllowed } from "./counts.ts";
+import type { Baseline, CleanRun, Run } from "./runs.ts";
+import type { Leeway } from "./weigh.ts";
 
 export interface Race {
   readonly pair: readonly [Step, Step];
@@ -26,7 +25,7 @@ export interface Race {
   readonly lead?: Run;
 }
 
-export interface Overlap extends Run {
+export interface Overlap extends Run, Pick<Baseline, "polls"> {
   /** Whether a call was late enough to trigger the service's own retries, which the fault checks cover. */
   readonly isStalled?: boolean;
   /** Whether the held request gave up while it was held, so that its error isn't the rival's doing. */
@@ -42,11 +41,11 @@ interface Facts {
   readonly orders: readonly CleanRun[];
   /** Whether the data is what's left if each rejected request has no effect. */
   readonly isCleanRejection: boolean;
-  listOks(run: Run): boolean[];
+  readonly listOks: (run: Run) => boolean[];
   read(run: Run): Change[];
 }
 
-type Problem = Pick<Alarm, "needsReview" | "fix" | "topic"> & { readonly says: string };
+type Problem = Pick<Alarm, "needsReview" | "fix" | "topic" | "toFail"> & { readonly says: string };
 
 /** The SQLSTATEs with which a database rejects one of two requests: a serialization failure, or a lock or statement timeout. */
 const databaseRejections = new Set(["40001", "55P03", "57014"]);
@@ -78,12 +77,20 @@ function findWrongWinners(facts: Facts): Problem | undefined {
     return { says: "a rejected request changes the data", topic: "rejected", needsReview };
   }
   const losers = race.pair.filter((_step, index) => orders.some((order) => !facts.listOks(order)[index]));
-  if (losers.every(({ isIdempotent }) => isIdempotent)) return undefined;
-  // Two deletes, or two sign-outs, can both report success without harm.
-  const onlyRemoves = listTables(changes).every((table) => listRows(changes, "+", table).length === 0);
-  const isSignOut = onlyRemoves && race.pair[0].body === "" && orders.some(({ responses }) => responses.some(isDenied));
-  const needsReview = isSignOut || race.pair.every(({ method }) => method === "DELETE");
-  return { says: "both succeed, although only one can in series", topic: "both-succeed", needsReview };
+  const isOnce = race.pair.some((step) => step.isOnce);
+  if (!isOnce && losers.every(({ isIdempotent }) => isIdempotent)) return undefined;
+  // If they asked for the same thing, both have it.
+  const areAlike = race.lead === undefined && differ(facts.read(race.alone[0]), facts.read(race.alone[1])).length === 0;
+  // HTTP defines DELETE as idempotent.
+  const areDeletes = race.pair.every(({ method }) => method === "DELETE");
+  if (!isOnce && areAlike && areDeletes) return undefined;
+  const needsReview = !isOnce && (areAlike || areDeletes);
+  return {
+    says: "both succeed, although only one can in series",
+    topic: "both-succeed",
+    needsReview,
+    toFail: "# @once",
+  };
 }
 
 /** A request got a server error that it doesn't get in series. */
@@ -105,38 +112,14 @@ const readFields = ({ status, body }: Response): Map<string, unknown> =>
   new Map([["status", status], ...listLeaves(body, "body")]);
 
 /** Returns the response's fields that don't vary between clean runs. */
-function readStableFields({ responses, varied }: CleanRun, index: number): Map<string, unknown> {
+export function readStableFields({ responses, varied }: CleanRun, index: number): Map<string, unknown> {
   const [fields, again] = [responses, varied?.responses ?? responses].map((list) => readFields(list[index]!));
   return new Map([...fields!].filter(([path, value]) => again!.get(path) === value));
 }
 
-/**
- * Whether two values are consecutive numbers from a sequence in the data, as ticket or invoice numbers are. A count of
- * something, such as a post's likes, may be read back with the other request's increment.
- */
-function isIssuedNumber(values: readonly unknown[], { added, removed }: Effect, step: Step): boolean {
-  const [first, second] = values.map((value) => Number(/(?<!\d)\d+$/.exec(String(value))?.[0]));
-  const updated = new Set(removed.map(([table]) => table));
-  // A sequence holds either the last number or the next one.
-  const holdsNumber = (row: unknown) =>
-    listLeaves(row).some(([, leaf]) => [second, second! + 1].includes(Number(leaf)));
-  const row = added.find(([table, fields]) => updated.has(table) && holdsNumber(fields))?.[1];
-  if (second! - first! !== 1 || row === undefined) return false;
-  const isFormatted = /^[a-z#][\w/-]*$|^0\d/i.test(String(values[1]));
-  // A count belongs to a record that has other fields, that the request selects, or that it adds rows for.
-  const inputs = new Set(
-    listValues(step)
-      .slice(1)
-      .map(({ text }) => text),
-  );
-  const words = listLeaves(row).flatMap(([, leaf]) => String(leaf).split(":"));
-  const isSelected = listReferences([step.path, step.body]).length > 0 || words.some((word) => inputs.has(word));
-  return isFormatted || (listLeaves(row).length <= 2 && added.length === 1 && !isSelected);
-}
-
-/** In series, both copies get the same generated value, such as an API key. Here, one got a value that was overwritten. */
-function findOverwrittenValue({ race, run }: Facts): Problem | undefined {
-  if (race.kind !== "copy") return undefined;
+/** A copy got a generated value, such as an API key, that stays stored in series. Here, the other overwrote it. */
+function findOverwrittenValue({ race, run, listOks }: Facts): Problem | undefined {
+  if (race.kind !== "copy" || listOks(run).includes(false)) return undefined;
   const [order] = race.orders;
   const [first, second] = order.responses.map(readFields);
   const stable = readStableFields(order, 0);
@@ -145,7 +128,7 @@ function findOverwrittenValue({ race, run }: Facts): Problem | undefined {
   for (const [path, value] of first!) {
     const isGenerated =
       typeof value === "string" && !stable.has(path) && value.search(time) < 0 && !/^\d{10,13}$/.test(value);
-    if (!isGenerated || second!.get(path) !== value || !isStored(value, order)) continue;
+    if (!isGenerated || (listOks(order)[1] && second!.get(path) !== value) || !isStored(value, order)) continue;
     const given = run.responses.map((response) => readFields(response).get(path));
     if (given.some((item) => typeof item === "string" && !isStored(item, run)))
       return { says: `one gets a value for ${path.replace("body.", "")} that isn't stored`, topic: path };
@@ -153,32 +136,39 @@ function findOverwrittenValue({ race, run }: Facts): Problem | undefined {
   return undefined;
 }
 
+const describeSharedValue = (path: string, text: string): Problem => ({
+  says: `both get ${path.replace("body.", "")}=${shorten(text, 40)}`,
+  topic: path,
+  fix: "Respond with the result of the write itself, for example with RETURNING.",
+});
+
 /** Two copies of a request got the same value, where they get different ones in series. */
 function findSharedValue({ race, run }: Facts): Problem | undefined {
   if (race.kind !== "copy" || race.pair[0].isIdempotent) return undefined;
   const [order] = race.orders;
   const [first, second] = [0, 1].map((index) => readStableFields(order, index));
   const [one, other] = run.responses.map(readFields);
-  // A response with a list is a view of the data, which may include the other request's write.
-  const isView = [...one!.keys()].some((path) => path.includes("["));
-  const problems = [...one!].flatMap(([path, value]): Problem[] => {
+  for (const [path, value] of one!) {
     const serial = [first!.get(path), second!.get(path)];
-    if (serial.includes(undefined) || serial[0] === serial[1] || other!.get(path) !== value) return [];
-    // In words or flags, each was told that it came first.
-    const areBothFirst = value === serial[0] && (typeof value === "boolean" || /^\D{1,40}$/.test(String(value)));
-    const isWrong =
-      !isView && path !== "status" && (areBothFirst || isIssuedNumber(serial, order.effect, race.pair[0]));
-    const says = `both get ${path.replace("body.", "")}=${shorten(JSON.stringify(value), 40)}`;
-    return [
-      {
-        says,
-        topic: path,
-        needsReview: !isWrong,
-        fix: "Respond with the result of the write itself, for example with RETURNING.",
-      },
-    ];
-  });
-  return problems.find(({ needsReview }) => !needsReview) ?? problems[0];
+    if (serial.includes(undefined) || serial[0] === serial[1] || other!.get(path) !== value) continue;
+    const canDeclare = /^body(\.[\w-]+|\[\d+\])*$/.test(path) && selectText(run.responses[0], path) !== undefined;
+    const toFail = canDeclare ? `# @unique ${path.replace("body", () => "$")}` : undefined;
+    return { ...describeSharedValue(path, JSON.stringify(value)), needsReview: !race.pair[0].isOnce, toFail };
+  }
+  return undefined;
+}
+
+/** Two requests got the same value for a `# @unique` path, where they don't in series. */
+function findRepeatedUnique({ race, run, listOks }: Facts): Problem | undefined {
+  const [one, other] = race.pair;
+  const paths = [...(one.unique ?? []), ...(other.unique ?? [])];
+  for (const path of paths) {
+    const read = (given: Run) => (listOks(given).includes(false) ? undefined : readSharedValue(given.responses, path));
+    const applies = one.route === other.route || race.pair.every(({ unique }) => unique?.includes(path));
+    if (applies && read(run) !== undefined && race.orders.every((order) => read(order) === undefined))
+      return describeSharedValue(path.replace("$", "body"), read(run)!);
+  }
+  return undefined;
 }
 
 /** A response has a value that it never has in series. */
@@ -197,12 +187,14 @@ function findUnseenValue({ race, run }: Facts): Problem | undefined {
 }
 
 function findResponseProblem(facts: Facts): Problem | undefined {
-  if (facts.run.isStalled) return undefined;
+  if (facts.run.isStalled) return findRepeatedUnique(facts);
   const haveAllSucceeded = [facts.run, ...facts.race.orders].every((run) => !facts.listOks(run).includes(false));
   const checks = [
     findWrongWinners,
     findServerError,
-    ...(haveAllSucceeded ? [findSharedValue, findOverwrittenValue, findUnseenValue] : []),
+    findRepeatedUnique,
+    findOverwrittenValue,
+    ...(haveAllSucceeded ? [findSharedValue, findUnseenValue] : []),
   ];
   const problems = checks.flatMap((check) => check(facts) ?? []);
   return problems.find(({ needsReview }) => !needsReview) ?? problems[0];
@@ -234,7 +226,7 @@ function describeRace({ pair, kind }: Race, detail: string, says?: string): Alar
 }
 
 /** Runs every check for an overlap, in one view of the data. */
-export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view: View, counters: Counters): Alarm[] {
+export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view: View, leeway: Leeway): Alarm[] {
   if (run.responses.some(({ status }) => status === "hung")) return [hang];
   const { alone, orders } = race;
   const listOks = ({ responses }: Run): boolean[] =>
@@ -243,7 +235,10 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   const changes = read(run);
   const compare = (expected: readonly Change[]): Change[] =>
     run.isStalled
-      ? differ([...new Set(expected)], [...new Set(forgive(expected, changes, counters.ofService))])
+      ? differ(
+          [...new Set(expected)],
+          [...new Set(forgive(changes, listAllowed(expected, changes, leeway, run.polls)))],
+        )
       : differ(expected, changes);
   // A request may be rejected because of the other one, as long as it then has no effect.
   const oks = listOks(run);
@@ -270,7 +265,16 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   const needsReview = problem ? problem.needsReview : isMixedRedelivery(facts);
   const compared = [allowed[differences.indexOf(closest!)]!, changes] as const;
   return [
-    { ...alarm, states, compared, topic: problem?.topic, changes: closest!, needsReview, fix: problem?.fix },
+    {
+      ...alarm,
+      states,
+      compared,
+      topic: problem?.topic,
+      changes: closest!,
+      needsReview,
+      fix: problem?.fix,
+      toFail: problem?.toFail,
+    },
     ...leaks,
   ];
 }

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Effect, Row } from "../data/effects.ts";
-import { listRaisedColumns } from "./bookkeeping.ts";
 import { checkFault } from "./faults.ts";
 import { checkRace, flip } from "./races.ts";
 import type { Race } from "./races.ts";
@@ -49,23 +48,19 @@ function judge(
     added: added.map(toRow),
     removed: removed.map(toRow),
   }));
-  const [wasResent, doesVary, hasCounters] = flags;
+  const [wasResent, doesVary, wasReplayed] = flags;
   const normalizer = createNormalizer([], Object.fromEntries(tables.map((table) => [table, [columns[0]!]])));
   const once = { ...createRun(clean!, 200), varied: createRun(doesVary ? varied! : clean!, 200) };
   normalizer.learn(once.effect, once.varied.effect);
   const twice = createRun(second!, 200, statuses[2]);
-  const raised = new Set(hasCounters ? listRaisedColumns(normalizer.apply(clean!), normalizer.apply(faulty!), 1) : []);
   const retry =
     statuses[0] === 200 ? undefined : { response: { status: statuses[1] }, effect: retried!, hasCredentials: false };
-  const run = { response: { status: statuses[0] }, effect: faulty!, held: 0, wasResent, retry };
+  const run = { response: { status: statuses[0] }, effect: faulty!, held: 0, wasResent, wasReplayed, retry };
   const step = createStep(`POST ${route}`);
   const race: Race = { kind: "copy", pair: [step, step], alone: [once, once], orders: [twice, flip(twice)] };
   const overlap = createRun(wasResent ? faulty! : second!, statuses[0], statuses[1]);
   return [
-    ...weigh((...rest) => checkFault(normalizer, { step, once, twice }, run, ...rest), {
-      ofService: raised,
-      ofAnyone: raised,
-    }),
+    ...weigh((...rest) => checkFault(normalizer, { step, once, twice }, run, ...rest)),
     ...weigh((...rest) => checkRace(normalizer, race, overlap, ...rest)),
   ].map(({ check, needsReview }) => `${needsReview ? "review" : "failed"} ${check}`);
 }

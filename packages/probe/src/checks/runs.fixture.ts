@@ -1,4 +1,7 @@
 // Builds runs by hand, for testing the checks without a service.
+import { decodeCall } from "@fieldbook/harness/traffic";
+import { CallLog } from "../calls.ts";
+import type { Call } from "../calls.ts";
 import type { Effect, Row } from "../data/effects.ts";
 import { Normalizer } from "../data/normalizer.ts";
 import type { Response, Step } from "../types.ts";
@@ -26,6 +29,12 @@ export const createRun = (effect: Effect, ...responses: (number | Response)[]): 
   foregroundCalls: 0,
   held: 0,
 });
+
+export function createQuery(text: string): Call {
+  const message = Buffer.from(`Q    ${text}\0`);
+  message.writeInt32BE(message.length - 1, 1);
+  return new CallLog().add("a", { to: "db", text, commits: 0, decoded: decodeCall("postgres", message, new Map())! });
+}
 
 export const createStep = (route: string, rest: Partial<Step> = {}): Step => {
   const [method = "", path = ""] = route.split(" ");

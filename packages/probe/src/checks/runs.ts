@@ -28,6 +28,8 @@ export interface Baseline {
   readonly once: CleanRun;
   /** The request followed by a copy of itself. */
   readonly twice: CleanRun | undefined;
+  /** The calls that the service makes with no request. */
+  readonly polls?: readonly Call[];
 }
 
 export interface FaultRun {
@@ -36,6 +38,10 @@ export interface FaultRun {
   readonly held: number;
   /** Whether the service sent the faulted call more often than it does without a fault. */
   readonly wasResent: boolean;
+  /** Whether the faulted write took effect, and the service sent it again before it responded. */
+  readonly wasReplayed?: boolean;
+  /** The same run at first, if its work only finished after a long wait. */
+  readonly early?: FaultRun;
   /** Whether a request hung after the fault was repeated. */
   readonly isDrained?: boolean;
   /** One more request, if the fault left a Redis key without its TTL. Its effect includes the earlier ones. */

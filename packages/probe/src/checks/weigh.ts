@@ -3,38 +3,29 @@ import type { View } from "../data/normalizer.ts";
 import { inheritKeys } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 
-/** The columns, as `table.column`, that were seen to count failed attempts. */
-export interface Counters {
-  /** Those that count the service's own attempts. */
-  readonly ofService: ReadonlySet<string>;
-  /** Those that count the service's attempts or the client's. */
-  readonly ofAnyone: ReadonlySet<string>;
-}
-
-export const noCounters: Counters = { ofService: new Set(), ofAnyone: new Set() };
+/** The counts that may be too high: none, those known to record a job's attempts, or all that might record attempts. */
+export type Leeway = "none" | "jobs" | "counts";
 
 /**
- * Returns the alarms in the data. Those that depend on an attempt counter or a Redis key that expires are for review,
- * because a counter looks just like a repeated increment, and a cache just like data.
+ * Returns the alarms in the data. Those that depend on a count or on a Redis key that expires are for review.
  *
  * @param isExpiringData Whether an alarm about keys that expire has evidence that they aren't a cache.
  */
 export function weigh(
-  check: (view: View, counters: Counters) => Alarm[],
-  counters: Counters = noCounters,
+  check: (view: View, leeway: Leeway) => Alarm[],
   isExpiringData: (alarm: Alarm) => boolean = () => false,
 ): Alarm[] {
-  const strict = check("data", noCounters);
-  const certain = counters.ofAnyone.size === 0 ? strict : check("data", counters);
-  const former = strict.length === 0 ? [] : [...strict, ...check("released", noCounters)];
+  const exact = check("data", "none");
+  const certain = exact.length === 0 ? [] : check("data", "counts");
+  const former = exact.length === 0 ? [] : [...exact, ...check("released", "none")];
   if (certain.some(({ needsReview }) => !needsReview)) return inheritKeys(certain, former);
-  const expiring = check("with-expiring", counters);
+  const expiring = check("with-expiring", "counts");
   if (expiring.some(isExpiringData)) return inheritKeys(expiring, former);
   if (certain.length > 0) return inheritKeys(certain, former);
-  const flags = [...counters.ofAnyone].map((column) => `--ignore ${column}`).join(" ");
+  const counted = exact.length === 0 ? [] : check("data", "jobs");
   const [doubtful, fix] =
-    strict.length > 0
-      ? [strict, `If the difference only records failed attempts, add ${flags}. Otherwise, make the retry idempotent.`]
-      : [expiring, "If these Redis keys are only a cache, pass their name, such as redis:cache, to --ignore."];
+    counted.length > 0
+      ? [counted, "Unless the difference only records attempts, make the retry idempotent."]
+      : [expiring, "Unless these Redis keys may be wrong until they expire, keep them in step with the database."];
   return inheritKeys(doubtful, former).map((alarm) => ({ ...alarm, needsReview: true, fix }));
 }

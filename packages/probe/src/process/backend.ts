@@ -11,7 +11,7 @@ import type { Sandbox } from "./sandbox.ts";
 import { ProcessSession } from "./session.ts";
 import { survey } from "./survey.ts";
 
-function summarize({ sandbox, stubs, lateMs }: Rig): ReturnType<Backend["summarize"]> {
+function summarize({ sandbox, stubs, lateMs, hangMs }: Rig): ReturnType<Backend["summarize"]> {
   const [{ notes, unknown }, { stubbed }] = [sandbox.summarize(), stubs.services];
   return {
     unknown,
@@ -19,6 +19,7 @@ function summarize({ sandbox, stubs, lateMs }: Rig): ReturnType<Backend["summari
       ...notes,
       ...(stubbed.size > 0 ? [`Stubbed with 200 {}: ${[...stubbed].join(", ")}`] : []),
       "Not tried: slow replies, outages, a rival that retries during an overlap, and faults in queries that only a new process or connection sends",
+      `Waited ${lateMs / 1000} s of idle time for missing work, and up to ${(2 * hangMs) / 1000} s for a Retry-After. To outlast a longer lease, sweeper, or TTL, shorten it or raise --settle.`,
       `Not seen: work that starts after ${lateMs / 1000} s of idle time, or on a timer after an error response`,
     ],
   };

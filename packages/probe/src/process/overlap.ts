@@ -124,6 +124,11 @@ export async function overtake(stage: Stage, first: Target, rival: Contender, sn
   );
   if (snare.link === undefined) throw new NoVerdict("the call didn't happen again, so it got no fault.");
   await clock.untilStill();
+  if (rival.isAbsent) {
+    await rig.settle(stage.quietMs + (rival.alone.durationMs ?? 0));
+    snare.released.resolve();
+    return { calls, hasTimedOut: false, responses: [await held.done] };
+  }
   const [second, outcome] = await runRival(stage, first, rival, snare.link);
   // If the held request gave up and rolled back, the data would look serial.
   if (held.response && !isSuccess(held.response)) wire.reportTimeout();

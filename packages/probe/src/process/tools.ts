@@ -122,8 +122,8 @@ export class ProcessTools implements Tools {
   /** Each dead connection in a pool may fail one request, and a circuit breaker may stay open for a minute. */
   async *backOff(retryAfterMs: number): AsyncIterable<void> {
     const { rig, isWarm } = this.#setting;
-    // A rejection after a kill is only listed for review, so it isn't worth a long wait.
-    let leftMs = isWarm || this.#wasKilled ? rig.settleMs / 2 : 2 * rig.hangMs;
+    // A rejection after a kill is only listed for review, so it isn't worth a long wait unless it asks for one.
+    let leftMs = isWarm || (this.#wasKilled && retryAfterMs === 0) ? rig.settleMs / 2 : 2 * rig.hangMs;
     for (let delayMs = Math.max(briefMs, retryAfterMs); leftMs > 0; delayMs *= 2) {
       const waitMs = Math.min(delayMs, leftMs);
       leftMs -= waitMs;

@@ -9,7 +9,7 @@ function wasPartOf(part: Finding, whole: Finding): boolean {
   const isInside = narrow.items.every((table) => table === "responses" || wide.items.includes(table));
   return (
     key === other ||
-    (part.check === "race" && narrow.head === wide.head && isInside && (part.needsReview || !whole.needsReview))
+    (key.startsWith("race ") && narrow.head === wide.head && isInside && (part.needsReview || !whole.needsReview))
   );
 }
 

@@ -7,7 +7,10 @@ const countColumns = ({ key }: Finding): number => parseKey(key).items.filter((i
 
 /** Puts the widest finding first. The order of the cases plays no part. */
 const compare = (a: Finding, b: Finding): number =>
-  Number(a.needsReview) - Number(b.needsReview) || countColumns(b) - countColumns(a) || (a.key < b.key ? -1 : 1);
+  Number(a.needsReview) - Number(b.needsReview) ||
+  Number(b.isStrict ?? false) - Number(a.isStrict ?? false) ||
+  countColumns(b) - countColumns(a) ||
+  (a.key < b.key ? -1 : 1);
 
 function group(findings: readonly Finding[], belongs: (first: Finding, other: Finding) => boolean): Finding[][] {
   const groups: Finding[][] = [];

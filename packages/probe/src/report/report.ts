@@ -7,6 +7,7 @@ import { isNamedBy, listMatches } from "./accepted.ts";
 import { foldCovered, groupByCause } from "./causes.ts";
 import { chooseReproduction, formatReproduction } from "./replay.ts";
 import type { Reproduction } from "./replay.ts";
+import { formatOffers } from "./settle.ts";
 
 const transactions = "physics/transactions-and-sagas";
 const timeouts = "robust/timeouts-retries-idempotency";
@@ -68,7 +69,7 @@ export function parseAccepted(text: string, file: string): string[] {
 function toReported([first, ...others]: readonly Finding[], isAccepted: boolean): ReportedFinding {
   const { needsReview, ...finding } = first!;
   const [fix, section] = advice[finding.check];
-  const status = isAccepted ? "accepted" : needsReview ? "review" : "failed";
+  const status = isAccepted ? "accepted" : needsReview && !finding.isStrict ? "review" : "failed";
   const related = others.map((other) => toReported([other], isAccepted));
   const causes = finding.causes.map(({ case: id, when, error }) => ({ case: id, when, error }));
   return {
@@ -121,10 +122,12 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
     `  Fix: ${fix}`,
     `  Read: fieldbook docs ${section}`,
     `  Key: ${key}`,
+    ...formatOffers(finding).map((line) => `  ${line}`),
     ...finding.related.flatMap((other) => [
       `  From the same call: ${other.route} ${other.summary} (--case ${other.causes[0]!.case})`,
       ...(other.fix === fix ? [] : [`    Fix: ${other.fix}`]),
       `    Key: ${other.key}`,
+      ...formatOffers(other).map((line) => `    ${line}`),
     ]),
     withDiagram ? `\n${diagram}` : `  Diagram: add --case ${first!.case}`,
   ].join("\n");

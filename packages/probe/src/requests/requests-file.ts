@@ -3,6 +3,7 @@ import { UserError } from "@fieldbook/kernel";
 import { toVerbatim } from "./bytes.ts";
 import { curlStart, takeCommand } from "./curl-lines.ts";
 import { parseCurl } from "./curl.ts";
+import { listMisplaced, readDeclarations } from "./declarations.ts";
 import { parseHttp } from "./http-request.ts";
 import { listLabels } from "./labels.ts";
 import { responseReference } from "./references.ts";
@@ -109,6 +110,9 @@ function readSteps(text: string, file: string, nowMs: number | undefined): (Step
   const scope = new Scope(lines, file, nowMs);
   const tags = new Map<string, string>();
   const steps: (Step & SendOptions)[] = [];
+  const slice = (from: number, to?: number) =>
+    lines.slice(from, to).map((line, offset) => ({ text: line, where: scope.locate(from + offset) }));
+  let previousEnd = 0;
   for (let index = 0; index < lines.length;) {
     const [line, where] = [lines[index]!, scope.locate(index)];
     if (line.trim() === "" || isComment(line) || definition.test(line)) {
@@ -117,12 +121,17 @@ function readSteps(text: string, file: string, nowMs: number | undefined): (Step
       continue;
     }
     const [request, end] = (curlStart.test(line) ? takeCurl : takeHttp)(lines, index, scope);
-    const step = toStep(moveCredentials(request), tags, where);
+    const split = tags.has("setup") ? previousEnd : index;
+    const declarations = readDeclarations(slice(previousEnd, split), slice(split, end));
+    const step = { ...toStep(moveCredentials(request), tags, where), ...declarations, location: where };
     const secrets = scope.finishRequest(step);
     steps.push(secrets.length > 0 ? { ...step, secrets } : step);
     tags.clear();
-    index = end;
+    index = previousEnd = end;
   }
+  const trailing = listMisplaced(slice(previousEnd));
+  const last = trailing.length > 0 ? steps.pop() : undefined;
+  if (last) steps.push({ ...last, unread: [...(last.unread ?? []), ...trailing] });
   if (steps.some(({ role }) => role !== "setup")) return steps;
   throw new UserError(`${file} has no request to probe. Add one without "# @setup", such as "POST /orders".`);
 }

@@ -1,7 +1,6 @@
 import type { Script, Trap } from "../backend.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import type { Baseline } from "../checks/runs.ts";
-import type { Counters } from "../checks/weigh.ts";
 import { shorten } from "../data/describe-changes.ts";
 import type { Call } from "../calls.ts";
 import type { Step } from "../types.ts";
@@ -39,8 +38,6 @@ export interface Case {
 /** The request that's being probed. */
 export interface Subject extends Baseline {
   readonly references: References;
-  /** Finds the columns that count failed attempts. It runs more cases the first time. */
-  findCounters(): Promise<Counters>;
 }
 
 export const quote = ({ text }: Call): string => `"${shorten(text, 72)}"`;

@@ -5,44 +5,17 @@ import { isDurable, isHttp } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { hang, leak } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
-import { listRaisedColumns } from "../checks/bookkeeping.ts";
-import { checkFault, checkIdempotent } from "../checks/faults.ts";
+import { checkIdempotent } from "../checks/faults.ts";
 import type { FaultRun } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
-import type { Counters } from "../checks/weigh.ts";
-import { differ, listTables, subtract } from "../data/effects.ts";
-import type { Effect, Row } from "../data/effects.ts";
-import type { View } from "../data/normalizer.ts";
+import { differ, listTables } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
+import { listDeclaredCases } from "./declared-cases.ts";
+import { judgeFault, overlook } from "./judge-fault.ts";
 import { lazy } from "./lazy.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { runFault } from "./run-fault.ts";
-
-async function findAlarms(subject: Subject, run: FaultRun): Promise<Alarm[]> {
-  const { references, once } = subject;
-  const { normalizer } = references;
-  const check = (view: View, counters: Counters): Alarm[] => checkFault(normalizer, subject, run, view, counters);
-  const alarms = weigh(check);
-  const mayBeCounter = ({ effect }: { effect: Effect }): boolean =>
-    listRaisedColumns(normalizer.apply(once.effect), normalizer.apply(effect), Infinity).length > 0;
-  if (alarms.length === 0 || !(mayBeCounter(run) || (run.retry && mayBeCounter(run.retry)))) return alarms;
-  if (alarms.some(({ check: name }) => name === "stuck" || name === "hang")) await references.close();
-  return weigh(check, await subject.findCounters());
-}
-
-/** In real time, a queue's next attempt may be minutes away, so work that's still stored somewhere isn't known to be lost. */
-async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm[]> {
-  const { normalizer, hasVirtualTime, hasBackgroundWork } = subject.references;
-  const alarms = await findAlarms(subject, run);
-  if (hasVirtualTime || !hasBackgroundWork) return alarms;
-  const stored = listTables(
-    subtract(normalizer.apply((run.retry ?? run).effect), normalizer.apply(subject.once.effect)),
-  );
-  if (stored.length === 0) return alarms;
-  const fix = `If a job in ${stored.join(", ")} finishes the work later, shorten its retry delay or raise --settle to see that.`;
-  return alarms.map((alarm) => (alarm.check === "lost" ? { ...alarm, needsReview: true, fix } : alarm));
-}
 
 function createCase(subject: Subject, when: string, trap: Trap, drains = false): Case {
   return {
@@ -88,15 +61,6 @@ async function listRestartTables({ references, step, once }: Subject): Promise<s
   if (!isAcknowledged(control.responses[0]!, once.responses[0]!))
     throw new NoVerdict(`it gets ${control.responses[0]!.status} after any restart, so it relies on memory.`);
   return listTables(differ(references.normalizer.apply(once.effect), references.normalizer.apply(control.effect)));
-}
-
-/** Replaces the changes to some tables with the expected ones. */
-function overlook(effect: Effect, expected: Effect, tables: readonly string[]): Effect {
-  const merge = (side: "added" | "removed"): Row[] => [
-    ...effect[side].filter(([table]) => !tables.includes(table)),
-    ...expected[side].filter(([table]) => tables.includes(table)),
-  ];
-  return { ...effect, added: merge("added"), removed: merge("removed") };
 }
 
 /** Kills the service between each write that took effect and the next write. */
@@ -176,5 +140,6 @@ export function listFaultCases(subject: Subject): Case[] {
       calls.filter((call) => foreground.has(call)),
     ),
     ...listRedeliveryCases(subject),
+    ...listDeclaredCases(subject),
   ];
 }

@@ -7,6 +7,7 @@ import { explainRace, hashSite, noContext, redact } from "../replay/explain.ts";
 import { record } from "../replay/record.ts";
 import type { Recording } from "../replay/record.ts";
 import { listKeys, reviewSuffix } from "../report/keys.ts";
+import { listOffers } from "../report/settle.ts";
 import type { Cause, Finding, Step } from "../types.ts";
 import type { Case, Judge } from "./case.ts";
 import { readValue } from "./references.ts";
@@ -16,12 +17,12 @@ const formatFormerKey = ({ route }: Step, [check, detail]: KeyParts): string => 
 
 const identify = (key: string): string => (key.endsWith(reviewSuffix) ? key.slice(0, -reviewSuffix.length) : key);
 
-function toFinding(step: Step, alarm: Alarm, cause: Cause, diagram: string): Finding {
-  const { check, detail, summary, states = [], needsReview = false, fix } = alarm;
+function toFinding(owner: Step, alarm: Alarm, cause: Cause, diagram: string): Finding {
+  const { check, detail, summary, states = [], needsReview = false, fix, solo } = alarm;
+  const step = solo?.step ?? owner;
   const [key = "", ...aliases] = listKeys(step, alarm);
-  const formerKeys = [[check, detail] as const, ...(alarm.formerKeys ?? [])].map((parts) =>
-    formatFormerKey(step, parts),
-  );
+  const released = [...(solo ? [] : [[check, detail] as const]), ...(alarm.formerKeys ?? [])];
+  const formerKeys = released.map((parts) => formatFormerKey(owner, parts));
   return {
     key,
     aliases,
@@ -34,6 +35,8 @@ function toFinding(step: Step, alarm: Alarm, cause: Cause, diagram: string): Fin
     needsReview,
     formerKeys,
     causes: [cause],
+    ...listOffers(step, alarm),
+    ...(solo && { diagram: solo.diagram, causes: [{ case: cause.case, when: solo.when }] }),
   };
 }
 

@@ -8,13 +8,14 @@ import type { Alarm } from "../checks/alarm.ts";
 import { checkRace, flip, sortByRoute } from "../checks/races.ts";
 import type { Overlap, Race } from "../checks/races.ts";
 import type { CleanRun } from "../checks/runs.ts";
-import { noCounters, weigh } from "../checks/weigh.ts";
+import { weigh } from "../checks/weigh.ts";
 import { listTables, readChange } from "../data/effects.ts";
 import { isDenied, isSuccess } from "../responses.ts";
 import { lazy } from "./lazy.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
+import { checkWithoutRival } from "./without-rival.ts";
 
 export interface Rival {
   readonly target: Target;
@@ -78,20 +79,21 @@ async function judgeRace(subject: Subject, stages: Stages, run: Overlap, isWarm:
   );
   if (isWarm ? rejected || !run.responses.some(isSuccess) : run.isStalled && rejected?.status === 401)
     throw new NoVerdict("a request was rejected before it could race. Use --env to make sessions last longer.");
-  const check = (race: Race, counters = noCounters): Alarm[] => {
+  const check = (race: Race): Alarm[] => {
     // A cache is filled once, but a key that each request reads and then overwrites holds data.
     const keys = race.orders.flatMap(({ calls }) => listRewrittenKeys(calls));
     const isData = ({ changes = [] }: Alarm) =>
       changes.some((change) => keys.includes(String(readChange(change)[2]["key"])));
-    return weigh((view, given) => checkRace(references.normalizer, race, run, view, given), counters, isData);
+    return weigh(
+      (view, given) => checkRace(references.normalizer, race, { ...run, polls: references.polls }, view, given),
+      isData,
+    );
   };
   const hasRace = (alarms: readonly Alarm[]): boolean => alarms.some((alarm) => alarm.check === "race");
   const suspected = check(stages.first);
   if (!hasRace(suspected)) return suspected;
-  const learned = await stages.learned();
-  const counters = run.isStalled && hasRace(check(learned)) ? await subject.findCounters() : noCounters;
-  const alarms = check(learned, counters);
-  return isWarm || !hasRace(alarms) ? alarms : inheritKeys(check(await stages.fresh(), counters), alarms);
+  const alarms = check(await stages.learned());
+  return isWarm || !hasRace(alarms) ? alarms : inheritKeys(check(await stages.fresh()), alarms);
 }
 
 export async function sendCopies(tools: Tools, target: Target, count: number): Promise<void> {
@@ -122,7 +124,8 @@ function createScript(subject: Subject, stages: Stages, trap: Trap | undefined, 
   return async (tools) => {
     const run = await overlap(tools);
     return async (isWarm) => {
-      const alarms = await judgeRace(subject, stages, run, isWarm);
+      const found = await judgeRace(subject, stages, run, isWarm);
+      const alarms = isWarm || !trap ? found : await checkWithoutRival(references, stages.first, trap, found);
       if (references.hasVirtualTime || alarms.some(({ needsReview }) => !needsReview)) return alarms;
       if (run.obstacle !== undefined && !hasTwin)
         throw new NoVerdict(`the requests didn't overlap, because ${obstacles[run.obstacle]}.`);

@@ -41,6 +41,8 @@ export class References {
   readBudgetMs = (): number => Infinity;
   /** It's set by `begin`. */
   context?: Context;
+  /** One of each call that the service makes with no request. */
+  polls: readonly Call[] = [];
   readonly hasVirtualTime: boolean;
   readonly #backgroundCalls = new Set<string>();
   readonly #session: Session;
@@ -221,6 +223,7 @@ export class References {
 
   async #watchIdle(): Promise<void> {
     const idle = readValue(await this.attempt((tools) => tools.watchIdle()));
+    this.polls = [...new Map(idle.calls.map((call) => [call.label, call])).values()];
     for (const { label } of idle.calls) this.#backgroundCalls.add(label);
     for (const table of this.normalizer.listTouchedTables(idle.effect)) {
       this.backgroundTables.add(table);

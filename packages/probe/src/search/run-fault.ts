@@ -1,35 +1,38 @@
 // Sends one request with one fault, and then behaves as its client would.
 import type { Tools, Trap } from "../backend.ts";
+import { isDurable } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { listPermanentKeys } from "../checks/expiry.ts";
 import type { CleanRun, FaultRun } from "../checks/runs.ts";
 import { differ, subtract } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
-import { isAcknowledged, isDenied } from "../responses.ts";
+import { isAcknowledged, isDenied, readRetryAfterMs } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
+import { awaitLateWork } from "./late-work.ts";
 import type { References } from "./references.ts";
 
 /** More than the 10 connections in common pools. */
 const drainCount = 12;
 
-interface Request {
+export interface Request {
   readonly references: References;
   readonly step: Step;
   readonly once: CleanRun;
 }
 
+async function resend(tools: Tools, step: Step): Promise<Response> {
+  const response = await tools.send(step);
+  if (!isDenied(response)) return response;
+  await tools.signIn(step);
+  return tools.send(step);
+}
+
 async function retryAsClient(tools: Tools, { step, once }: Request, canWait: boolean): Promise<Response> {
-  const send = async (): Promise<Response> => {
-    const response = await tools.send(step);
-    if (!isDenied(response)) return response;
-    await tools.signIn(step);
-    return tools.send(step);
-  };
   const isOk = (response: Response): boolean => isAcknowledged(response, once.responses[0]!);
-  let response = await send();
+  let response = await resend(tools, step);
   if (isOk(response) || !(canWait || response.status === 429)) return response;
-  for await (const _ of tools.backOff(Number(response.headers?.["retry-after"]) * 1000 || 0)) {
-    response = await send();
+  for await (const _ of tools.backOff(readRetryAfterMs(response))) {
+    response = await resend(tools, step);
     if (isOk(response) || response.status === "hung") break;
   }
   return response;
@@ -63,6 +66,8 @@ async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains:
   const pending = tools.send(step);
   const hungUp = sprung.then((): Response => ({ status: "closed" }));
   const response = await (trap.action === "disconnect" ? Promise.race([pending, hungUp]) : pending);
+  const hasArrived = trap.action === "lose-reply" || trap.action === "delay-reply";
+  const wasReplayed = hasArrived && isDurable(call!) && wasResent();
   let effect = await tools.settle();
   const held = await tools.countHeld();
   const lateWork = trap.action === "kill" ? "takeover" : "redelivery";
@@ -75,8 +80,10 @@ async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains:
   }
   tools.watch();
   tools.endDiagram();
-  const run = { response, effect, held, wasResent: wasResent() };
-  if (response.status === "hung") return run;
+  const first = { response, effect, held, wasReplayed, wasResent: wasResent() };
+  if (response.status === "hung") return first;
+  const waitOut = (given: FaultRun) => awaitLateWork(tools, request, given, () => resend(tools, step));
+  const run = isOk(response) ? await waitOut(first) : first;
   const changes = normalizer.apply(effect);
   const isFinished = isOk(response) || (changes.length > 0 && differ(changes, expected).length === 0);
   if (drains && (isFinished || changes.length === 0) && ((await drain(tools, request, trap)) || isFinished)) {
@@ -89,7 +96,7 @@ async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains:
   const retried = await retryAsClient(tools, request, changes.length === 0 || trap.action === "kill");
   const repaired = await tools.settle();
   const last = isLost(retried, repaired) ? await tools.settle(lateWork) : repaired;
-  return { ...run, retry: { response: retried, effect: last, hasCredentials: tools.hasCredentials(step) } };
+  return waitOut({ ...run, retry: { response: retried, effect: last, hasCredentials: tools.hasCredentials(step) } });
 }
 
 export async function runFault(tools: Tools, request: Request, trap: Trap, drains = false): Promise<FaultRun> {

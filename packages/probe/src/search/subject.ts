@@ -4,8 +4,7 @@ import type { CleanRun } from "../checks/runs.ts";
 import { listTables } from "../data/effects.ts";
 import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
-import { findCounters } from "./counters.ts";
-import { lazy } from "./lazy.ts";
+import { listUnmatched } from "./declared-cases.ts";
 import type { References } from "./references.ts";
 import { record } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
@@ -40,6 +39,7 @@ export async function prepareSubject(
     listChangedTables(references, once).length > 0 ||
     (step.role === "write" && references.listOwnCalls(once).some(({ isWrite }) => isWrite));
   const twice = canRace ? await runTwice().catch(record(remarks, "races: ")) : undefined;
-  const baseline = { step, once, twice };
-  return { ...baseline, references, findCounters: lazy(() => findCounters(references, baseline)) };
+  const subject = { step, once, twice, references };
+  remarks.unknown.push(...listUnmatched(subject));
+  return subject;
 }

@@ -19,7 +19,7 @@ import { runAdvice } from "./run-advice.ts";
 
 /** Long enough for a WebSocket's handshake and first reply, and shorter than the client's wait before it closes. */
 const abandonMs = 700;
-const settings = readSettings({ timeLimit: 3_600_000 });
+const settings = readSettings({ timeLimit: 6 * 3_600_000 });
 
 export interface Dependencies {
   readonly postgres: PostgresDatabase | undefined;

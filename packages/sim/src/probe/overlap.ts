@@ -48,6 +48,11 @@ export async function overlap(
   });
   if (trap) await Promise.race([watch.sprung, pending.then(() => sim.sleep(waits.quiet))]);
   if (trap?.action === "stall") await sim.sleep(stallHeadStartMs);
+  if (rival.isAbsent) {
+    await sim.sleep((rival.alone.durationMs ?? 0) + checkMs);
+    hold.release();
+    return { responses: [await pending], calls, hasTimedOut, wasHeldTooLong: false };
+  }
   const second = send(rival.target).then(async (response) => {
     if (!rival.retries || isSuccess(response)) return response;
     await sim.sleep(deliveryMs);

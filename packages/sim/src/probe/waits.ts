@@ -15,5 +15,5 @@ export const waits = {
   nextFault: 1000,
   /** Longer than a typical rate limit's window, or an open circuit breaker. */
   recovery: 65_000,
-  maxRetryAfter: 900_000,
+  maxRetryAfter: 3_600_000,
 };

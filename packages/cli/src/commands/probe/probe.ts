@@ -21,6 +21,7 @@ interface ProbeOptions extends RunOptions, AcceptedOptions {
   readonly ignore?: string[];
   readonly budget?: string;
   readonly case?: string;
+  readonly strict?: true;
   readonly json?: true | string;
   readonly junit?: true | string;
 }
@@ -65,6 +66,7 @@ export function addProbe(program: Command, terminal: Terminal, exitStatus: ExitS
       "--budget <seconds>",
       "CPU time for each request (default: 600), or elapsed time with --run (default: 3600)",
     )
+    .option("--strict", "fail on any finding that's left to review")
     .option("--case <id>", "rerun one case, and print its sequence diagram")
     .option("--accepted <file>", `findings that don't fail the command (default: ${acceptedFile})`)
     .option("--write-accepted", "add this run's findings to the accepted file, as a baseline")
@@ -134,7 +136,9 @@ async function run(
     throw new UserError(
       "Pass a file of requests, after the optional entry file: fieldbook probe server.js requests.http",
     );
-  const steps = probe.parseRequests(readTextFile(requests), requests);
+  const steps = probe
+    .parseRequests(readTextFile(requests), requests)
+    .map((step) => (options.strict ? { ...step, isStrict: true } : step));
   const accepted = readAccepted(options);
   const { inferred, start } = chooseBackend(files.at(-2), args, options, {
     steps,
@@ -155,7 +159,7 @@ async function run(
     loggedAt = Date.now();
     terminal.err(`${text}\n`);
   };
-  const result = await start(showProgress).finally(() => line.clear());
+  const result = probe.addUnreadDeclarations(await start(showProgress).finally(() => line.clear()), steps);
   if (options.writeAccepted) terminal.err(acceptFindings(result, options));
   const report = probe.buildReport(result, options.writeAccepted ? readAccepted(options) : accepted, inferred);
   const [json, junit] = [`${JSON.stringify(report, null, 2)}\n`, probe.formatJunit(report)];

@@ -5,7 +5,7 @@ import { post, useProbe } from "./probe.fixture.ts";
 
 const service = join(import.meta.dirname, "testdata/textbook.mjs");
 const probe = useProbe(`-- migrate:up
-  create table seats (taken boolean); insert into seats values (false);
+  create table seats (taken boolean, holder text); insert into seats values (false);
   create table accounts (id int primary key, cents int); insert into accounts values (1, 100), (2, 0);
   create table plans (paid_until timestamptz); insert into plans values ('2040-01-01');
   create table trials (ends timestamptz); insert into trials values ('2020-01-01');
@@ -20,7 +20,7 @@ describe.skipIf(isMissing)("textbook bugs (needs postgres and redis-server)", { 
   it.each([
     {
       name: "a seat, a transfer, and two dates",
-      requests: post("book", "transfer", "renew", "resume"),
+      requests: `curl localhost/book -d user=ann\n${post("transfer", "renew", "resume")}`,
       args: withDatabase,
       keys: [
         "race POST /book with itself (responses)",
@@ -99,7 +99,7 @@ describe.skipIf(isMissing)("textbook bugs (needs postgres and redis-server)", { 
     // The code's key isn't compared, so the fix has no verdict.
     [
       "failed race POST /redeem with itself (responses)",
-      `# @setup\n${post("issue")}curl localhost/redeem -H 'token: a' -d a`,
+      `# @setup\n${post("issue")}# @once\ncurl localhost/redeem -H 'token: a' -d a`,
       2,
     ],
   ])("reports a key with a short TTL as %s", async (key, requests, fixedExitCode) => {

@@ -30,9 +30,9 @@ const redis = (...commands) =>
   });
 
 const routes = {
-  async "/book"() {
+  async "/book"(holder) {
     if (await read("select taken from seats")) return 409;
-    const { rowCount } = await query(`update seats set taken = true ${FIXED ? "where not taken" : ""}`);
+    const { rowCount } = await query(`update seats set taken = true, holder = $1 ${FIXED ? "where not taken" : ""}`, holder);
     return rowCount === 1 ? 200 : 409;
   },
   // The rival takes a second to reach its read, so the hold has to last that long.

@@ -1,0 +1,72 @@
+// Waits out leases, sweepers, and TTLs, for work that isn't finished when a case first looks.
+import type { Tools } from "../backend.ts";
+import { forgive, listRecounts } from "../checks/counts.ts";
+import type { FaultRun } from "../checks/runs.ts";
+import { readChange, subtract } from "../data/effects.ts";
+import type { Effect } from "../data/effects.ts";
+import { isAcknowledged, isServerError, readRetryAfterMs } from "../responses.ts";
+import type { Response } from "../types.ts";
+import type { Request } from "./run-fault.ts";
+
+/** A round is two minutes of virtual time, so these outlast an hourly job. */
+const maxRounds = 32;
+/** A rejected client tries again after 2, 6, and 18 minutes. */
+const retryRounds = new Set([1, 3, 9]);
+/** Virtual time isn't free for a fast poller. */
+const maxCalls = 4000;
+
+/** Sends a request again, after a new sign-in if it needs one. */
+type Resend = () => Promise<Response>;
+
+/** Yields the run as it stands after each wait. */
+async function* follow(tools: Tools, { references, once }: Request, first: FaultRun, resend: Resend) {
+  let { response } = first.retry ?? first;
+  const isRejected = (): boolean =>
+    first.retry !== undefined &&
+    response.status !== "hung" &&
+    !isAcknowledged(response, once.responses[0]!) &&
+    !isServerError(response);
+  const describe = (effect: Effect): FaultRun =>
+    first.retry ? { ...first, retry: { ...first.retry, response, effect } } : { ...first, effect };
+  const retryAfterMs = readRetryAfterMs(response) || readRetryAfterMs(first.response);
+  if (isRejected() && retryAfterMs > 0) {
+    for await (const _ of tools.backOff(retryAfterMs)) {
+      response = await resend();
+      if (!isRejected()) break;
+    }
+    yield describe(await tools.settle());
+  }
+  for (let round = 1; references.hasVirtualTime && round <= maxRounds; round++) {
+    yield describe(await tools.settle("redelivery"));
+    if (!isRejected() || !retryRounds.has(round)) continue;
+    response = await resend();
+    yield describe(await tools.settle());
+  }
+}
+
+/**
+ * Returns the run once its work is done. If it never is, the first look stands, because by the end the passing time may
+ * have changed other data too.
+ */
+export async function awaitLateWork(tools: Tools, request: Request, run: FaultRun, resend: Resend): Promise<FaultRun> {
+  const { normalizer, hasBackgroundWork } = request.references;
+  const expected = normalizer.apply(request.once.effect);
+  const compare = (given: FaultRun) => {
+    const changes = normalizer.apply((given.retry ?? given).effect);
+    const actual = forgive(changes, listRecounts(expected, changes));
+    return { missing: subtract(expected, actual), extra: subtract(actual, expected) };
+  };
+  const { missing, extra } = compare(run);
+  // A row that expires on its own mustn't hide a lost delete.
+  const isLostDelete = extra.length === 0 && missing.every((change) => readChange(change)[0] === "-");
+  const mayBeSwept = run.retry !== undefined && hasBackgroundWork;
+  if (isLostDelete || (missing.length === 0 && !mayBeSwept) || (run.retry ?? run).response.status === "hung")
+    return run;
+  const { calls } = tools.watch();
+  for await (const later of follow(tools, request, run, resend)) {
+    const now = compare(later);
+    if (now.missing.length === 0 && (missing.length > 0 || now.extra.length === 0)) return { ...later, early: run };
+    if (calls.length > maxCalls) break;
+  }
+  return run;
+}

@@ -1,0 +1,64 @@
+// A hold is also a delay, and the service's own workers keep running during it. That alone can leave the data wrong.
+import type { Trap } from "../backend.ts";
+import { nameTables } from "../checks/alarm.ts";
+import type { Alarm, KeyParts } from "../checks/alarm.ts";
+import { forgive, listRecounts } from "../checks/counts.ts";
+import type { Race } from "../checks/races.ts";
+import { describeRuns } from "../data/describe-changes.ts";
+import { differ, listTables, subtract } from "../data/effects.ts";
+import { isAcknowledged } from "../responses.ts";
+import { quote } from "./case.ts";
+import type { References } from "./references.ts";
+
+const outcomes = {
+  lost: {
+    summary: "loses work when a call is slow, with no other request",
+    fix: "Start background work only after its data commits, for example through an outbox.",
+  },
+  duplicate: {
+    summary: "repeats work when a call is slow, with no other request",
+    fix: "Have each worker claim a job before it starts, and send the same idempotency key with every attempt.",
+  },
+};
+
+/** Repeats a hold with no rival. If the same tables go wrong, the alarm isn't about a race between requests. */
+export async function checkWithoutRival(
+  references: References,
+  race: Race,
+  trap: Trap,
+  alarms: Alarm[],
+): Promise<Alarm[]> {
+  const alarm = alarms.find(({ check, changes = [] }) => check === "race" && changes.length > 0);
+  if (alarm === undefined || !("call" in trap) || race.lead !== undefined) return alarms;
+  const { pair, alone } = race;
+  const attempt = await references.attempt(async (tools) => {
+    const { responses } = await tools.overlap(pair[0], { target: pair[1], alone: alone[1], isAbsent: true }, trap);
+    return { response: responses[0]!, effect: await tools.settle() };
+  }, references.hasVirtualTime);
+  const run = attempt.value;
+  if (run === undefined || !attempt.wasSprung || !isAcknowledged(run.response, alone[0].responses[0]!)) return alarms;
+  const expected = references.normalizer.apply(alone[0].effect);
+  const all = references.normalizer.apply(run.effect);
+  const actual = forgive(all, listRecounts(expected, all));
+  // As in the overlap, a stalled call's own retries don't count.
+  const changes =
+    trap.action === "stall" ? differ([...new Set(expected)], [...new Set(actual)]) : differ(expected, actual);
+  if (subtract(listTables(alarm.changes!), listTables(changes)).length > 0) return alarms;
+  const check = subtract(expected, actual).length > 0 ? "lost" : "duplicate";
+  const raceKey: KeyParts = ["race", alarm.detail];
+  const replacement: Alarm = {
+    ...outcomes[check],
+    check,
+    changes,
+    detail: `when a call is slow ${nameTables(changes)}`,
+    compared: [expected, actual],
+    needsReview: alarm.needsReview,
+    formerKeys: [raceKey, ...(alarm.formerKeys ?? [])],
+    states: describeRuns([
+      ["Without the delay", expected],
+      [`With the delay (${run.response.status})`, actual],
+    ]),
+    solo: { step: pair[0], when: `${quote(trap.call)} is slow`, diagram: attempt.drawDiagram() },
+  };
+  return alarms.map((other) => (other === alarm ? replacement : other));
+}
