@@ -24,6 +24,7 @@ export { OutsideServices } from "./outside/outside-services.ts";
 export { endsMail, openMailSession, smtpHost, smtpPorts } from "./outside/smtp.ts";
 export { isTelemetry } from "./outside/telemetry.ts";
 export { formatJunit } from "./report/junit.ts";
+export { createAnnouncer } from "./report/live.ts";
 export { buildReport, formatText, parseAccepted } from "./report/report.ts";
 export { addUnreadDeclarations } from "./report/settle.ts";
 export { createExpander, parseDotenv } from "./requests/dotenv.ts";

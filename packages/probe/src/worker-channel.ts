@@ -2,9 +2,6 @@
 import type { ChildProcess } from "node:child_process";
 import type { ProgressListener, Result, WorkerMessage } from "./types.ts";
 
-export const reportToParent = (message: WorkerMessage): Promise<unknown> =>
-  new Promise((done) => process.send!(message, done));
-
 /** Sends the plan, and waits until the child has reported its result and exited. */
 export function awaitResult(child: ChildProcess, plan: object, onProgress: ProgressListener): Promise<Result> {
   let result: Result | undefined;

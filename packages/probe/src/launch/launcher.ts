@@ -15,7 +15,7 @@ import { buildEnvironment, needsRedis, readLocalUrls } from "./environment.ts";
 import { applySchema } from "./schema.ts";
 import type { LaunchSettings } from "./settings.ts";
 import { findSqliteFiles, listChangedFiles } from "../isolation/changed-files.ts";
-import { explainFailure, waitForListener } from "./startup.ts";
+import { explainFailure, quoteLogFiles, waitForListener } from "./startup.ts";
 
 const maxMigrationMinutes = 20;
 
@@ -122,6 +122,10 @@ export class Launcher implements Sandbox {
       this.#isolation?.listWrittenFiles() ??
       [cwd, this.#supervisor.dir].flatMap((dir) => listChangedFiles(dir, this.#startedAt));
     return findSqliteFiles(changed).filter((path) => !ignore.includes(basename(path)));
+  }
+
+  quoteLogs(): string[] {
+    return quoteLogFiles(this.#isolation?.listWrittenFiles() ?? []);
   }
 
   summarize(): { notes: string[]; unknown: string[] } {

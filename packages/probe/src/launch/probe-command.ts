@@ -1,16 +1,20 @@
-import { spawn } from "node:child_process";
-import type { ChildProcess } from "node:child_process";
 import { mkdtempSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { Watchdog } from "@fieldbook/harness";
 import { UserError } from "@fieldbook/kernel";
-import { readNamespaceIds } from "../isolation/isolate.ts";
+import { NoVerdict } from "../backend.ts";
 import { findNamespaceCommand } from "../isolation/namespaces.ts";
-import type { Result } from "../types.ts";
-import { awaitResult } from "../worker-channel.ts";
+import { Crew } from "../search/crew.ts";
+import type { ProgressListener, Result } from "../types.ts";
+import { RemoteLane } from "./remote-lane.ts";
+import { schemaHint } from "./settings.ts";
 import type { RunPlan } from "./settings.ts";
+
+/** A lane is idle for about half of its time. */
+const jobsPerCore = 2;
+const maxDefaultJobs = 8;
+const bytesPerJob = 2 ** 31;
 
 function assertRunnable({ command, migrate = "", workers }: RunPlan): void {
   if (process.platform !== "linux") {
@@ -32,50 +36,40 @@ function assertRunnable({ command, migrate = "", workers }: RunPlan): void {
   }
 }
 
-/** A run can take an hour, so Ctrl-C or a CI timeout reports the findings so far. */
-async function awaitResultOrSignal(
-  child: ChildProcess,
-  plan: RunPlan,
-  onProgress: (text: string) => void,
-): Promise<Result> {
+function chooseJobs({ jobs, only, isIsolated }: RunPlan): number {
+  // Without isolation, the copies would share their files.
+  if (only !== undefined || !isIsolated) return 1;
+  const fitting = Math.max(1, Math.floor(process.availableMemory() / bytesPerJob));
+  return jobs ?? Math.min(jobsPerCore * availableParallelism(), fitting, maxDefaultJobs);
+}
+
+/** Probes a real service. A run can take an hour, so after Ctrl-C or a lane's death, it returns the findings so far. */
+export async function probeCommand(plan: RunPlan, onProgress: ProgressListener): Promise<Result> {
+  assertRunnable(plan);
+  const prefix = plan.isIsolated ? findNamespaceCommand() : [];
+  // A lane exits when we do, but not if it's stuck, as in a fake's endless loop.
+  const watchdog = new Watchdog(mkdtempSync(join(tmpdir(), "fieldbook-run-")));
+  const recruit = (listener?: ProgressListener) => new RemoteLane(plan, prefix, watchdog, listener);
+  const options = { jobs: chooseJobs(plan), maxStarting: availableParallelism(), recruit };
   let latest: Result = { findings: [], coverage: [], notes: [], unknown: ["the run was interrupted during startup."] };
-  let wasInterrupted = false;
+  const crew = new Crew({ ...plan, schemaHint }, options, (text, partial) => {
+    latest = partial ?? latest;
+    onProgress(text, partial);
+  });
+  const interrupted = Promise.withResolvers<Result>();
   const interrupt = (): void => {
-    wasInterrupted = true;
-    child.kill("SIGKILL");
+    interrupted.resolve(latest);
+    void crew.close();
   };
   process.on("SIGINT", interrupt).on("SIGTERM", interrupt);
   try {
-    return await awaitResult(child, plan, (text, partial) => {
-      latest = partial ?? latest;
-      onProgress(text);
-    });
+    return await Promise.race([crew.run(), interrupted.promise]);
   } catch (error) {
-    if (wasInterrupted) return latest;
-    throw error;
+    if (!(error instanceof NoVerdict)) throw error;
+    return { ...latest, unknown: [error.message] };
   } finally {
+    await crew.close();
     process.off("SIGINT", interrupt).off("SIGTERM", interrupt);
-  }
-}
-
-/** Probes a real service from a child process, because a running process can't enter all the namespaces. */
-export async function probeCommand(plan: RunPlan, onProgress: (text: string) => void): Promise<Result> {
-  assertRunnable(plan);
-  const worker = fileURLToPath(new URL("./run-worker.ts", import.meta.url));
-  const words = [...(plan.isIsolated ? findNamespaceCommand() : []), process.execPath, worker, ...readNamespaceIds()];
-  // The child exits when we do, but not if it's stuck, as in a fake's endless loop.
-  const watchdog = new Watchdog(mkdtempSync(join(tmpdir(), "fieldbook-run-")));
-  const child = spawn(words[0]!, words.slice(1), {
-    cwd: plan.cwd,
-    detached: true,
-    stdio: ["ignore", "ignore", "pipe", "ipc"],
-  });
-  // Without a PID namespace, the child's own watchdogs have to outlive it.
-  if (plan.isIsolated) watchdog.watch(child.pid!);
-  try {
-    return await awaitResultOrSignal(child, plan, onProgress);
-  } finally {
-    watchdog.unwatch(child.pid!);
     watchdog.release();
   }
 }

@@ -1,48 +1,48 @@
-// The process that probes a real service. Unless the user opted out, it starts in its own namespaces.
+// One lane's process. Unless the user opted out, it starts in its own namespaces.
 import { isUserError } from "@fieldbook/kernel";
 import { NoVerdict } from "../backend.ts";
 import { isolate } from "../isolation/isolate.ts";
 import { loadFakes } from "../outside/fakes.ts";
-import { probeProcesses } from "../process/backend.ts";
-import type { Result } from "../types.ts";
-import { reportToParent } from "../worker-channel.ts";
+import { ProcessLane } from "../process/backend.ts";
+import type { Failure } from "../search/crew.ts";
 import { Launcher } from "./launcher.ts";
+import type { LaneCall, LaneMessage } from "./remote-lane.ts";
+import { schemaHint } from "./settings.ts";
 import type { RunPlan } from "./settings.ts";
-import { quoteLogFiles } from "./startup.ts";
 
-const schemaHint = "If its tables are missing, add --migrate COMMAND or --schema FILE.";
-const onProgress = (progress: string, partial?: Result): void => void reportToParent({ progress, partial });
+const send = (message: LaneMessage): void => void process.send!(message);
+const onProgress = (progress: string): void => send({ progress });
 
-async function probe(plan: RunPlan): Promise<Result> {
-  const isolation = plan.isIsolated ? await isolate(plan.cwd, process.argv.slice(2)) : undefined;
-  const fakes = await loadFakes(plan);
-  const launcher = new Launcher(plan, isolation);
+let launcher: Launcher | undefined;
+let lane: ProcessLane | undefined;
+
+async function start(plan: RunPlan): Promise<Failure | undefined> {
   try {
+    const isolation = plan.isIsolated ? await isolate(plan.cwd, process.argv.slice(2)) : undefined;
+    const fakes = await loadFakes(plan);
+    launcher = new Launcher(plan, isolation);
     await launcher.prepare(onProgress);
-    onProgress("Starting the service");
-    const result = await probeProcesses(
-      { ...plan, schemaHint },
-      launcher,
-      { fakes, settleMs: plan.settleMs },
-      onProgress,
-    );
-    const hasRun =
-      result.coverage.length > 0 && result.coverage.every(({ tried, unknown }) => tried > 0 || unknown.length === 0);
-    const logs = hasRun ? [] : quoteLogFiles(isolation?.listWrittenFiles() ?? []);
-    return { ...result, notes: [...result.notes, ...logs] };
-  } finally {
-    await launcher.close();
+    lane = new ProcessLane({ ...plan, schemaHint }, launcher, { fakes, settleMs: plan.settleMs }, onProgress);
+    return await lane.start();
+  } catch (error) {
+    if (!(error instanceof NoVerdict) && !isUserError(error)) throw error;
+    return { failure: { findings: [], coverage: [], notes: [], unknown: [error.message] } };
   }
 }
 
-async function main(plan: RunPlan): Promise<void> {
-  const result = await probe(plan).catch((error: unknown) => {
+async function answer({ id, method, argument }: LaneCall): Promise<void> {
+  if (method === "close") {
+    await lane?.close();
+    await launcher?.close();
+    process.exit(0);
+  }
+  try {
+    send({ id, value: await (method === "start" ? start(argument as RunPlan) : lane![method](argument as never)) });
+  } catch (error) {
     if (!(error instanceof NoVerdict) && !isUserError(error)) throw error;
-    return { findings: [], coverage: [], notes: [], unknown: [error.message] };
-  });
-  await reportToParent({ result });
-  process.exit(0);
+    send({ id, problem: error.message });
+  }
 }
 
-process.once("message", (plan: RunPlan) => void main(plan));
+process.on("message", (call: LaneCall) => void answer(call));
 process.once("disconnect", () => process.exit(2));

@@ -2,6 +2,8 @@ import type { Plan, Variables } from "../types.ts";
 
 export const databaseChoices = ["postgres", "mysql", "mariadb", "none"] as const;
 
+export const schemaHint = "If its tables are missing, add --migrate COMMAND or --schema FILE.";
+
 /** How to run a service. The commands are for a shell. */
 export interface LaunchSettings {
   readonly cwd: string;
@@ -20,7 +22,9 @@ export interface LaunchSettings {
 }
 
 /** Everything that the probing process needs for `--run`. */
-export interface RunPlan extends LaunchSettings, Pick<Plan, "steps" | "fakes" | "budgetMs" | "only"> {
+export interface RunPlan extends LaunchSettings, Pick<Plan, "steps" | "fakes" | "budgetMs" | "only" | "isQuick"> {
   readonly settleMs: number;
   readonly isIsolated: boolean;
+  /** The number of cases to run at once. The default depends on the machine. */
+  readonly jobs?: number;
 }

@@ -2,8 +2,10 @@
 import { NoVerdict } from "../backend.ts";
 import type { Backend } from "../backend.ts";
 import { Normalizer } from "../data/normalizer.ts";
-import { explore } from "../search/explore.ts";
-import type { ProgressListener, SearchPlan, Result } from "../types.ts";
+import type { Failure, Recruit, SurveySummary } from "../search/crew.ts";
+import type { CaseOrder, Outcome, Summary } from "../search/lane.ts";
+import { LocalLane } from "../search/local-lane.ts";
+import type { ProgressListener, SearchPlan } from "../types.ts";
 import { Crash } from "./fleet.ts";
 import { Rig } from "./rig.ts";
 import type { ProcessOptions } from "./rig.ts";
@@ -25,43 +27,85 @@ function summarize({ sandbox, stubs, lateMs, hangMs }: Rig): ReturnType<Backend[
   };
 }
 
-async function createBackend(rig: Rig, plan: SearchPlan, onProgress: ProgressListener): Promise<Backend> {
-  const { issuedIds, hosts } = rig.stubs.services;
-  const hints = { issuedIds, outsideHosts: hosts, keyColumns: new Map<string, string[]>() };
-  const surveyed = await rig.supervise(() => survey(rig, plan, new Normalizer(plan.ignore, hints), onProgress));
-  for (const store of rig.sandbox.stores)
-    for (const [table, columns] of await store.readKeyColumns()) hints.keyColumns.set(table, columns);
-  return {
-    hints,
-    hasVirtualTime: false,
-    open: (earlier) => new ProcessSession(rig, surveyed, earlier.length),
-    summarize: () => summarize(rig),
-  };
-}
+/** Probes the service in a sandbox. */
+export class ProcessLane implements Recruit {
+  readonly #plan: SearchPlan;
+  readonly #rig: Rig;
+  readonly #onProgress: ProgressListener;
+  /** The survey sets it. */
+  #lane!: LocalLane;
 
-function describeHangs(result: Result, { hangMs }: Rig): Result {
-  const summary = `gets no response while the service is idle for ${hangMs / 1000} s`;
-  return { ...result, findings: result.findings.map((item) => (item.check === "hang" ? { ...item, summary } : item)) };
-}
+  constructor(plan: SearchPlan, sandbox: Sandbox, options: ProcessOptions, onProgress: ProgressListener) {
+    this.#plan = plan;
+    this.#rig = new Rig(sandbox, options);
+    this.#onProgress = onProgress;
+  }
 
-/** Probes the service in a sandbox. It stops the service before it returns, but not the sandbox's servers. */
-export async function probeProcesses(
-  plan: SearchPlan,
-  sandbox: Sandbox,
-  options: ProcessOptions,
-  onProgress: ProgressListener,
-): Promise<Result> {
-  const rig = new Rig(sandbox, options);
-  try {
-    const report: ProgressListener = (text, partial) => onProgress(text, partial && describeHangs(partial, rig));
-    return describeHangs(await explore(plan, await createBackend(rig, plan, onProgress), report), rig);
-  } catch (error) {
-    if (!(error instanceof NoVerdict || error instanceof Crash)) throw error;
-    const { notes, unknown } = sandbox.summarize();
-    const reason = error instanceof Crash ? `with no faults, ${error.message}` : error.message;
-    return { findings: [], coverage: [], notes, unknown: [reason, ...unknown] };
-  } finally {
-    await rig.fleet.close();
-    rig.wire.release();
+  start(): Promise<Failure | undefined> {
+    this.#onProgress("Starting the service");
+    return this.#setUp(async () => void (await this.#rig.startAll()));
+  }
+
+  survey(isBrief: boolean): Promise<Failure | SurveySummary> {
+    const [rig, plan] = [this.#rig, this.#plan];
+    const { issuedIds, hosts } = rig.stubs.services;
+    const hints = { issuedIds, outsideHosts: hosts, keyColumns: new Map<string, string[]>() };
+    const normalizer = new Normalizer(plan.ignore, hints);
+    return this.#setUp(async () => {
+      if (rig.lastFailure !== undefined) throw rig.lastFailure;
+      const surveyed = await survey(rig, plan, normalizer, this.#onProgress, isBrief);
+      for (const store of rig.sandbox.stores)
+        for (const [table, columns] of await store.readKeyColumns()) hints.keyColumns.set(table, columns);
+      this.#lane = new LocalLane(plan, {
+        hints,
+        hasVirtualTime: false,
+        open: (earlier) => new ProcessSession(rig, surveyed, earlier.length),
+        summarize: () => summarize(rig),
+      });
+      const tables = surveyed.runs.map(({ effect }) => normalizer.listTouchedTables(effect).sort());
+      return { tables, isQuiet: surveyed.isQuiet };
+    });
+  }
+
+  list: Recruit["list"] = (order) => this.#lane.list(order);
+  leave: Recruit["leave"] = (request) => this.#lane.leave(request);
+
+  async run(order: CaseOrder): Promise<Outcome | undefined> {
+    const outcome = await this.#lane.run(order);
+    if (outcome === undefined) return undefined;
+    const summary = `gets no response while the service is idle for ${this.#rig.hangMs / 1000} s`;
+    return {
+      ...outcome,
+      findings: outcome.findings.map((item) => (item.check === "hang" ? { ...item, summary } : item)),
+    };
+  }
+
+  async summarize(): Promise<Summary> {
+    return { ...(await this.#lane.summarize()), logs: this.#rig.sandbox.quoteLogs() };
+  }
+
+  /** Stops the service, but not the sandbox's servers. */
+  async close(): Promise<void> {
+    await this.#rig.fleet.close();
+    this.#rig.wire.release();
+  }
+
+  async #setUp<Value>(work: () => Promise<Value>): Promise<Value | Failure> {
+    const { sandbox } = this.#rig;
+    try {
+      return await this.#rig.supervise(work);
+    } catch (error) {
+      if (!(error instanceof NoVerdict || error instanceof Crash)) throw error;
+      const { notes, unknown } = sandbox.summarize();
+      const reason = error instanceof Crash ? `with no faults, ${error.message}` : error.message;
+      return {
+        failure: {
+          findings: [],
+          coverage: [],
+          notes: [...notes, ...sandbox.quoteLogs()],
+          unknown: [reason, ...unknown],
+        },
+      };
+    }
   }
 }

@@ -62,6 +62,8 @@ export class Rig {
   readonly hangMs: number;
   /** The session that used the service last. */
   owner: object | undefined;
+  /** The latest failure, even if no work was being supervised then. */
+  lastFailure: unknown;
   #canStartTogether: boolean | undefined;
   #fail: ((error: unknown) => void) | undefined;
 
@@ -89,6 +91,7 @@ export class Rig {
   }
 
   fail(error: unknown): void {
+    this.lastFailure = error;
     this.#fail?.(error);
   }
 

@@ -65,6 +65,8 @@ export interface Sandbox {
   startWorker(index: number, ports: ProxyPorts): SupervisedProcess;
   /** Returns a certificate for an outside host, from a CA that the service trusts. */
   issueCertificate(host: string): SecureContext;
+  /** Quotes the end of each log file that the service wrote. */
+  quoteLogs(): string[];
   /** Lists its own notes and reasons for no verdict, such as refused connections. */
   summarize(): { readonly notes: readonly string[]; readonly unknown: readonly string[] };
 }

@@ -33,6 +33,8 @@ export interface Survey {
   readonly idle: { readonly calls: readonly Call[]; readonly effect: Effect };
   /** The idle time after which each route's work is over. */
   readonly quietMs: ReadonlyMap<string, number>;
+  /** Whether the service has no background work, and no pause that a brief survey would take for the end. */
+  readonly isQuiet: boolean;
 }
 
 async function observe(rig: Rig, work: () => Promise<unknown>): Promise<Period & { start: StoreSnapshot }> {
@@ -95,13 +97,12 @@ export async function survey(
   plan: SearchPlan,
   normalizer: Normalizer,
   onProgress: (text: string) => void,
+  isBrief: boolean,
 ): Promise<Survey> {
   const { steps, schemaHint } = plan;
-  onProgress("starting the service");
-  await rig.startAll();
   const instance = rig.fleet.members[0]!;
   const client = new Client({ port: instance.port, secrets: rig.sandbox.secrets });
-  const first = await observeIdle(rig, rig.settleMs);
+  const first = await observeIdle(rig, isBrief ? 0 : rig.settleMs);
   const runs: FirstRun[] = [];
   let rejection: string | undefined;
   for (const step of steps) {
@@ -111,7 +112,7 @@ export async function survey(
     const period = await observe(rig, async () => {
       const { response, isAccepted } = await rig.deliver(instance, (how) => client.sendEarlier(step, steps, how));
       respondedAtMs = performance.now();
-      await rig.settle(rig.settleMs);
+      await rig.settle(isBrief ? 3 * briefMs : rig.settleMs);
       if (!isAccepted) rejection = describeRejection(step, response, rig.fleet.log, schemaHint);
     });
     if (rejection !== undefined) break;
@@ -119,7 +120,7 @@ export async function survey(
   }
   onProgress("watching for background work");
   const hasSubject = steps.slice(0, runs.length).some(({ role }) => role !== "setup");
-  const periods = [first, ...(hasSubject ? await observeLongIdle(rig, normalizer, first) : [])];
+  const periods = [first, ...(hasSubject && !isBrief ? await observeLongIdle(rig, normalizer, first) : [])];
   const quietMs = new Map<string, number>();
   for (const [index, run] of runs.entries()) {
     const { route } = steps[index]!;
@@ -133,6 +134,9 @@ export async function survey(
     runs,
     rejection,
     quietMs,
+    isQuiet:
+      calls.length + merge("added").length + merge("removed").length === 0 &&
+      quietMs.values().every((ms) => ms < 3 * briefMs),
     idle: { calls, effect: { added: merge("added"), removed: merge("removed") } },
   };
 }

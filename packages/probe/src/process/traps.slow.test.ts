@@ -5,7 +5,8 @@ import { keyedRandom } from "@fieldbook/kernel";
 import { describe, expect, it } from "vitest";
 import { Launcher } from "../launch/launcher.ts";
 import { parseRequests } from "../requests/requests-file.ts";
-import { probeProcesses } from "./backend.ts";
+import { Crew } from "../search/crew.ts";
+import { ProcessLane } from "./backend.ts";
 import type { Instance, ProxyPorts } from "./sandbox.ts";
 
 const node = `"${process.execPath}" traps.mjs`;
@@ -54,7 +55,9 @@ async function probe(
       budgetMs: Infinity,
       schemaHint: "",
     };
-    const result = await probeProcesses(plan, launcher, { fakes: new Map(), settleMs, hangMs: 1500 }, () => {});
+    const recruit = () => new ProcessLane(plan, launcher, { fakes: new Map(), settleMs, hangMs: 1500 }, () => {});
+    const crew = new Crew(plan, { jobs: 1, maxStarting: 1, recruit }, () => {});
+    const result = await crew.run().finally(() => crew.close());
     finished.abort();
     return {
       ...result,

@@ -1,4 +1,5 @@
 import { formatJunitXml } from "@fieldbook/kernel/printable";
+import { describeQuickRun } from "./left-out.ts";
 import { formatFinding, listSkips, listWarnings } from "./report.ts";
 import type { Report } from "./report.ts";
 
@@ -19,6 +20,7 @@ export function formatJunit(report: Report): string {
       return routes.has(route) ? [] : [[route]];
     }),
     ...listSkips(report).map((note): TestCase => [note.split(": ", 1)[0]!, "skipped", note]),
+    ...describeQuickRun(report).map((note): TestCase => ["--quick", "skipped", note]),
     ...listWarnings(report).map((warning): TestCase => ["accepted keys", "skipped", warning]),
     ...unknown.map((reason): TestCase => ["setup", "error", `No verdict: ${reason}`]),
   ];

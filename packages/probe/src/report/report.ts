@@ -8,6 +8,7 @@ import { foldCovered, groupByCause } from "./causes.ts";
 import { chooseReproduction, formatReproduction } from "./replay.ts";
 import type { Reproduction } from "./replay.ts";
 import { formatOffers } from "./settle.ts";
+import { describeQuickRun, formatCounts } from "./left-out.ts";
 
 const transactions = "physics/transactions-and-sagas";
 const timeouts = "robust/timeouts-retries-idempotency";
@@ -96,7 +97,7 @@ export function buildReport(result: Result, accepted: readonly string[], inferre
   });
   const isUnknown = result.unknown.length > 0 || result.coverage.some(({ unknown }) => unknown.length > 0);
   const verdict = findings.some(({ status }) => status === "failed") ? "failed" : isUnknown ? "unknown" : "passed";
-  const unusedKeys = accepted.filter((key) => matches.get(key)!.length === 0);
+  const unusedKeys = result.quick ? [] : accepted.filter((key) => matches.get(key)!.length === 0);
   return { verdict, ...result, findings, inferred, unusedKeys, broadKeys };
 }
 
@@ -142,17 +143,16 @@ export const listWarnings = ({ broadKeys }: Report): string[] =>
 export const listSkips = ({ notes }: Report): string[] => notes.filter((note) => note.startsWith("Skipped "));
 
 function formatVerdict(report: Report): string {
-  const { verdict, findings, coverage } = report;
+  const { verdict, findings } = report;
   const count = (status: string): number => findings.filter((finding) => finding.status === status).length;
-  const sum = (key: "tried" | "total"): number => coverage.reduce((total, counts) => total + counts[key], 0);
   const parts = [
     pluralize(count("failed"), "new finding"),
     count("review") > 0 && `${count("review")} for review`,
     count("accepted") > 0 && `${count("accepted")} accepted`,
   ];
-  const summary = `${parts.filter((part) => part !== false).join(", ")}. Tried ${sum("tried")} of ${pluralize(sum("total"), "case")}.`;
+  const summary = `${parts.filter((part) => part !== false).join(", ")}. ${formatCounts(report)}`;
   if (verdict !== "passed") return verdict === "failed" ? `✕ Failed: ${summary}` : `? No verdict: ${summary}`;
-  const hasSkips = listSkips(report).length > 0;
+  const hasSkips = listSkips(report).length > 0 || report.quick;
   const cleanLead = hasSkips ? "! Passed, but some cases were skipped" : "✓ Passed";
   const lead = count("review") > 0 ? "! Passed, but needs review" : cleanLead;
   return `${lead}: ${summary}\nThis isn't proof. It only covers these requests, with one fault or two overlapping requests at a time.`;
@@ -173,6 +173,7 @@ export function formatText(report: Report, isOneCase: boolean): string {
           (rivals.length > 0 ? `\n  Also overlapped with ${rivals.join(", ")}` : ""),
       ),
     ...notes,
+    ...describeQuickRun(report),
     ...listWarnings(report),
     ...(isOneCase ? [] : unusedKeys.map((key) => `Accepted, but not found: ${key}`)),
     ...coverage.flatMap(({ route, unknown: reasons }) => reasons.map((reason) => `No verdict for ${route}: ${reason}`)),

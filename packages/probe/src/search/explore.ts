@@ -9,5 +9,5 @@ import { Scheduler } from "./scheduler.ts";
 export function explore(plan: SearchPlan, backend: Backend, onProgress: ProgressListener): Promise<Result> {
   const scheduler = new Scheduler(new Agenda(plan, backend.hasVirtualTime), onProgress);
   scheduler.add(new LocalLane(plan, backend));
-  return scheduler.result;
+  return scheduler.finish();
 }

@@ -49,6 +49,11 @@ export interface Debrief {
   readonly backgroundTables: readonly string[];
 }
 
+export type Summary = ReturnType<Backend["summarize"]> & {
+  /** The ends of the service's log files, for a request that couldn't be probed. */
+  readonly logs?: readonly string[];
+};
+
 /** `list` and `run` return `undefined` if the budget runs out. */
 export interface Lane {
   /** A lane has to list a request's first batch before the others, and any batch before it runs its cases. */
@@ -56,5 +61,5 @@ export interface Lane {
   run(order: CaseOrder): Promise<Outcome | undefined>;
   /** Ends its work on a request for now. It can come back without listing the batches again. */
   leave(request: number): Promise<Debrief>;
-  summarize(): Promise<ReturnType<Backend["summarize"]>>;
+  summarize(): Promise<Summary>;
 }

@@ -1,8 +1,8 @@
 // Turns the agenda into a result, at any point of a run.
 import { pluralize } from "@fieldbook/kernel/internal";
-import type { Backend } from "../backend.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { Agenda, CaseTask, RequestEntry } from "./agenda.ts";
+import type { Summary } from "./lane.ts";
 import { obstacles } from "./race-cases.ts";
 import type { Remarks } from "./remarks.ts";
 
@@ -71,7 +71,7 @@ export const buildPartialResult = (agenda: Agenda): Result => ({
   ...(agenda.plan.isQuick && { quick: true }),
 });
 
-export function buildResult(agenda: Agenda, summaries: readonly ReturnType<Backend["summarize"]>[]): Result {
+export function buildResult(agenda: Agenda, summaries: readonly Summary[]): Result {
   const { only, workers, ignore, isQuick } = agenda.plan;
   const coverage = agenda.requests.map((request) => measureCoverage(agenda, request, true));
   const requests = agenda.requests.filter((request) => !agenda.findBlocker(request));
@@ -89,6 +89,7 @@ export function buildResult(agenda: Agenda, summaries: readonly ReturnType<Backe
   }
   const mayLackWorker = workers.length === 0 && coverage.some(({ tables }) => tables.join() === "redis:bull");
   const debriefs = requests.flatMap((request) => request.debriefs);
+  const hasRunAll = coverage.every((counts) => counts.tried > 0 || counts.unknown.length === 0);
   const notes = [
     ...(mayLackWorker ? ["A request only queued a job. If another process runs it, add --worker FILE."] : []),
     ...summaries.flatMap((summary) => summary.notes),
@@ -106,6 +107,10 @@ export function buildResult(agenda: Agenda, summaries: readonly ReturnType<Backe
       debriefs.flatMap((debrief) => debrief.maskedPaths),
     ),
     ...skipped.map((reason) => `Skipped ${reason}`),
+    // Lanes have the same files, and the first line has the name.
+    ...(hasRunAll
+      ? []
+      : new Map(summaries.flatMap(({ logs = [] }) => logs).map((log) => [log.split("\n")[0], log])).values()),
   ];
   return { findings: agenda.listFindings(), coverage, unknown, notes: unique(notes), ...(isQuick && { quick: true }) };
 }

@@ -36,22 +36,25 @@ export class Scheduler {
   readonly #agenda: Agenda;
   readonly #onProgress: ProgressListener;
   readonly #seats: Seat[] = [];
-  readonly #done = Promise.withResolvers<void>();
+  readonly #done = Promise.withResolvers<{ error: unknown } | undefined>();
   #isOver = false;
-  /** It settles once the lanes have done all the work, or one of them has failed. */
-  readonly result: Promise<Result>;
 
   constructor(agenda: Agenda, onProgress: ProgressListener) {
     this.#agenda = agenda;
     this.#onProgress = onProgress;
-    this.result = this.#done.promise.then(async () =>
-      buildResult(agenda, await Promise.all(this.#seats.map(({ lane }) => lane.summarize()))),
-    );
+  }
+
+  /** Waits until the lanes have done all the work, or one of them has failed. */
+  async finish(): Promise<Result> {
+    const failure = await this.#done.promise;
+    if (failure !== undefined) throw failure.error;
+    return buildResult(this.#agenda, await Promise.all(this.#seats.map(({ lane }) => lane.summarize())));
   }
 
   /** A lane can join at any time. */
   add(lane: Lane): void {
     this.#seats.push({ lane, listings: new Map() });
+    this.#report("running the cases");
     this.#dispatch();
   }
 
@@ -64,7 +67,7 @@ export class Scheduler {
     // A lane that's only getting ready to help isn't worth waiting for.
     if (this.#seats.some(({ hasWorked }) => hasWorked) || this.#agenda.listReady().length > 0) return;
     this.#isOver = true;
-    this.#done.resolve();
+    this.#done.resolve(undefined);
   }
 
   async #track(seat: Seat, work: Promise<void>): Promise<void> {
@@ -75,7 +78,7 @@ export class Scheduler {
       this.#dispatch();
     } catch (error) {
       this.#isOver = true;
-      this.#done.reject(error);
+      this.#done.resolve({ error });
     }
   }
 

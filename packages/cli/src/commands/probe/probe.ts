@@ -20,6 +20,7 @@ interface ProbeOptions extends RunOptions, AcceptedOptions {
   readonly fake?: string[];
   readonly ignore?: string[];
   readonly budget?: string;
+  readonly quick?: true;
   readonly case?: string;
   readonly strict?: true;
   readonly json?: true | string;
@@ -67,6 +68,7 @@ export function addProbe(program: Command, terminal: Terminal, exitStatus: ExitS
       "CPU time for each request (default: 600), or elapsed time with --run (default: 3600)",
     )
     .option("--strict", "fail on any finding that's left to review")
+    .option("--quick", "only try the cases that are likeliest to find a bug")
     .option("--case <id>", "rerun one case, and print its sequence diagram")
     .option("--accepted <file>", `findings that don't fail the command (default: ${acceptedFile})`)
     .option("--write-accepted", "add this run's findings to the accepted file, as a baseline")
@@ -106,8 +108,8 @@ function chooseBackend(
   entry: string | undefined,
   args: readonly string[],
   options: ProbeOptions,
-  shared: Pick<probe.Plan, "steps" | "redis" | "workers" | "fakes" | "ignore" | "budgetMs" | "only">,
-): { inferred: string[]; start: (onProgress: (text: string) => void) => Promise<probe.Result> } {
+  shared: Pick<probe.Plan, "steps" | "redis" | "workers" | "fakes" | "ignore" | "budgetMs" | "only" | "isQuick">,
+): { inferred: string[]; start: (onProgress: probe.ProgressListener) => Promise<probe.Result> } {
   const cwd = process.cwd();
   const envText = options.env === undefined ? undefined : readTextFile(options.env);
   if (options.run === undefined) {
@@ -149,11 +151,18 @@ async function run(
     budgetMs:
       parseInteger("--budget", options.budget ?? (options.run === undefined ? "600" : "3600"), 1, 86_400) * 1000,
     only: options.case,
+    isQuick: options.quick === true && options.case === undefined,
   });
   if (inferred.length > 0) terminal.err(`${inferred.join("\n")}\n\n`);
   const line = createProgressLine(terminal);
   let loggedAt = Date.now();
-  const showProgress = (text: string): void => {
+  const announce = probe.createAnnouncer();
+  const showProgress: probe.ProgressListener = (text, partial) => {
+    const found = partial && options.case === undefined ? announce(probe.buildReport(partial, accepted, inferred)) : "";
+    if (found !== "") {
+      line.clear();
+      terminal.err(found);
+    }
     line.show(text.slice(0, 79));
     if (terminal.interactive || Date.now() - loggedAt < logIntervalMs) return;
     loggedAt = Date.now();

@@ -8,6 +8,7 @@ export interface RunOptions {
   readonly run?: string;
   readonly database?: string;
   readonly instances?: string;
+  readonly jobs?: string;
   readonly settle?: string;
   readonly isolation: boolean;
   readonly postgres?: true;
@@ -19,12 +20,16 @@ export const addRunOptions = (command: Command): Command =>
     .option("--run <command>", "start the service, in any language, with this command (Linux only)")
     .option("--database <name>", `with --run: ${databaseChoices.join(", ")} (default: postgres)`)
     .option("--instances <count>", "with --run: 1 or 2 copies of the service (default: 2)")
+    .option(
+      "--jobs <count>",
+      "with --run: cases to run at once, each with its own servers (default: 2 per core, up to 8)",
+    )
     .option("--settle <seconds>", "with --run: idle time to wait for background work (default: 2)")
     .option("--no-isolation", "with --run: let the service reach your real network and files");
 
 export function rejectRunOptions(options: RunOptions): void {
   const name = options.isolation
-    ? (["database", "instances", "settle"] as const).find((key) => options[key] !== undefined)
+    ? (["database", "instances", "jobs", "settle"] as const).find((key) => options[key] !== undefined)
     : "no-isolation";
   if (name !== undefined) throw new UserError(`--${name} only works with --run. Add --run 'COMMAND'.`);
 }
@@ -38,7 +43,11 @@ export function readRunOptions(command: string, options: RunOptions) {
     throw new UserError(`--postgres conflicts with --database ${database}. Remove one of them.`);
   if (options.schema !== undefined && database === "none")
     throw new UserError("--schema needs a database. Remove it or --database none.");
+  const jobs = options.jobs === undefined ? undefined : parseInteger("--jobs", options.jobs, 1, 64);
+  if (!options.isolation && (jobs ?? 1) > 1)
+    throw new UserError("--jobs needs isolation, or the copies would share their files. Remove it or --no-isolation.");
   return {
+    jobs,
     command,
     database,
     schema: options.schema,

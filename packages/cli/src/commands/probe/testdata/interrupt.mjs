@@ -1,9 +1,7 @@
-// Preloaded into the command, to press Ctrl-C as the second case starts.
-import { subscribe } from "node:diagnostics_channel";
+// Preloaded into the command, to press Ctrl-C as soon as it prints a finding.
+const write = process.stderr.write.bind(process.stderr);
 
-subscribe("child_process", (event) => {
-  const { process: child } = /** @type {{ process: import("node:child_process").ChildProcess }} */ (event);
-  child.on("message", (message) => {
-    if (JSON.stringify(message).includes("case 2 of")) process.kill(process.pid, "SIGINT");
-  });
-});
+process.stderr.write = (/** @type {string} */ text) => {
+  if (text.startsWith("Found: ")) process.emit("SIGINT", "SIGINT");
+  return write(text);
+};
