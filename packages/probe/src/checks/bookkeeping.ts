@@ -24,38 +24,31 @@ export function overshoots(change: Change, wanted: Change, expected: readonly Ch
   );
 }
 
+/** Collects the values in every other table's rows. */
+const collectElsewhere = (table: string, rows: readonly Row[]): Set<string> =>
+  new Set(rows.flatMap(([name, row]) => (name === table ? [] : listLeaves(row).map(([, leaf]) => String(leaf)))));
+
 /** Whether the generated key of a new row shows up in another table or in the response. */
 function isReferenced(table: string, { varied }: CleanRun, normalizer: Normalizer): boolean {
   if (varied === undefined) return false;
   const columns = normalizer.hints.keyColumns.get(table) ?? [];
   if (columns.length !== 1 || !normalizer.maskedPaths.has(`${table}.${columns[0]}`)) return false;
   const { added } = varied.effect;
-  const elsewhere = [added.filter(([name]) => name !== table), varied.responses[0]!.body];
-  const values = new Set(listLeaves(elsewhere).map(([, leaf]) => String(leaf)));
+  const values = collectElsewhere(table, [...added, ["", { body: varied.responses[0]!.body }]]);
   return added.some(([name, fields]) => name === table && values.has(String(fields[columns[0]!])));
 }
 
-/** Whether there's evidence that a second copy of an expected change is harmful. For a log entry, there's none. */
-export function isData(change: Change, { once, twice }: Baseline, normalizer: Normalizer): boolean {
-  const [, table] = readChange(change);
-  const expected = normalizer.apply(once.effect);
-  const count = (changes: readonly Change[]): number => listRows(changes, "+", table).length;
-  const isGuarded = twice !== undefined && count(normalizer.apply(twice.effect)) === count(expected);
-  return (
-    normalizer.hints.outsideHosts.has(table) ||
-    listTables(expected).length === 1 ||
-    isGuarded ||
-    isReferenced(table, once, normalizer)
+/** Lists the tables where there's evidence that a second copy of a row is harmful. For a log, there's none. */
+export function listDataTables({ once, twice }: Baseline, normalizer: Normalizer): string[] {
+  const expected = normalizer.apply(once.effect, "with-expiring");
+  const repeated = twice && normalizer.apply(twice.effect, "with-expiring");
+  return listTables(expected).filter(
+    (table) =>
+      normalizer.hints.outsideHosts.has(table) ||
+      listTables(normalizer.apply(once.effect)).length === 1 ||
+      (repeated && listRows(repeated, "+", table).length === listRows(expected, "+", table).length) ||
+      isReferenced(table, once, normalizer),
   );
-}
-
-const collectValues = (value: unknown): Set<string> => new Set(listLeaves(value).map(([, leaf]) => String(leaf)));
-
-/** Lists a row's values that no other table has. A log only repeats what's stored elsewhere. */
-function listOwnValues(change: Change, { added, existing = [] }: CleanRun["effect"]): unknown[] {
-  const [, table, fields] = readChange(change);
-  const elsewhere = collectValues([...existing, ...added].flatMap(([name, row]) => (name === table ? [] : [row])));
-  return Object.values(fields).filter((value) => !elsewhere.has(String(value)));
 }
 
 /** Whether there's evidence that the data is wrong without a change. For a log entry or a session, there's none. */
@@ -73,8 +66,10 @@ export function isNeeded(change: Change, { step, once }: Baseline, normalizer: N
   // A row whose primary key comes from another row, as a wallet's or a membership's does, is part of that record.
   const { added } = (once.varied ?? once).effect;
   const keys = normalizer.hints.keyColumns.get(table) ?? [];
-  const elsewhere = collectValues(added.flatMap(([name, row]) => (name === table ? [] : [row])));
+  const elsewhere = collectElsewhere(table, added);
   const sharesKey = added.some(([name, row]) => name === table && keys.some((key) => elsewhere.has(String(row[key]))));
-  const inputs = new Set(listValues(step).flatMap(({ part, text }) => (part === "body" ? [text] : [])));
-  return sharesKey || listOwnValues(change, once.effect).some((value) => inputs.has(String(value)));
+  // So is the only row that stores one of the request's values.
+  const stored = collectElsewhere(table, [...(once.effect.existing ?? []), ...once.effect.added]);
+  const own = new Set(Object.values(fields).map(String)).difference(stored);
+  return sharesKey || listValues(step).some(({ part, text }) => part === "body" && own.has(text));
 }

@@ -10,7 +10,7 @@ import { isAcknowledged, isDenied, isServerError } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { drained, hang, leak, nameTables, raise } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
-import { isData, isNeeded, isReversal, overshoots } from "./bookkeeping.ts";
+import { isNeeded, isReversal, listDataTables, overshoots } from "./bookkeeping.ts";
 import { forgive, listAllowed } from "./counts.ts";
 import type { Recount } from "./counts.ts";
 import { findMissingTtl } from "./expiry.ts";
@@ -31,10 +31,9 @@ interface Facts {
   isOutside(table: string): boolean;
   isRead(table: string): boolean;
   isNeeded(change: Change): boolean;
-  /** Whether the client's retry got the rejection that a duplicate of a finished request gets. */
-  readonly isCalledDuplicate: boolean;
-  /** Whether the client's retry was rejected, although a duplicate of a finished request succeeds. */
-  readonly isNewlyRejected: boolean;
+  /** The client's retry, if it was rejected, and the response to a duplicate of a finished request. */
+  readonly rejection: Response | undefined;
+  readonly duplicate: (Response & { readonly isOk: boolean }) | undefined;
 }
 
 /** Lists the extra changes that repeat expected work. */
@@ -59,9 +58,8 @@ function isHarmful(change: Change, facts: Facts): boolean {
   if (expected.includes(change)) return facts.isData(change);
   const [, table, { call }] = readChange(change);
   const isNewEndpoint = facts.isOutside(table) && !listRows(expected, "+", table).some((row) => row["call"] === call);
-  return (
-    isNewEndpoint || isReversal(change, expected) || (listRows(expected, "+", table).length > 0 && facts.isRead(table))
-  );
+  const isRead = listRows(expected, "+", table).length > 0 && facts.isRead(table);
+  return isNewEndpoint || isRead || isReversal(change, expected);
 }
 
 /** The service's own retry or error handling repeated a side effect. */
@@ -118,8 +116,9 @@ function areLeftoversWrong(leftovers: readonly Change[], facts: Facts): boolean 
 
 /** Whether the service considers the request done, although work that it needs is missing. */
 function isStranded(facts: Facts, unfinished: readonly Change[]): boolean {
+  if (facts.rejection === undefined || facts.rejection.status !== facts.duplicate?.status) return false;
   // An extra change, such as a pending status, leaves a way to finish the work later.
-  if (!facts.isCalledDuplicate || facts.extra.length > 0 || unfinished.length === 0) return false;
+  if (facts.extra.length > 0 || unfinished.length === 0) return false;
   // No transaction covers an outside call. Even a 503 may come from a proxy, so never repeating it is a valid choice.
   if (listTables(facts.expected).some((table) => table !== smtpHost && facts.isOutside(table))) return false;
   // Nor does one cover both Redis and the database.
@@ -131,11 +130,12 @@ function isStranded(facts: Facts, unfinished: readonly Change[]): boolean {
 }
 
 /** Whether the request deleted rows that it should have replaced, and no longer works without them. */
-function isDestroyed({ isNewlyRejected, extra, actual }: Facts, unfinished: readonly Change[]): boolean {
+function isDestroyed({ rejection, duplicate, extra, actual }: Facts, unfinished: readonly Change[]): boolean {
+  if (!rejection || rejection.status === 503 || isDenied(rejection) || !duplicate?.isOk) return false;
   const isEmptied = (table: string): boolean =>
     listRows(actual, "-", table).length > listRows(actual, "+", table).length &&
     listRows(unfinished, "+", table).length > 0;
-  return isNewlyRejected && extra.length === 0 && listTables(actual).some(isEmptied);
+  return extra.length === 0 && listTables(actual).some(isEmptied);
 }
 
 /** The request failed halfway, and the client's retry didn't repair the data. */
@@ -209,7 +209,7 @@ export function checkFault(
   };
   const actual = read(run);
   const retried = retry && read(retry);
-  const dataTables = new Map<string, boolean>();
+  let dataTables: string[] | undefined;
   const isRejected = retry !== undefined && !isOk(retry.response) && !isServerError(retry.response);
   const duplicate = baseline.twice?.responses[1];
   const facts: Facts = {
@@ -220,19 +220,11 @@ export function checkFault(
     extra: subtract(actual, expected),
     isOk: isOk(response),
     retry: retry && { status: retry.response.status, isOk: isOk(retry.response), changes: retried! },
-    isData(change) {
-      if (!dataTables.has(tableOf(change))) dataTables.set(tableOf(change), isData(change, baseline, normalizer));
-      return dataTables.get(tableOf(change))!;
-    },
+    isData: (change) => (dataTables ??= listDataTables(baseline, normalizer)).includes(tableOf(change)),
     isRead: (table) => once.calls.some((call) => readsFrom(call, table)),
     isNeeded: (change) => isNeeded(change, baseline, normalizer),
-    isCalledDuplicate: isRejected && retry.response.status === duplicate?.status,
-    isNewlyRejected:
-      isRejected &&
-      retry.response.status !== 503 &&
-      !isDenied(retry.response) &&
-      duplicate !== undefined &&
-      isOk(duplicate),
+    rejection: isRejected ? retry.response : undefined,
+    duplicate: duplicate && { ...duplicate, isOk: isOk(duplicate) },
     isOutside,
   };
   const alarms = [
@@ -266,12 +258,6 @@ export function checkIdempotent(normalizer: Normalizer, { once, twice }: Baselin
     [`Sent twice (${twice!.responses.map(({ status }) => status).join(", ")})`, actual],
   ]);
   const fix = "Record the event's ID in the same transaction as its work, and derive idempotency keys from it.";
-  return [
-    {
-      ...raise("duplicate", "does its work again when it's redelivered", difference),
-      compared: [expected, actual],
-      states,
-      fix,
-    },
-  ];
+  const alarm = raise("duplicate", "does its work again when it's redelivered", difference);
+  return [{ ...alarm, compared: [expected, actual], states, fix }];
 }

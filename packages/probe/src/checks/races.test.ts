@@ -31,6 +31,14 @@ it.each([
   expect(judgeCopy(seat, createRun(seat, 200, 409), createRun(seat, ...statuses))).toEqual(keys);
 });
 
+it.each([
+  ["DELETE /a", {}, []],
+  ["DELETE /a", { isOnce: true }, ["failed (responses)"]],
+  ["POST /a", {}, ["review (responses)"]],
+])("only lets two deletes both get 204: %s %j", (route, rest, keys) => {
+  expect(judgeCopy(seat, createRun(seat, 204, 404), createRun(seat, 204, 204), createStep(route, rest))).toEqual(keys);
+});
+
 it("reads a rejection inside a 200", () => {
   const twice = createRun(seat, ok({ ok: true }), ok({ ok: false }));
   expect(judgeCopy(seat, twice, createRun(seat, ok({ ok: true }), ok({ ok: true })))).toEqual(["review (responses)"]);
@@ -55,7 +63,7 @@ it("doesn't blame the rival for a timeout, and lists a serialization failure for
 });
 
 it.each([
-  ["DELETE /a", {}, 404, []],
+  ["DELETE /a", {}, 404, ["review (responses)"]],
   ["DELETE /a", { isOnce: true }, 404, ["failed (responses)"]],
   ["POST /a", {}, 401, ["review (responses)"]],
   ["POST /a", { body: "code=1" }, 401, ["review (responses)"]],

@@ -4,7 +4,6 @@ import { differ, listLeaves, listTables } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { time } from "../data/times.ts";
-import { selectText } from "../requests/references.ts";
 import { isAcknowledged, isServerError, readSharedValue } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
@@ -81,9 +80,9 @@ function findWrongWinners(facts: Facts): Problem | undefined {
   if (!isOnce && losers.every(({ isIdempotent }) => isIdempotent)) return undefined;
   // If they asked for the same thing, both have it.
   const areAlike = race.lead === undefined && differ(facts.read(race.alone[0]), facts.read(race.alone[1])).length === 0;
-  // HTTP defines DELETE as idempotent.
+  // HTTP defines DELETE as idempotent. A body may hand something out, such as the item that was removed.
   const areDeletes = race.pair.every(({ method }) => method === "DELETE");
-  if (!isOnce && areAlike && areDeletes) return undefined;
+  if (!isOnce && areAlike && areDeletes && run.responses.every(({ status }) => status === 204)) return undefined;
   const needsReview = !isOnce && (areAlike || areDeletes);
   return {
     says: "both succeed, although only one can in series",
@@ -136,24 +135,34 @@ function findOverwrittenValue({ race, run, listOks }: Facts): Problem | undefine
   return undefined;
 }
 
+const showField = (path: string, text: string): string => `${path.replace("body.", "")}=${shorten(text, 40)}`;
+
 const describeSharedValue = (path: string, text: string): Problem => ({
-  says: `both get ${path.replace("body.", "")}=${shorten(text, 40)}`,
+  says: `both get ${showField(path, text)}`,
   topic: path,
   fix: "Respond with the result of the write itself, for example with RETURNING.",
 });
 
-/** Two copies of a request got the same value, where they get different ones in series. */
-function findSharedValue({ race, run }: Facts): Problem | undefined {
-  if (race.kind !== "copy" || race.pair[0].isIdempotent) return undefined;
-  const [order] = race.orders;
-  const [first, second] = [0, 1].map((index) => readStableFields(order, index));
-  const [one, other] = run.responses.map(readFields);
-  for (const [path, value] of one!) {
-    const serial = [first!.get(path), second!.get(path)];
-    if (serial.includes(undefined) || serial[0] === serial[1] || other!.get(path) !== value) continue;
-    const canDeclare = /^body(\.[\w-]+|\[\d+\])*$/.test(path) && selectText(run.responses[0], path) !== undefined;
-    const toFail = canDeclare ? `# @unique ${path.replace("body", () => "$")}` : undefined;
-    return { ...describeSharedValue(path, JSON.stringify(value)), needsReview: !race.pair[0].isOnce, toFail };
+/** A response has a value that it never has in series, or two copies share one that differs in series. */
+function findOddValue({ race: { kind, pair, orders }, run, listOks }: Facts): Problem | undefined {
+  // A changed copy may read back the other's value.
+  if (kind === "changed" || [run, ...orders].some((given) => listOks(given).includes(false))) return undefined;
+  const fields = run.responses.map(readFields);
+  for (const index of [0, 1]) {
+    const stable = orders.map((order) => readStableFields(order, index));
+    for (const [path, value] of fields[index]!) {
+      const serial = stable.map((known) => known.get(path));
+      if (serial.includes(undefined)) continue;
+      const isShared = kind === "copy" && serial[0] !== serial[1] && fields[1 - index]!.get(path) === value;
+      if (isShared && !pair[0].isIdempotent) {
+        const declared = `$${path.slice("body".length)}`;
+        const canDeclare = /^body[\w.[\]-]*$/.test(path) && readSharedValue(run.responses, declared) !== undefined;
+        const toFail = canDeclare ? `# @unique ${declared}` : undefined;
+        return { ...describeSharedValue(path, JSON.stringify(value)), needsReview: !pair[0].isOnce, toFail };
+      }
+      const says = `one gets ${showField(path, JSON.stringify(value))}, which it never does in series`;
+      if (!serial.includes(value)) return { says, topic: path, needsReview: true };
+    }
   }
   return undefined;
 }
@@ -171,31 +180,9 @@ function findRepeatedUnique({ race, run, listOks }: Facts): Problem | undefined 
   return undefined;
 }
 
-/** A response has a value that it never has in series. */
-function findUnseenValue({ race, run }: Facts): Problem | undefined {
-  // The two differ in a value that each may read back from the other.
-  if (race.kind === "changed") return undefined;
-  for (const [index, response] of run.responses.entries()) {
-    const serial = race.orders.map((order) => readStableFields(order, index));
-    for (const [path, value] of readFields(response)) {
-      if (!serial.every((fields) => fields.has(path) && fields.get(path) !== value)) continue;
-      const says = `one gets ${path.replace("body.", "")}=${shorten(JSON.stringify(value), 40)}, which it never does in series`;
-      return { says, topic: path, needsReview: true };
-    }
-  }
-  return undefined;
-}
-
 function findResponseProblem(facts: Facts): Problem | undefined {
   if (facts.run.isStalled) return findRepeatedUnique(facts);
-  const haveAllSucceeded = [facts.run, ...facts.race.orders].every((run) => !facts.listOks(run).includes(false));
-  const checks = [
-    findWrongWinners,
-    findServerError,
-    findRepeatedUnique,
-    findOverwrittenValue,
-    ...(haveAllSucceeded ? [findSharedValue, findUnseenValue] : []),
-  ];
+  const checks = [findWrongWinners, findServerError, findRepeatedUnique, findOverwrittenValue, findOddValue];
   const problems = checks.flatMap((check) => check(facts) ?? []);
   return problems.find(({ needsReview }) => !needsReview) ?? problems[0];
 }
@@ -233,13 +220,11 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
     responses.map((response, index) => isAcknowledged(response, alone[index]!.responses[0]!));
   const read = ({ effect }: Run): Change[] => normalizer.apply(effect, view);
   const changes = read(run);
-  const compare = (expected: readonly Change[]): Change[] =>
-    run.isStalled
-      ? differ(
-          [...new Set(expected)],
-          [...new Set(forgive(changes, listAllowed(expected, changes, leeway, run.polls)))],
-        )
-      : differ(expected, changes);
+  const compare = (expected: readonly Change[]): Change[] => {
+    if (!run.isStalled) return differ(expected, changes);
+    const forgiven = forgive(changes, listAllowed(expected, changes, leeway, run.polls));
+    return differ([...new Set(expected)], [...new Set(forgiven)]);
+  };
   // A request may be rejected because of the other one, as long as it then has no effect.
   const oks = listOks(run);
   const nothing = oks.includes(true) ? [] : [race.lead ? read(race.lead) : []];
@@ -261,20 +246,8 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
     ...(race.kind === "copy" ? [] : [describe("In the other order", orders[1])]),
     describe("Overlapping", run),
   ]);
-  const alarm = describeRace(race, problem ? "(responses)" : nameTables(closest!), problem?.says);
-  const needsReview = problem ? problem.needsReview : isMixedRedelivery(facts);
+  const { says, ...verdict } = problem ?? { says: undefined, needsReview: isMixedRedelivery(facts) };
+  const alarm = describeRace(race, problem ? "(responses)" : nameTables(closest!), says);
   const compared = [allowed[differences.indexOf(closest!)]!, changes] as const;
-  return [
-    {
-      ...alarm,
-      states,
-      compared,
-      topic: problem?.topic,
-      changes: closest!,
-      needsReview,
-      fix: problem?.fix,
-      toFail: problem?.toFail,
-    },
-    ...leaks,
-  ];
+  return [{ ...alarm, ...verdict, states, compared, changes: closest! }, ...leaks];
 }

@@ -65,3 +65,14 @@ export const toNumber = (value: unknown): number =>
 /** Lists the rows that changes add to or remove from one table. */
 export const listRows = (changes: readonly Change[], sign: "+" | "-", table: string): Row[1][] =>
   changes.map(readChange).flatMap((change) => (change[0] === sign && change[1] === table ? [change[2]] : []));
+
+/** Replaces the changes to some tables with the expected ones. */
+export function overlook(effect: Effect, expected: Effect, tables: readonly string[]): Effect {
+  const merge = (side: "added" | "removed"): Row[] => [
+    ...effect[side].filter(([table]) => !tables.includes(table)),
+    ...expected[side].filter(([table]) => tables.includes(table)),
+  ];
+  const expiring =
+    effect.expiring && overlook(effect.expiring, expected.expiring ?? { added: [], removed: [] }, tables);
+  return { ...effect, added: merge("added"), removed: merge("removed"), expiring };
+}

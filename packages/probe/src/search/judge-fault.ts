@@ -4,21 +4,10 @@ import type { Alarm, KeyParts } from "../checks/alarm.ts";
 import { checkFault } from "../checks/faults.ts";
 import type { FaultRun } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
-import { listTables, subtract } from "../data/effects.ts";
-import type { Effect, Row } from "../data/effects.ts";
+import { listTables, overlook, subtract } from "../data/effects.ts";
 import { smtpHost } from "../outside/smtp.ts";
 import type { Subject } from "./case.ts";
 import { listRequestLogs } from "./request-logs.ts";
-
-/** Replaces the changes to some tables with the expected ones. */
-export function overlook(effect: Effect, expected: Effect, tables: readonly string[]): Effect {
-  const merge = (side: "added" | "removed"): Row[] => [
-    ...effect[side].filter(([table]) => !tables.includes(table)),
-    ...expected[side].filter(([table]) => tables.includes(table)),
-  ];
-  const expiring = effect.expiring && expected.expiring && overlook(effect.expiring, expected.expiring, tables);
-  return { ...effect, added: merge("added"), removed: merge("removed"), expiring: expiring ?? effect.expiring };
-}
 
 function check(subject: Subject, run: FaultRun): Alarm[] {
   const { normalizer, polls } = subject.references;

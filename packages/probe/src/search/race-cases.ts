@@ -15,6 +15,7 @@ import { lazy } from "./lazy.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
+import { listRequestLogs, omitTables } from "./request-logs.ts";
 import { checkWithoutRival } from "./without-rival.ts";
 
 export interface Rival {
@@ -79,19 +80,28 @@ async function judgeRace(subject: Subject, stages: Stages, run: Overlap, isWarm:
   );
   if (isWarm ? rejected || !run.responses.some(isSuccess) : run.isStalled && rejected?.status === 401)
     throw new NoVerdict("a request was rejected before it could race. Use --env to make sessions last longer.");
-  const check = (race: Race): Alarm[] => {
+  const checkAll = (race: Race, overlap: Overlap): Alarm[] => {
     // A cache is filled once, but a key that each request reads and then overwrites holds data.
     const keys = race.orders.flatMap(({ calls }) => listRewrittenKeys(calls));
     const isData = ({ changes = [] }: Alarm) =>
       changes.some((change) => keys.includes(String(readChange(change)[2]["key"])));
     return weigh(
-      (view, given) => checkRace(references.normalizer, race, { ...run, polls: references.polls }, view, given),
+      (view, given) => checkRace(references.normalizer, race, { ...overlap, polls: references.polls }, view, given),
       isData,
     );
   };
   const hasRace = (alarms: readonly Alarm[]): boolean => alarms.some((alarm) => alarm.check === "race");
-  const suspected = check(stages.first);
+  const suspected = checkAll(stages.first, run);
   if (!hasRace(suspected)) return suspected;
+  // A rejected request still counts in an access log or a rate limit.
+  const hasRejection = stages.first.kind !== "other" && !run.responses.every(isSuccess);
+  const logs = hasRejection ? await listRequestLogs(subject) : [];
+  const check = (race: Race): Alarm[] => {
+    const found = checkAll(race, run);
+    const alone = [omitTables(race.alone[0], logs), omitTables(race.alone[1], logs)] as const;
+    const rest = logs.length > 0 ? checkAll({ ...race, alone }, omitTables(run, logs)) : found;
+    return hasRace(rest) ? found : rest;
+  };
   const alarms = check(await stages.learned());
   return isWarm || !hasRace(alarms) ? alarms : inheritKeys(check(await stages.fresh()), alarms);
 }

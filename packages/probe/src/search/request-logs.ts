@@ -1,6 +1,7 @@
 // Finds access logs and rate limits by experiment: a request for a path that doesn't exist writes them too.
 import { findOldRow } from "../checks/counts.ts";
-import { listChangedColumns, listRows, listTables } from "../data/effects.ts";
+import type { Run } from "../checks/runs.ts";
+import { listChangedColumns, listRows, listTables, overlook } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Subject } from "./case.ts";
 
@@ -31,3 +32,8 @@ export async function listRequestLogs(subject: Subject): Promise<string[]> {
   if (!found.has(subject.once)) found.set(subject.once, await find(subject));
   return found.get(subject.once)!;
 }
+
+export const omitTables = <Given extends Run>(run: Given, tables: readonly string[]): Given => ({
+  ...run,
+  effect: overlook(run.effect, { added: [], removed: [] }, tables),
+});

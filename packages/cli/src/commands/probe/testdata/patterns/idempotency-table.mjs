@@ -11,6 +11,8 @@ async function replay(key, item) {
   return earlier.response ? [201, earlier.response] : [409, {}, { "retry-after": "1800" }];
 }
 
+const logRequest = ({ url }) => sql("insert into requests (url) values ($1)", url);
+
 serve({
   async "POST /orders"({ item }, { "idempotency-key": key }) {
     if (!(await sql(claim, key, item))) return replay(key, item);
@@ -21,4 +23,4 @@ serve({
       return [201, order];
     });
   },
-});
+}, logRequest);

@@ -1,0 +1,56 @@
+import { expect, it } from "vitest";
+import { buildReport, formatText } from "../report/report.ts";
+import { addUnreadDeclarations } from "../report/settle.ts";
+import { parseRequests } from "./requests-file.ts";
+
+const parse = (text: string) => parseRequests(text, "a.http");
+const report = (text: string) =>
+  buildReport(addUnreadDeclarations({ findings: [], coverage: [], notes: [], unknown: [] }, parse(text)), [], []);
+
+it.each(["\n", "\r\n"])("applies declarations to the next request only, with %j", (newline) => {
+  const lines = [
+    "# @unique $.a",
+    "// @unique $.b[0], $.c  # Why.",
+    "#@once",
+    "# @best-effort a.example smtp",
+    "# @strict",
+  ];
+  const [first, second] = parse([...lines, "POST /a", "###", "POST /b"].join(newline));
+  const declared = {
+    unique: ["$.a", "$.b[0]", "$.c"],
+    isOnce: true,
+    bestEffort: ["a.example", "smtp"],
+    isStrict: true,
+  };
+  expect(first).toMatchObject({ ...declared, location: "a.http:6" });
+  for (const key of [...Object.keys(declared), "unread"]) expect(second).not.toHaveProperty(key);
+  expect(first!.labels).toEqual(parse("POST /a")[0]!.labels);
+});
+
+it.each([
+  ...["@uniqe $.a", "@Unique $.a", "@unique", "@unique a", "unique $.a", "@unique $.a[*]", "@unique $[?(@.a)]"].map(
+    (comment) => `# ${comment}\nPOST /a`,
+  ),
+  ...["@onec", "@ once", "@once a day", "@best_effort a", "@best effort a", "@best-effort for now", "@idempotant"].map(
+    (comment) => `# ${comment}\nPOST /a`,
+  ),
+  "### @once\nPOST /a",
+  "POST /a\n# @once",
+  "POST /a\n\n{}\n# @once\n###\nPOST /b",
+  "curl localhost/a\n# @once",
+  "# @setup\n# @once\nPOST /a\n###\nPOST /b",
+])("still runs %j, but never passes it silently", (text) => {
+  expect(parse(text).filter((step) => step.isOnce ?? step.unique ?? step.bestEffort)).toEqual([]);
+  expect(formatText(report(text), false)).toMatch(/a\.http:\d: ".*" has no effect.*\n! Passed, but/);
+});
+
+it("has no verdict for a misspelled declaration on a strict request", () => {
+  expect(report("# @strict\n# @onec\nPOST /a").verdict).toBe("unknown");
+});
+
+it.each(["@note", "@name once", "@no-redirect", "@idempotent on purpose", "once", "unique emails"])(
+  "leaves # %s alone",
+  (comment) => {
+    expect(report(`# ${comment}\nPOST /a`).notes).toEqual([]);
+  },
+);
