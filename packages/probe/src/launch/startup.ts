@@ -1,7 +1,9 @@
 // Waits for a command, and explains its failure.
+import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { listSockets } from "@fieldbook/harness";
 import type { SupervisedProcess } from "@fieldbook/harness";
+import { readProc } from "@fieldbook/harness/internal";
 import { readBytes } from "../isolation/changed-files.ts";
 
 const maxLogBytes = 64_000;
@@ -12,11 +14,26 @@ const reachableHosts = new Set(["127.0.0.1", "0.0.0.0", "::"]);
 const usePort =
   "Have it listen on 127.0.0.1:$PORT, and put the command in single quotes so that your shell leaves $PORT alone.";
 
+/** The number of TCP sockets in this network namespace, for each IP version. */
+const countSockets = (): string =>
+  ["sockstat", "sockstat6"]
+    .map((name) => readProc(() => /TCP6?: inuse \d+/.exec(readFileSync(`/proc/net/${name}`, "latin1"))?.[0]))
+    .join();
+
+/** Listing sockets scans a large kernel table, which would compete with the service's startup. Counting them is cheap. */
+async function awaitSocketChange(service: SupervisedProcess, count: string): Promise<void> {
+  for (let left = 25; left > 0; left--) {
+    await sleep(20);
+    if (service.exit !== undefined || countSockets() !== count) return;
+  }
+}
+
 /** Waits until the command's own process tree listens on the port. Returns the problem, if there is one. */
 export async function waitForListener(service: SupervisedProcess, port: number): Promise<string | undefined> {
   const startedAt = performance.now();
   let [seen, changedAt] = ["", startedAt];
   while (service.exit === undefined) {
+    const count = countSockets();
     const addresses = (listSockets(service.pids()) ?? []).flatMap(({ state, local }) =>
       state === "listening" ? local : [],
     );
@@ -28,7 +45,7 @@ export async function waitForListener(service: SupervisedProcess, port: number):
     if (elsewhere !== "" && (isLate || now - changedAt > maxElsewhereMs))
       return `is listening on ${elsewhere}, but PORT is ${port}. ${usePort}`;
     if (isLate) return `wasn't listening after ${maxStartMs / 1000} s. ${usePort}`;
-    await sleep(now - startedAt < 1000 ? 25 : 100);
+    await awaitSocketChange(service, count);
   }
   const { code, description } = await service.exited;
   return `${description} before it listened.${code === 0 ? " Run the server in the foreground, not as a daemon." : ""}`;

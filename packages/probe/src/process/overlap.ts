@@ -1,6 +1,7 @@
 // Holds one request until there's evidence that its rival has gone as far as it can, and then controls the order.
 import { NoVerdict } from "../backend.ts";
 import type { Contender, Overlapped, Target } from "../backend.ts";
+import { isDurable } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { isSuccess } from "../responses.ts";
 import type { Response } from "../types.ts";
@@ -15,6 +16,8 @@ export interface Stage {
   readonly calls: readonly Call[];
   /** The idle time after which the two requests' work is over. */
   readonly quietMs: number;
+  /** The idle time that pollers need to see their writes. */
+  readonly pollMs: number;
   send(target: Target): Promise<Response>;
 }
 
@@ -129,7 +132,12 @@ export async function overtake(stage: Stage, first: Target, rival: Contender, sn
     snare.released.resolve();
     return { calls, hasTimedOut: false, responses: [await held.done] };
   }
+  const isHalfDone = calls.some(
+    (call) => call !== snare.link!.pending?.call && isDurable(call) && !wire.background.has(call.label),
+  );
   const [second, outcome] = await runRival(stage, first, rival, snare.link);
+  // A poller that ignores a finished request may still act on half of one.
+  if (isHalfDone && outcome === "finished" && stage.pollMs > stage.quietMs) await rig.settle(stage.pollMs);
   // If the held request gave up and rolled back, the data would look serial.
   if (held.response && !isSuccess(held.response)) wire.reportTimeout();
   wire.record({ from: snare.link.sender, text: `is released, because the other request ${outcomes[outcome]}` });

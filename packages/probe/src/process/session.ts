@@ -8,7 +8,7 @@ import { Crash } from "./fleet.ts";
 import type { Rig } from "./rig.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
 import type { FirstRun, Survey } from "./survey.ts";
-import { ProcessTools } from "./tools.ts";
+import { NeedsRestart, ProcessTools } from "./tools.ts";
 
 const maxRuns = 3;
 
@@ -38,7 +38,10 @@ export class ProcessSession implements Session {
       await this.close();
     }
     for (let runs = 1; ; runs++) {
-      const attempt = await this.#run(script, isFresh, deadlineMs);
+      const attempt = await this.#run(script, isFresh, deadlineMs).catch((error: unknown) => {
+        if (!(error instanceof NeedsRestart)) throw error;
+        return this.#run(script, true, deadlineMs);
+      });
       const problem = this.#rig.wire.disturbance;
       if (problem === undefined) return attempt;
       if (runs === maxRuns) return { ...attempt, value: undefined, problem };

@@ -1,20 +1,20 @@
 // Sends the whole file once, to save each request's starting state and to learn what the service does on its own.
 import { NoVerdict } from "../backend.ts";
-import { mayTouch } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { Client } from "../client/client.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
 import { describeRejection } from "../responses.ts";
 import type { SearchPlan } from "../types.ts";
-import type { TimelineEntry } from "./diagram.ts";
+import { findPauses } from "./pauses.ts";
+import type { TimedCall } from "./pauses.ts";
 import { briefMs, compare } from "./rig.ts";
 import type { Rig } from "./rig.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
 
 /** The calls and changes in some period. */
 interface Period {
-  readonly entries: readonly (TimelineEntry & { readonly call: Call })[];
+  readonly entries: readonly TimedCall[];
   readonly effect: Effect;
 }
 
@@ -23,6 +23,8 @@ export interface FirstRun extends Period {
   readonly start: StoreSnapshot;
   readonly restoreClient: () => void;
   readonly respondedAtMs: number;
+  /** The data didn't change after this time. */
+  readonly changedUntilMs: number;
 }
 
 export interface Survey {
@@ -33,6 +35,8 @@ export interface Survey {
   readonly idle: { readonly calls: readonly Call[]; readonly effect: Effect };
   /** The idle time after which each route's work is over. */
   readonly quietMs: ReadonlyMap<string, number>;
+  /** The idle time that pollers need to see each route's writes. They may act on what a fault or an overlap leaves. */
+  readonly pollMs: ReadonlyMap<string, number>;
   /** Whether the service has no background work, and no pause that a brief survey would take for the end. */
   readonly isQuiet: boolean;
 }
@@ -69,27 +73,12 @@ async function observeLongIdle(rig: Rig, normalizer: Normalizer, first: Period):
   );
 }
 
-const findLongestGap = (timesMs: readonly number[]): number =>
-  timesMs.slice(1).reduce((max, timeMs, index) => Math.max(max, timeMs - timesMs[index]!), 0);
-
-/** Whether a background call may pick up what another call wrote. */
-function mayPickUp(poll: Call, { decoded }: Call): boolean {
-  if ("statements" in decoded)
-    return decoded.statements.some(({ targets }) => targets.some((table) => mayTouch(poll, table)));
-  if (decoded.kind !== "redis" || poll.decoded.kind !== "redis") return false;
-  const polled = poll.decoded.commands.flatMap(({ args }) => args);
-  return decoded.commands.some(({ isWrite, args }) => isWrite && polled.includes(args[0] ?? ""));
-}
-
-/** Returns the longest pause that a request's work may have after its response. */
-function findLongestPause({ wire }: Rig, { entries, respondedAtMs }: FirstRun, idle: Period): number {
-  const own = entries.filter(({ call }) => !wire.background.has(call.label));
-  const lateTimes = own.map(({ timeMs }) => timeMs).filter((timeMs) => timeMs > respondedAtMs);
-  const polls = [...Map.groupBy(idle.entries, ({ from, call }) => `${from} ${call.label}`).values()];
-  const periods = polls
-    .filter(([poll]) => own.some(({ call }) => mayPickUp(poll!.call, call)))
-    .map((group) => (group.length > 2 ? findLongestGap(group.map(({ timeMs }) => timeMs)) : Infinity));
-  return Math.max(findLongestGap([respondedAtMs, ...lateTimes]), ...periods);
+/** Returns a time soon after the response if the data was final by then, or else `Infinity`. */
+async function awaitLateWork(rig: Rig, normalizer: Normalizer, ms: number): Promise<number> {
+  await rig.settle(briefMs);
+  const [early, readAtMs] = [await rig.snapshot(), performance.now()];
+  await rig.settle(ms);
+  return normalizer.listTouchedTables(compare(early, await rig.snapshot())).length > 0 ? Infinity : readAtMs;
 }
 
 export async function survey(
@@ -108,24 +97,26 @@ export async function survey(
   for (const step of steps) {
     onProgress(`${step.route}: sending it for the first time`);
     const restoreClient = client.save();
-    let respondedAtMs = 0;
+    let [respondedAtMs, changedUntilMs] = [0, Infinity];
     const period = await observe(rig, async () => {
       const { response, isAccepted } = await rig.deliver(instance, (how) => client.sendEarlier(step, steps, how));
       respondedAtMs = performance.now();
-      await rig.settle(isBrief ? 3 * briefMs : rig.settleMs);
+      changedUntilMs = await awaitLateWork(rig, normalizer, isBrief ? 3 * briefMs : rig.settleMs);
       if (!isAccepted) rejection = describeRejection(step, response, rig.fleet.log, schemaHint);
     });
     if (rejection !== undefined) break;
-    runs.push({ ...period, restoreClient, respondedAtMs });
+    runs.push({ ...period, restoreClient, respondedAtMs, changedUntilMs });
   }
   onProgress("watching for background work");
   const hasSubject = steps.slice(0, runs.length).some(({ role }) => role !== "setup");
   const periods = [first, ...(hasSubject && !isBrief ? await observeLongIdle(rig, normalizer, first) : [])];
-  const quietMs = new Map<string, number>();
+  const [quietMs, pollMs] = [new Map<string, number>(), new Map<string, number>()];
+  const outlast = (pauseMs: number): number => Math.min(rig.settleMs, briefMs + 2 * pauseMs);
   for (const [index, run] of runs.entries()) {
     const { route } = steps[index]!;
-    const ms = Math.min(rig.settleMs, briefMs + 2 * findLongestPause(rig, run, periods.at(-1)!));
-    quietMs.set(route, Math.max(ms, quietMs.get(route) ?? briefMs));
+    const pauses = findPauses(run, periods.at(-1)!.entries, rig.wire.background);
+    pollMs.set(route, Math.max(outlast(pauses.pollMs), pollMs.get(route) ?? briefMs));
+    quietMs.set(route, Math.max(outlast(pauses.workMs), quietMs.get(route) ?? briefMs));
   }
   const merge = (side: "added" | "removed") => periods.flatMap(({ effect }) => effect[side]);
   const calls = periods.flatMap(({ entries }) => entries.map(({ call }) => call));
@@ -134,6 +125,7 @@ export async function survey(
     runs,
     rejection,
     quietMs,
+    pollMs,
     isQuiet:
       calls.length + merge("added").length + merge("removed").length === 0 &&
       quietMs.values().every((ms) => ms < 3 * briefMs),

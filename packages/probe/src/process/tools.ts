@@ -1,6 +1,7 @@
 // Carries out one run of a script on real processes.
 import { setTimeout } from "node:timers/promises";
 import type { Contender, LateWork, Overlapped, Target, Tools, Trap, Watch } from "../backend.ts";
+import { mayTouch } from "../calls.ts";
 import { subtractRows } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Response, Step } from "../types.ts";
@@ -20,6 +21,9 @@ const endTimesMs = new WeakMap<Effect, number>();
 /** Longer than the client's wait between a WebSocket's handshake and its message. */
 const abandonSocketMs = 400;
 const never = new Promise<never>(() => {});
+
+/** Ends a run on a warm service, so that it starts over on a fresh one. */
+export class NeedsRestart extends Error {}
 
 interface Setting {
   readonly rig: Rig;
@@ -44,6 +48,9 @@ export class ProcessTools implements Tools {
   readonly #startedAtMs = Date.now();
   #baseline: StoreSnapshot["rows"];
   #quietMs = briefMs;
+  #pollMs = briefMs;
+  /** Whether a fault or an overlap may have left data that the survey never showed to the pollers. */
+  #isUnusual = false;
   #snare: Snare | undefined;
   /** The part of a fault that happens outside the proxy, while it's under way. */
   #fault: Promise<void> | undefined;
@@ -108,10 +115,17 @@ export class ProcessTools implements Tools {
 
   overlap(first: Target, rival: Contender, trap?: Trap): Promise<Overlapped> {
     if (this.isOver) return never;
+    this.#isUnusual = true;
     const pair = [first, rival.target];
     for (const target of pair) this.#expect(target);
     const { calls } = this.watch(trap);
-    const stage = { rig: this.#rig, calls, quietMs: this.#quietMs, send: (target: Target) => this.send(target) };
+    const stage = {
+      rig: this.#rig,
+      calls,
+      quietMs: this.#quietMs,
+      pollMs: this.#pollMs,
+      send: (target: Target) => this.send(target),
+    };
     return this.#snare ? overtake(stage, first, rival, this.#snare) : startTogether(stage, pair);
   }
 
@@ -133,10 +147,13 @@ export class ProcessTools implements Tools {
 
   async settle(awaited?: LateWork): Promise<Effect> {
     const { rig, isWarm, start } = this.#setting;
+    if (isWarm && this.#isLikelyLost(awaited)) throw new NeedsRestart();
     // A reset comes after the reply, so there's no failed call to retry.
     const isLong = awaited !== undefined && !(awaited === "retry" && this.#snare?.trap.action === "reset");
     const { activity } = rig.wire;
-    await this.#awaitQuiet(isLong ? rig.lateMs : !isWarm && this.#snare ? rig.settleMs : this.#quietMs);
+    const waitMs = isLong ? rig.lateMs : !isWarm && this.#snare ? rig.settleMs : this.#quietMs;
+    await this.#awaitQuiet(waitMs);
+    await this.#awaitPollers(waitMs);
     this.isRestless ||= isLong && activity !== rig.wire.activity;
     const effect = {
       ...compare({ ...start, rows: this.#baseline }, await rig.snapshot()),
@@ -183,6 +200,25 @@ export class ProcessTools implements Tools {
 
   #expect({ route }: Target): void {
     this.#quietMs = Math.max(this.#quietMs, this.#setting.survey.quietMs.get(route) ?? 0);
+    this.#pollMs = Math.max(this.#pollMs, this.#setting.survey.pollMs.get(route) ?? 0);
+  }
+
+  /** Waits for pollers that ignore a clean run, if this run changed a table that they read. */
+  async #awaitPollers(waitedMs: number): Promise<void> {
+    const { rig, survey, start } = this.#setting;
+    if (!this.#isUnusual || this.#pollMs <= waitedMs) return;
+    const { added, removed, expiring } = compare(start, await rig.snapshot());
+    const tables = new Set([added, removed, expiring!.added, expiring!.removed].flat().map(([table]) => table));
+    if (tables.values().some((table) => survey.idle.calls.some((call) => mayTouch(call, table))))
+      await this.#awaitQuiet(this.#pollMs);
+  }
+
+  /** With no queue, a write that's missing after it was dropped is usually a finding, which needs a fresh run anyway. */
+  #isLikelyLost(awaited: LateWork | undefined): boolean {
+    const [{ background, workers }, trap] = [this.#rig.wire, this.#snare?.trap];
+    return (
+      awaited === "redelivery" && trap?.action === "drop" && trap.call.isWrite && background.size + workers.size === 0
+    );
   }
 
   async #awaitQuiet(ms: number): Promise<void> {
@@ -206,6 +242,7 @@ export class ProcessTools implements Tools {
   #onSpring(snare: Snare): void {
     const { call, action } = snare.trap;
     this.wasSprung = true;
+    this.#isUnusual = true;
     // A worker that loses its queue may pause before it takes the next script's jobs.
     this.isRestless ||= call.isFromWorker === true && call.decoded.kind === "redis" && !action.startsWith("hold");
     this.#fault = this.#finishFault(snare)

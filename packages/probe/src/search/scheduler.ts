@@ -6,6 +6,9 @@ import type { Agenda, BatchTask, CaseTask, RequestEntry, Task } from "./agenda.t
 import type { Lane, Listing } from "./lane.ts";
 import { buildPartialResult, buildResult } from "./result.ts";
 
+/** Getting a lane ready for a request takes about as long as this many cases. */
+const casesPerLane = 10;
+
 /** A lane, and what it's ready for. */
 interface Seat {
   readonly lane: Lane;
@@ -102,14 +105,17 @@ export class Scheduler {
       .filter((task) => !listPrerequisites(task).some((batch) => disagreements.includes(batch)));
     if (this.#seats.length === 1) return ready[0];
     const backlogs = Map.groupBy(ready, ({ request }) => request);
-    const choices = ready.map((task) => {
-      const { request, isLikely } = task;
+    const choices = [...backlogs].flatMap(([request, tasks]) => {
       const isOwn = request === seat.request;
       const others = this.#seats.filter((other) => other !== seat && other.request === request).length;
-      const isUrgent = isLikely && (isOwn || others === 0);
-      const backlog = others === 0 ? Number.MAX_SAFE_INTEGER : backlogs.get(request)!.length / others;
-      const missing = listPrerequisites(task).filter((batch) => !seat.listings.has(batch)).length;
-      return { task, rank: [Number(!isUrgent), Number(!isOwn), -backlog, missing] };
+      const backlog = tasks.reduce((sum, task) => sum + ("batch" in task ? 1 : casesPerLane), 0);
+      if (!isOwn && backlog <= (others - 1) * casesPerLane) return [];
+      const need = others === 0 ? Number.MAX_SAFE_INTEGER : backlog / others;
+      return tasks.map((task) => {
+        const isUrgent = task.isLikely && (isOwn || others === 0);
+        const missing = listPrerequisites(task).filter((batch) => !seat.listings.has(batch)).length;
+        return { task, rank: [Number(!isUrgent), Number(!isOwn), -need, missing] };
+      });
     });
     return choices.sort(compareRanks)[0]?.task;
   }
