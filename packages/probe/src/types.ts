@@ -94,8 +94,10 @@ export interface Replay {
     readonly call: string;
     readonly seconds: number;
   };
-  /** The lines of a Bash script. */
+  /** The lines of a Bash script that starts both requests at once. */
   readonly commands: readonly string[];
+  /** The same, with a head start for the request that's delayed. */
+  readonly staggered: readonly string[];
 }
 
 export interface Cause {

@@ -1,6 +1,7 @@
 // The checks for a run with a fault. Each is a pure function that compares it with the clean runs.
 import { NoVerdict } from "../backend.ts";
 import { readsFrom } from "../calls.ts";
+import { listUnusualBody } from "../data/describe-bodies.ts";
 import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listRows, listTables, readChange, subtract, tableOf } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
@@ -14,6 +15,7 @@ import { isNeeded, isReversal, listDataTables, overshoots } from "./bookkeeping.
 import { forgive, listAllowed } from "./counts.ts";
 import type { Recount } from "./counts.ts";
 import { findMissingTtl } from "./expiry.ts";
+import { dropOrphanedKeys } from "./harmless.ts";
 import type { Baseline, FaultRun } from "./runs.ts";
 import type { Leeway } from "./weigh.ts";
 
@@ -208,7 +210,7 @@ export function checkFault(
     return forgive(changes, given === retry ? recounts : recounts.filter((row) => !isIncrement(row)));
   };
   const actual = read(run);
-  const retried = retry && read(retry);
+  const retried = retry && dropOrphanedKeys([expected, read(retry)], run.effect, normalizer);
   let dataTables: string[] | undefined;
   const isRejected = retry !== undefined && !isOk(retry.response) && !isServerError(retry.response);
   const duplicate = baseline.twice?.responses[1];
@@ -236,10 +238,13 @@ export function checkFault(
     run.held > once.held ? leak : undefined,
   ].filter((alarm) => alarm !== undefined);
   if (alarms.length === 0) return [];
+  const show = (given: Response) => listUnusualBody(given, once.responses[0]!, once.varied?.responses[0]);
   const states = describeRuns([
     ["Without the fault", expected],
-    [`With the fault (${response.status})`, actual],
-    ...(retry ? [[`After the client retries (${retry.response.status})`, retried!] as const] : []),
+    [`With the fault (${response.status})`, actual, show(response)],
+    ...(retry
+      ? [[`After the client retries (${retry.response.status})`, retried!, show(retry.response)] as const]
+      : []),
   ]);
   return alarms.map((alarm) => ({
     ...alarm,

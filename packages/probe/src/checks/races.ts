@@ -1,4 +1,5 @@
 // The checks for two overlapping requests: their responses and data have to match the same serial order.
+import { listUnusualBody } from "../data/describe-bodies.ts";
 import { describeRuns, shorten } from "../data/describe-changes.ts";
 import { differ, listLeaves, listTables } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
@@ -9,6 +10,7 @@ import type { Response, Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
 import { forgive, listAllowed } from "./counts.ts";
+import { onlySkipsNumber, skippedNumber } from "./harmless.ts";
 import type { Baseline, CleanRun, Run } from "./runs.ts";
 import type { Leeway } from "./weigh.ts";
 
@@ -212,6 +214,19 @@ function describeRace({ pair, kind }: Race, detail: string, says?: string): Alar
   return { check: "race", summary, detail: `with ${rival} ${detail}`, formerKeys, pair };
 }
 
+const listBodies = ({ responses }: Run, { alone }: Race): string[] =>
+  responses.flatMap((response, index) =>
+    listUnusualBody(response, alone[index]!.responses[0]!, alone[index]!.varied?.responses[0]),
+  );
+
+const isGap = (facts: Facts, normalizer: Normalizer): boolean =>
+  facts.race.orders.some(
+    (order) =>
+      order.responses.every(({ status }, index) => status === facts.run.responses[index]!.status) &&
+      facts.listOks(order).join() === facts.listOks(facts.run).join() &&
+      onlySkipsNumber([facts.read(order), facts.changes], normalizer),
+  );
+
 /** Runs every check for an overlap, in one view of the data. */
 export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view: View, leeway: Leeway): Alarm[] {
   if (run.responses.some(({ status }) => status === "hung")) return [hang];
@@ -240,7 +255,11 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   const problem = closest!.length === 0 ? findResponseProblem(facts) : undefined;
   if (closest!.length === 0 && problem === undefined) return leaks;
   const describe = (label: string, given: Run) =>
-    [`${label} (${given.responses.map(({ status }) => status).join(", ")})`, read(given)] as const;
+    [
+      `${label} (${given.responses.map(({ status }) => status).join(", ")})`,
+      read(given),
+      listBodies(given, race),
+    ] as const;
   const states = describeRuns([
     describe("One after the other", orders[0]),
     ...(race.kind === "copy" ? [] : [describe("In the other order", orders[1])]),
@@ -249,5 +268,6 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   const { says, ...verdict } = problem ?? { says: undefined, needsReview: isMixedRedelivery(facts) };
   const alarm = describeRace(race, problem ? "(responses)" : nameTables(closest!), says);
   const compared = [allowed[differences.indexOf(closest!)]!, changes] as const;
-  return [{ ...alarm, ...verdict, states, compared, changes: closest! }, ...leaks];
+  const gap = problem === undefined && isGap(facts, normalizer) && skippedNumber;
+  return [{ ...alarm, ...verdict, ...gap, states, compared, changes: closest! }, ...leaks];
 }

@@ -1,5 +1,5 @@
 import { listChangedColumns, listRows, subtract } from "./effects.ts";
-import type { Change } from "./effects.ts";
+import type { Change, Row } from "./effects.ts";
 
 export type Comparison = readonly [expected: readonly Change[], actual: readonly Change[]];
 
@@ -7,12 +7,12 @@ export type Comparison = readonly [expected: readonly Change[], actual: readonly
 const maxCandidates = 200;
 
 /** Lists the rows that only the expected run ends with, and those that only the actual run ends with. */
-export function listUnmatchedRows([expected, actual]: Comparison, table: string) {
+export function listUnmatchedRows([expected, actual]: Comparison, table: string): [Row[1][], Row[1][]] {
   const [missing, extra] = [subtract(expected, actual).sort(), subtract(actual, expected).sort()];
   return [
     [...listRows(missing, "+", table), ...listRows(extra, "-", table)],
     [...listRows(extra, "+", table), ...listRows(missing, "-", table)],
-  ] as const;
+  ];
 }
 
 /** Lists a table's wrong columns as `table.column`. The bare table stands for rows that are missing or extra. */

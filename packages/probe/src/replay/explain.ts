@@ -83,18 +83,25 @@ export function explainRace(alarm: Alarm, recording: Recording, context: Context
   const conflict = alarm.check === "race" ? findConflict(overlap, tables, columns) : undefined;
   const show = (call: Call): string => hideAll(formatCall(call), context);
   const delay = describeDelay(overlap, show);
-  const commands = formatCommands(
-    {
-      before: [...context.earlier, ...recording.before],
-      pair: [first, rival.target],
-      after: recording.after,
-      headStartSeconds: trap === undefined ? 0 : trap.action === "stall" ? 35 : 1,
-      retries: rival.retries,
-    },
-    context.secrets,
-  );
+  const format = (headStartSeconds: number): string[] =>
+    formatCommands(
+      {
+        before: [...context.earlier, ...recording.before],
+        pair: [first, rival.target],
+        after: recording.after,
+        headStartSeconds,
+        retries: rival.retries,
+      },
+      context.secrets,
+    );
   return {
     site: conflict && `race ${hashSite(first, conflict.reads[0] ?? conflict.write)}`,
-    replay: { reads: conflict?.reads.map(show) ?? [], write: conflict && show(conflict.write), delay, commands },
+    replay: {
+      reads: conflict?.reads.map(show) ?? [],
+      write: conflict && show(conflict.write),
+      delay,
+      commands: format(0),
+      staggered: format(trap?.action === "stall" ? 35 : 1),
+    },
   };
 }

@@ -30,7 +30,7 @@ export function record(tools: Tools, recording: Recording): Tools {
   return new Proxy(tools, {
     get(target, name) {
       const value: unknown = Reflect.get(Object.hasOwn(overrides, name) ? overrides : target, name);
-      return typeof value === "function" ? value.bind(target) : value;
+      return typeof value === "function" ? (value.bind(target) as unknown) : value;
     },
   });
 }

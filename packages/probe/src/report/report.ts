@@ -67,16 +67,16 @@ export function parseAccepted(text: string, file: string): string[] {
   });
 }
 
-function toReported([first, ...others]: readonly Finding[], isAccepted: boolean): ReportedFinding {
+function toReported([first, ...others]: readonly Finding[], isAccepted: boolean, isComplete: boolean): ReportedFinding {
   const { needsReview, ...finding } = first!;
   const [fix, section] = advice[finding.check];
   const status = isAccepted ? "accepted" : needsReview && !finding.isStrict ? "review" : "failed";
-  const related = others.map((other) => toReported([other], isAccepted));
+  const related = others.map((other) => toReported([other], isAccepted, isComplete));
   const causes = finding.causes.map(({ case: id, when, error }) => ({ case: id, when, error }));
   return {
     ...finding,
     causes,
-    reproduction: chooseReproduction(finding.causes),
+    reproduction: chooseReproduction(finding.causes, isComplete),
     status,
     fix: finding.fix ?? fix,
     section,
@@ -85,17 +85,19 @@ function toReported([first, ...others]: readonly Finding[], isAccepted: boolean)
 }
 
 export function buildReport(result: Result, accepted: readonly string[], inferred: readonly string[]): Report {
+  const isUnknown = result.unknown.length > 0 || result.coverage.some(({ unknown }) => unknown.length > 0);
+  // With --case, a request's only case is the one that ran.
+  const isComplete = !isUnknown && !result.quick && !result.coverage.some(({ total }) => total === 1);
   const matches = new Map(accepted.map((key) => [key, listMatches(key, result.findings)]));
   const matched = new Set([...matches.values()].flat());
   const findings = [false, true].flatMap((isAccepted) => {
     const groups = groupByCause(result.findings.filter((finding) => matched.has(finding) === isAccepted));
-    return groups.map((group) => toReported(group, isAccepted));
+    return groups.map((group) => toReported(group, isAccepted, isComplete));
   });
   const broadKeys = [...matches].flatMap(([key, found]) => {
     const covers = foldCovered(found.filter((finding) => !isNamedBy(key, finding))).map((finding) => finding.key);
     return covers.length > 1 ? [{ key, covers }] : [];
   });
-  const isUnknown = result.unknown.length > 0 || result.coverage.some(({ unknown }) => unknown.length > 0);
   const verdict = findings.some(({ status }) => status === "failed") ? "failed" : isUnknown ? "unknown" : "passed";
   const unusedKeys = result.quick ? [] : accepted.filter((key) => matches.get(key)!.length === 0);
   return { verdict, ...result, findings, inferred, unusedKeys, broadKeys };
@@ -154,7 +156,7 @@ function formatVerdict(report: Report): string {
   if (verdict !== "passed") return verdict === "failed" ? `✕ Failed: ${summary}` : `? No verdict: ${summary}`;
   const hasSkips = listSkips(report).length > 0 || report.quick;
   const cleanLead = hasSkips ? "! Passed, but some cases were skipped" : "✓ Passed";
-  const lead = count("review") > 0 ? "! Passed, but needs review" : cleanLead;
+  const lead = count("review") + report.broadKeys.length > 0 ? "! Passed, but needs review" : cleanLead;
   return `${lead}: ${summary}\nThis isn't proof. It only covers these requests, with one fault or two overlapping requests at a time.`;
 }
 

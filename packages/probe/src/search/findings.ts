@@ -102,16 +102,4 @@ export class Findings {
     const known = [...this.list(), ...this.#confirmed].find(({ key }) => identify(key) === id);
     return known === undefined || (known.needsReview && !alarm.needsReview);
   }
-
-  /** Adds a finding, or adds its causes to the one with the same key. A failure replaces a finding for review. */
-  merge(finding: Finding): void {
-    const known = this.#byKey.get(identify(finding.key));
-    const parts =
-      known === undefined ? [finding] : known.needsReview && !finding.needsReview ? [finding, known] : [known, finding];
-    this.#byKey.set(identify(finding.key), {
-      ...parts[0]!,
-      formerKeys: [...new Set(parts.flatMap(({ formerKeys }) => formerKeys))],
-      causes: parts.flatMap(({ causes }) => causes),
-    });
-  }
 }

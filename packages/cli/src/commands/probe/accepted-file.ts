@@ -40,7 +40,7 @@ export function acceptFindings(result: Result, options: AcceptedOptions): string
     .sort();
   if (keys.length > 0) append(path, keys);
   else if (!existsSync(path)) append(path, ["# Findings that don't fail fieldbook probe, one key per line."]);
-  const isIncomplete = buildReport({ ...result, findings: [] }, [], []).verdict === "unknown";
+  const isIncomplete = result.quick === true || buildReport({ ...result, findings: [] }, [], []).verdict === "unknown";
   return [
     `Added ${pluralize(keys.length, "key")} to ${path}${keys.length > 0 ? ":" : "."}`,
     ...keys.map((key) => `  ${toPrintable(key)}`),

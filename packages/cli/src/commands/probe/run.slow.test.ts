@@ -153,9 +153,9 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
     const [buggy, solved] = await Promise.all([run("server"), run("solution")]);
     // The simulator reports these keys for the Node.js version.
     expect(buggy.output.match(/(?<=Key: ).*/g)?.toSorted()).toEqual([
-      "duplicate POST /payments (payments.example)",
-      "partial POST /users (wallets)",
-      "race POST /shows/:id/reservations with itself (shows)",
+      "duplicate POST /payments @98bb7e (payments.example)",
+      "partial POST /users @80d050 (wallets)",
+      "race POST /shows/:id/reservations @5601f4 with itself (shows.seats)",
     ]);
     expect(solved.output).not.toContain("Key: ");
     expect([buggy.exitCode, solved.exitCode], solved.output).toEqual([1, 0]);
