@@ -1,5 +1,6 @@
 // Identifies the service's outgoing calls by their contents, so that a trap finds its call in any run.
 import type { DecodedCall } from "@fieldbook/harness/traffic";
+import { decodeBytes } from "./data/bytes.ts";
 import { tableOfKey } from "./data/effects.ts";
 
 /** A decoded message from the service. */
@@ -72,17 +73,14 @@ export const isDurable = ({ decoded, commits }: Call): boolean =>
   "statements" in decoded ? commits > 0 || decoded.statements.some(({ verb }) => verb === "commit") : decoded.isWrite;
 
 /** Whether the call names a table, a Redis key prefix, or an outside host as the target of a write. */
-export function writesTo({ to, decoded }: Call, table: string): boolean {
+export function writesTo(call: Call, table: string): boolean {
+  const { to, decoded } = call;
   const name = table.split(/[.:]/).at(-1)!;
   if ("statements" in decoded) return decoded.statements.some(({ targets }) => targets.includes(name));
   if (decoded.kind !== "redis") return decoded.isWrite && to === table;
-  return decoded.commands.some(({ isWrite, name: command, args }) => {
-    // Any value looks like a key without a prefix, so only its position can tell.
-    const keys = /^(eval|fcall)/.test(command)
-      ? args.slice(2, 2 + Number(args[1]))
-      : args.slice(0, /^(publish|script)$/.test(command) ? 0 : 1);
-    return isWrite && (keys.map(tableOfKey).includes(table) || args.some((arg) => arg.split(":").includes(name)));
-  });
+  // Any value looks like a key without a prefix, so only its position can tell.
+  if (listWrittenKeys([call]).map(tableOfKey).includes(table)) return true;
+  return decoded.commands.some(({ isWrite, args }) => isWrite && args.some((arg) => arg.split(":").includes(name)));
 }
 
 /** Whether the call selects from a table. */
@@ -104,6 +102,14 @@ export function mayTouch({ to, decoded }: Call, table: string): boolean {
 export const listCommands = (calls: readonly Call[]) =>
   calls.flatMap(({ decoded }) => (decoded.kind === "redis" ? decoded.commands : []));
 
+export function listWrittenKeys(calls: readonly Call[]): string[] {
+  const written = listCommands(calls).flatMap(({ isWrite, name, args, keys }) => {
+    if (!isWrite || /^(publish|script)$/.test(name)) return [];
+    return /^(eval|fcall)/.test(name) ? args.slice(2, 2 + Number(args[1])) : (keys ?? args.slice(0, 1));
+  });
+  return [...new Set(written)].map(decodeBytes);
+}
+
 /** Lists the Redis keys that were read and then overwritten twice, so that each value may build on the last. */
 export function listRewrittenKeys(calls: readonly Call[]): string[] {
   const [read, rewrites] = [new Set<string>(), new Map<string, number>()];
@@ -112,7 +118,7 @@ export function listRewrittenKeys(calls: readonly Call[]): string[] {
     if (!isWrite) read.add(key);
     else if (!/del|unlink|expire/.test(name) && read.delete(key)) rewrites.set(key, (rewrites.get(key) ?? 0) + 1);
   }
-  return [...rewrites].filter(([, count]) => count > 1).map(([key]) => key);
+  return [...rewrites].filter(([, count]) => count > 1).map(([key]) => decodeBytes(key));
 }
 
 export const overwritesKey = ({ decoded }: Call): boolean =>

@@ -16,6 +16,7 @@ export type {
 export { NoVerdict } from "./backend.ts";
 export { CallLog } from "./calls.ts";
 export type { Outgoing } from "./calls.ts";
+export type { CatalogEntry } from "./catalog.ts";
 export { Client } from "./client/client.ts";
 export { subtractRows } from "./data/effects.ts";
 export type { Effect, Row } from "./data/effects.ts";
@@ -35,6 +36,8 @@ export { explore } from "./search/explore.ts";
 export type * from "./types.ts";
 export { probeCommand } from "./launch/probe-command.ts";
 export { databaseChoices } from "./launch/settings.ts";
-export { countHeld, parseRow, readKeyColumns, skipIds } from "./servers/postgres-queries.ts";
+export { countHeld, parseRow, readCatalog, readKeyColumns, skipIds } from "./servers/postgres-queries.ts";
+export { classifyCommands, parseCommands, readCommands } from "./servers/redis-commands.ts";
+export type { RedisCommands } from "./servers/redis-commands.ts";
 export { parseKeys, readKeys } from "./servers/redis-rows.ts";
 export { awaitResult } from "./worker-channel.ts";

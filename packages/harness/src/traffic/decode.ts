@@ -2,6 +2,8 @@
 import { isSafeMethod } from "./http.ts";
 import { frameType, splitFrames } from "./postgres-wire.ts";
 import { splitCommands } from "./redis-wire.ts";
+import { listTargets } from "./sql-targets.ts";
+import type { Dialect } from "./sql-targets.ts";
 import { blankQuoted, mayWrite, quoted, splitStatements, standardizeMysql } from "./sql-text.ts";
 
 interface SqlStatement {
@@ -9,7 +11,7 @@ interface SqlStatement {
   readonly sql: string;
   /** The statement as it was sent, for display. In a MySQL query, the first statement has the whole text. */
   readonly source: string;
-  /** Its first word, in lowercase. */
+  /** Its first word, in lowercase. It's `commit` for any statement that commits a transaction, such as END. */
   readonly verb: string;
   readonly isWrite: boolean;
   readonly locksRows: boolean;
@@ -21,6 +23,8 @@ interface RedisCommand {
   /** In lowercase. */
   readonly name: string;
   readonly args: readonly string[];
+  /** The arguments that are keys, if the server was asked. */
+  readonly keys?: readonly string[];
   readonly isWrite: boolean;
 }
 
@@ -38,6 +42,7 @@ export interface PreparedStatements {
   set(name: string, sql: string): unknown;
 }
 
+/** The common reads, for when there's no server to ask. Any other command may write. */
 const redisReads = new Set(
   `get mget getrange strlen exists type ttl pttl scan keys hget hgetall hmget hlen hexists hkeys hvals hscan
   llen lrange lindex scard smembers sismember smismember sscan zcard zcount zscore zrank zrevrank zscan
@@ -45,19 +50,28 @@ const redisReads = new Set(
   ping auth select subscribe psubscribe`.split(/\s+/),
 );
 const redisHandshake = new Set(["hello", "info", "client"]);
-const writeTarget = /\b(?:into|update|delete\s+from|truncate(?:\s+table)?)\s+(?:(?:only|ignore)\s+)?([\w."-]+)/gi;
+const writeVerbs = new Set(["commit", "truncate", "replace", "refresh"]);
+/** In MySQL, these commit the transaction that's open. */
+const implicitCommit = /^(begin\b(?!\s+not\b)|start\s+transaction\b|set\b[^]*\bautocommit\s*:?=\s*'?(1|on|true)\b)/i;
 
-function decodeStatement(text: string): SqlStatement {
+function decodeStatement(text: string, dialect: Dialect, inTransaction = false): SqlStatement {
   const sql = text.replaceAll(quoted, (part) => (/^[-/]/.test(part) ? " " : part)).trim();
   const code = blankQuoted(sql);
-  const verb = /\w+/.exec(code)?.[0].toLowerCase() ?? "";
+  const first = /\w+/.exec(code)?.[0].toLowerCase() ?? "";
+  const commits = dialect === "postgres" ? first === "end" : inTransaction && implicitCommit.test(sql);
+  const verb = commits ? "commit" : first;
+  const targets = listTargets(sql, dialect);
+  const isBulkLoad = (verb === "copy" || verb === "load") && targets.length > 0;
+  // MySQL's SELECT INTO only sets variables.
+  const fillsTable = dialect === "postgres" && /\binto\b/i.test(code);
+  const isWrite = writeVerbs.has(verb) || isBulkLoad || fillsTable || mayWrite(sql);
   return {
     sql,
     source: text,
     verb,
-    isWrite: ["commit", "truncate", "replace"].includes(verb) || mayWrite(sql),
+    isWrite,
     locksRows: /\bfor\s+(no\s+key\s+)?update\b/i.test(code),
-    targets: [...sql.matchAll(writeTarget)].map(([, name]) => name!.split(".").at(-1)!.replaceAll('"', "")),
+    targets: isWrite ? targets : [],
   };
 }
 
@@ -65,20 +79,20 @@ function decodePostgres(bytes: Buffer, prepared: PreparedStatements): DecodedCal
   const statements = splitFrames(bytes).frames.flatMap((frame) => {
     const type = frameType(frame);
     if (!"PQB".includes(type)) return [];
-    const [first = "", second = ""] = frame.toString("latin1", 5).split("\0", 2);
+    const [first = "", second = ""] = frame.toString("utf8", 5).split("\0", 2);
     if (type === "P") prepared.set(first, second);
     return type === "Q" ? splitStatements(first) : type === "B" ? [prepared.get(second) ?? ""] : [];
   });
   if (statements.length === 0) return undefined;
-  const decoded = statements.map(decodeStatement);
+  const decoded = statements.map((sql) => decodeStatement(sql, "postgres"));
   return { kind: "postgres", statements: decoded, isWrite: decoded.some(({ isWrite }) => isWrite) };
 }
 
 /** Decodes the text of a MySQL query. An empty text stands for a prepared statement whose SQL wasn't seen. */
-export function decodeMysql(text: string): Extract<DecodedCall, { statements: unknown }> {
+export function decodeMysql(text: string, inTransaction = false): Extract<DecodedCall, { statements: unknown }> {
   const [first = "", ...others] = splitStatements(standardizeMysql(text));
   const statements = [first, ...others].map((sql, index) => ({
-    ...decodeStatement(sql),
+    ...decodeStatement(sql, "mysql", inTransaction),
     source: index === 0 ? text : "",
   }));
   return { kind: "mysql", statements, isWrite: statements.some(({ isWrite }) => isWrite) };

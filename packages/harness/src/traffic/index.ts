@@ -7,4 +7,6 @@ export { MysqlSession } from "./mysql-session.ts";
 export { declineMysqlOptions, splitPackets } from "./mysql-wire.ts";
 export { buildFrame, endsRequest, frameType, maskFrame, splitFrames } from "./postgres-wire.ts";
 export { splitCommands } from "./redis-wire.ts";
-export { blankQuoted, mayWrite, quoted, splitStatements } from "./sql-text.ts";
+export { listCallees, listTargets } from "./sql-targets.ts";
+export type { Dialect } from "./sql-targets.ts";
+export { blankQuoted, mayWrite, quoted, splitStatements, standardizeMysql } from "./sql-text.ts";

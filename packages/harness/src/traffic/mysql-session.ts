@@ -66,7 +66,7 @@ export class MysqlSession {
     const [command, statement] = [packet[4], packet.length >= 9 ? packet.readUInt32LE(5) : 0];
     const isExecution = command === commands.execute || command === commands.bulkExecute;
     const sql = isExecution ? (this.#prepared.get(statement) ?? "") : readQuery(packet);
-    return sql === undefined ? undefined : decodeMysql(sql);
+    return sql === undefined ? undefined : decodeMysql(sql, this.hasOpenTransaction);
   }
 
   /** Returns a reply's outcome with its last packet, and `undefined` before that. */

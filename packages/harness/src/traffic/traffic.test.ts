@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { buildFrame, decodeCall, findIdempotencyKey, isErrorBody, readSqlState } from "./index.ts";
+import { buildFrame, decodeCall, decodeMysql, findIdempotencyKey, isErrorBody, readSqlState } from "./index.ts";
 
 const query = (sql: string) => decodeCall("postgres", buildFrame("Q", `${sql}\0`));
 const encode = (command: string[]): string =>
@@ -73,4 +73,26 @@ it("only takes a field that may be for tracing as an idempotency key on request"
   expect(findIdempotencyKey({}, '/ {"idempotency_key":"a"}')).toBe("a");
   expect(findIdempotencyKey({}, '/ {"request_id":"a"}')).toBeUndefined();
   expect(findIdempotencyKey({}, '/ {"request_id":"a"}', { acceptsLikelyNames: true })).toBe("a");
+});
+
+it.each([
+  ["END", { verb: "commit", isWrite: true }],
+  ["copy Items (a, b) from stdin", { isWrite: true, targets: ["items"] }],
+  ["copy (select a from items) to stdout", { isWrite: false }],
+  ["select * into archive from items", { isWrite: true }],
+  ["refresh materialized view totals", { isWrite: true }],
+  ["select date_trunc('day', at) from items", { isWrite: false }],
+  ["insert into a values (1) on conflict (id) do update set n = 1", { targets: ["a"] }],
+])("decodes PostgreSQL's %s", (sql, statement) => {
+  expect(query(sql)).toMatchObject({ statements: [statement] });
+});
+
+it.each([
+  ["SET autocommit=1", true, true],
+  ["start transaction", true, true],
+  ["SET autocommit=1", false, false],
+  ["SET autocommit=0", true, false],
+])("knows whether MySQL's %s commits (in a transaction: %s)", (sql, inTransaction, commits) => {
+  const { verb, isWrite } = decodeMysql(sql, inTransaction).statements[0]!;
+  expect([verb === "commit", isWrite]).toEqual([commits, commits]);
 });

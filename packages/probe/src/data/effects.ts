@@ -46,6 +46,13 @@ export function subtractRows(left: readonly Row[], right: readonly Row[]): Row[]
   return subtract(toText(left), toText(right)).map((text) => JSON.parse(text) as Row);
 }
 
+/** Lists every row in an effect, old or new, including Redis keys that expire. */
+export const listTouchedRows = ({ added, removed, expiring }: Effect): Row[] => [
+  ...added,
+  ...removed,
+  ...(expiring ? listTouchedRows(expiring) : []),
+];
+
 /** Lists a JSON value's strings, numbers, Booleans, and nulls, each with its path. */
 export function listLeaves(value: unknown, path = ""): [path: string, leaf: unknown][] {
   if (typeof value !== "object" || value === null) return [[path, value]];

@@ -1,3 +1,4 @@
+import type { CatalogEntry } from "../catalog.ts";
 import { differ, subtract, subtractRows } from "./effects.ts";
 import type { Change, Effect, Row } from "./effects.ts";
 import { countDaysAhead, time } from "./times.ts";
@@ -8,6 +9,7 @@ export interface DataHints {
   readonly issuedIds: ReadonlySet<string>;
   /** The primary key or serial columns of each table. */
   readonly keyColumns: ReadonlyMap<string, readonly string[]>;
+  readonly catalog?: readonly CatalogEntry[];
   /** Hosts whose calls count as tables. */
   readonly outsideHosts: ReadonlySet<string>;
 }

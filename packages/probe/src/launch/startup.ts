@@ -75,6 +75,10 @@ const advice: readonly (readonly [RegExp, string])[] = [
     /(role|database) ".*" does not exist|Access denied for user|Unknown database|password authentication failed/,
     "Have it use $DB_NAME, $DB_USER, and $DB_PASSWORD.",
   ],
+  [
+    /EXDEV|cross-device link/i,
+    "Its private copy of your files can't rename an existing directory. Do that step before you run the probe.",
+  ],
   [/Read-only file system/, "It can only write to a private copy of your files. Point that path at $TMPDIR."],
 ];
 

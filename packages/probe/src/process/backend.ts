@@ -56,8 +56,9 @@ export class ProcessLane implements Recruit {
       const surveyed = await survey(rig, plan, normalizer, this.#onProgress, isBrief);
       for (const store of rig.sandbox.stores)
         for (const [table, columns] of await store.readKeyColumns()) hints.keyColumns.set(table, columns);
+    const catalog = await rig.sandbox.stores.find(({ kind }) => kind !== "redis")?.readCatalog?.();
       this.#lane = new LocalLane(plan, {
-        hints,
+        hints: { ...hints, catalog },
         hasVirtualTime: false,
         open: (earlier) => new ProcessSession(rig, surveyed, earlier.length),
         summarize: () => summarize(rig),

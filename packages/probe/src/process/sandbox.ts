@@ -1,7 +1,9 @@
 // What the process back end needs from its surroundings: private servers, and a way to start the service.
 import type { SecureContext } from "node:tls";
 import type { SupervisedProcess } from "@fieldbook/harness";
+import type { CatalogEntry } from "../catalog.ts";
 import type { Row } from "../data/effects.ts";
+import type { RedisCommands } from "../servers/redis-commands.ts";
 
 export type StoreKind = "postgres" | "mysql" | "redis";
 
@@ -25,6 +27,10 @@ export interface LockWait {
 export interface Store {
   readonly kind: StoreKind;
   readonly port: number;
+  /** Only Redis has them. */
+  readonly commands?: RedisCommands;
+  /** Only a SQL database has one. */
+  readCatalog?(): Promise<CatalogEntry[]>;
   /** It includes the tables that were created since the last snapshot. */
   snapshot(): Promise<StoreSnapshot>;
   /** Returns each table's primary key, or its serial columns if it has none. */

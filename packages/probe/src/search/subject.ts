@@ -1,5 +1,4 @@
 // Learns what a request does without faults.
-import { writesTo } from "../calls.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { listTables } from "../data/effects.ts";
 import type { Step } from "../types.ts";
@@ -8,6 +7,7 @@ import { listUnmatched } from "./declared-cases.ts";
 import type { References } from "./references.ts";
 import { record } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
+import { listUncomparedWrites } from "./uncompared-writes.ts";
 
 export const listChangedTables = ({ normalizer }: References, once: CleanRun): string[] =>
   listTables(normalizer.apply(once.effect));
@@ -15,13 +15,7 @@ export const listChangedTables = ({ normalizer }: References, once: CleanRun): s
 function checkEffect(step: Step, references: References, once: CleanRun, { unknown }: Remarks): void {
   if (step.role === "write" && listChangedTables(references, once).length === 0)
     unknown.push('it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it.');
-  const calls = references.listOwnCalls(once);
-  for (const table of references.backgroundTables) {
-    if (calls.some((call) => writesTo(call, table)))
-      unknown.push(
-        `it writes to ${table}, which also changes with no request. Disable that job, or add --ignore ${table}.COLUMN for each column it updates. Ignoring the whole table hides its bugs too.`,
-      );
-  }
+  unknown.push(...listUncomparedWrites(references, once));
 }
 
 /** Returns `undefined` if the request has no clean run to compare with. */

@@ -1,5 +1,7 @@
 // Copies the rows in MySQL or MariaDB, and puts them back while the service stays connected.
+import { standardizeMysql } from "@fieldbook/harness/traffic";
 import type { Connection } from "mysql2/promise";
+import type { CatalogEntry } from "../catalog.ts";
 import type { Row } from "../data/effects.ts";
 import { parseBody } from "../responses.ts";
 
@@ -26,6 +28,14 @@ const listTables = `select table_name as name from information_schema.tables
   where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED') order by table_name`;
 const listTriggers = `select trigger_name as name, event_object_table as owner from information_schema.triggers
   where trigger_schema = database() and event_manipulation <> 'UPDATE' order by action_order`;
+/** The server stores a view's definition with every table's name qualified and quoted. */
+const listCatalog = `select v.table_name as name, t.table_name as target
+    from information_schema.views v join information_schema.tables t on t.table_schema = v.table_schema
+    where v.table_schema = database() and instr(view_definition, concat(database(), '\`.\`', t.table_name, '\`'));
+  select event_object_table as name, action_statement as body
+    from information_schema.triggers where trigger_schema = database();
+  select concat(lower(routine_name), '()') as name, routine_definition as body
+    from information_schema.routines where routine_schema = database()`;
 
 /** Accepts any value that the service could have stored, including an ID of 0. */
 export const restoreMode = "set sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'";
@@ -63,6 +73,11 @@ export class MysqlTables {
     const tables = new Map((await this.query<Column>(listTables)).map(({ name }) => [name, [] as Column[]]));
     for (const column of await this.query<Column>(listColumns)) tables.get(column.owner)?.push(column);
     return [...tables];
+  }
+
+  async readCatalog(): Promise<CatalogEntry[]> {
+    const entries = (await this.query<CatalogEntry[]>(listCatalog)).flat();
+    return entries.map((entry) => ({ ...entry, body: entry.body && standardizeMysql(entry.body) }));
   }
 
   async read(): Promise<Copies> {

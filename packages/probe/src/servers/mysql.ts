@@ -112,6 +112,7 @@ export async function startMysql(sandbox: Sandbox, flavor: "mysql" | "mariadb"):
           return keys.length > 0 ? [[table, keys]] : [];
         }),
       ),
+    readCatalog: () => takeTurn("read the catalog", () => tables.readCatalog()),
     skipIds: () => takeTurn("advance the IDs", () => tables.skipIds()),
     listLockWaits: () =>
       takeTurn("list the lock waits", async () =>

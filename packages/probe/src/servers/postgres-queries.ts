@@ -1,4 +1,6 @@
 // The PostgreSQL queries that both back ends use.
+import { anyTable } from "../catalog.ts";
+import type { CatalogEntry } from "../catalog.ts";
 import type { Row } from "../data/effects.ts";
 
 export interface Queryable {
@@ -29,6 +31,22 @@ export async function readKeyColumns(database: Queryable): Promise<[table: strin
     group by c.oid`);
   return rows.map(({ name, columns }) => [name, columns]);
 }
+
+/** Lists partitions, the tables behind views and rules, triggers, and the service's routines that may write. */
+export const readCatalog = (database: Queryable): Promise<CatalogEntry[]> =>
+  database.query(`
+    select c.relname::text as name, t.relname::text as target, null as body
+    from (select inhparent, inhrelid from pg_inherits
+        union select ev_class, refobjid from pg_rewrite r
+          join pg_depend on classid = 'pg_rewrite'::regclass and objid = r.oid and refclassid = 'pg_class'::regclass
+      ) links (parent, child) join pg_class c on c.oid = parent join pg_class t on t.oid = child
+    where c.oid >= 16384
+    union all select relname::text, lower(proname) || '()', null
+    from pg_trigger join pg_class c on c.oid = tgrelid join pg_proc p on p.oid = tgfoid where not tgisinternal
+    union all select lower(proname) || '()', case when lanname not in ('sql', 'plpgsql') then '${anyTable}' end,
+      coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid))
+    from pg_proc p join pg_language l on l.oid = prolang
+    where p.oid >= 16384 and provolatile = 'v' and lanname not in ('c', 'internal')`);
 
 /** Makes the next serial IDs differ from those of other runs, and from those of other tables. It never uses up a small sequence. */
 export async function skipIds(database: Queryable): Promise<void> {

@@ -1,7 +1,7 @@
 import type { Sandbox } from "@fieldbook/databases/internal";
 import { initPostgres, launchPostgres } from "@fieldbook/harness/internal";
 import type { Client } from "pg";
-import { countHeld, readKeyColumns, skipIds } from "./postgres-queries.ts";
+import { countHeld, readCatalog, readKeyColumns, skipIds } from "./postgres-queries.ts";
 import type { Queryable } from "./postgres-queries.ts";
 import { PostgresTables } from "./postgres-tables.ts";
 import { databaseName, lockTimeoutSeconds } from "./server.ts";
@@ -73,6 +73,7 @@ export async function startPostgres(sandbox: Sandbox, isIsolated: boolean): Prom
         return { rows: [...copies.values()].flatMap(({ rows }) => rows), expiring: [], restore };
       }),
     readKeyColumns: () => use("read the primary keys", readKeyColumns),
+    readCatalog: () => use("read the catalog", readCatalog),
     skipIds: () => use("advance the sequences", skipIds),
     listLockWaits: () => use("list the lock waits", (database) => database.query(listWaits)),
     countHeld: () => use("count the locks", countHeld),

@@ -1,7 +1,9 @@
 import { connectResp } from "@fieldbook/databases/internal";
 import type { Sandbox, SendCommand } from "@fieldbook/databases/internal";
 import { freePort } from "@fieldbook/harness";
-import { isWorkerState, parseKeys, readKeys } from "./redis-rows.ts";
+import { decodeBytes } from "../data/bytes.ts";
+import { parseCommands, readCommands } from "./redis-commands.ts";
+import { listWorkerKeys, parseKeys, readKeys } from "./redis-rows.ts";
 import type { Server } from "./server.ts";
 import { createTurns } from "./turns.ts";
 
@@ -22,12 +24,18 @@ async function transact(send: SendCommand, commands: readonly Command[]): Promis
   return results;
 }
 
-const indexDumps = (dumps: unknown): Map<string, Dump> =>
-  new Map((dumps as Dump[]).filter(([, key]) => !isWorkerState(key)).map((dump) => [`${dump[0]} ${dump[1]}`, dump]));
+/** Reads every key, both for comparing and for restoring. */
+async function read(send: SendCommand): Promise<{ json: string; dumps: Map<string, Dump> }> {
+  const scripts = [readKeys, dumpKeys].map((script) => ["EVAL", script, 0]);
+  const [json, all] = (await transact(send, scripts)) as [string, Dump[]];
+  const workerKeys = listWorkerKeys(json);
+  const dumps = all.filter(([, key]) => !workerKeys.has(decodeBytes(key)));
+  return { json, dumps: new Map(dumps.map((dump) => [`${dump[0]} ${dump[1]}`, dump])) };
+}
 
 /** Only touches the keys that differ, so blocked clients, subscriptions, and scripts survive. */
 async function restore(send: SendCommand, wanted: ReadonlyMap<string, Dump>): Promise<void> {
-  const current = indexDumps(await send("EVAL", dumpKeys, 0));
+  const current = (await read(send)).dumps;
   const commands: Command[] = [];
   for (const [id, [db, key]] of current) if (!wanted.has(id)) commands.push(["SELECT", db], ["DEL", key]);
   for (const [id, [db, key, ttlMs, value]] of wanted) {
@@ -56,16 +64,14 @@ export async function startRedis(
     kind: "redis",
     port,
     password,
+    commands: parseCommands((await send("EVAL", readCommands, 0)) as string),
     otherDatabases: [],
     snapshot: () =>
       takeTurn("read Redis's keys", async () => {
-        const [json, dumps] = await transact(
-          send,
-          [readKeys, dumpKeys].map((script) => ["EVAL", script, 0]),
-        );
+        const { json, dumps } = await read(send);
         return {
-          ...parseKeys(json as string, lastingKeys),
-          restore: () => takeTurn("restore Redis's keys", () => restore(send, indexDumps(dumps))),
+          ...parseKeys(json, lastingKeys),
+          restore: () => takeTurn("restore Redis's keys", () => restore(send, dumps)),
         };
       }),
     readKeyColumns: () => Promise.resolve([]),

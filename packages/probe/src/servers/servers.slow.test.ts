@@ -1,10 +1,15 @@
 import { spawnSync } from "node:child_process";
 import { runProgram, waitFor } from "@fieldbook/harness";
+import { buildFrame, decodeCall, decodeMysql } from "@fieldbook/harness/traffic";
 import { createConnection } from "mysql2/promise";
 import { Client } from "pg";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { CallLog } from "../calls.ts";
+import { mayReach } from "../catalog.ts";
+import { subtractRows } from "../data/effects.ts";
 import { PrivateServers } from "./private-servers.ts";
-import type { Server } from "./server.ts";
+import { classifyCommands } from "./redis-commands.ts";
+import type { Server, SqlServer } from "./server.ts";
 
 const isMissing = (program: string): boolean => spawnSync(program, ["--version"]).status !== 0;
 const readRows = async (server: Server) => (await server.snapshot()).rows;
@@ -52,6 +57,60 @@ const mysqlSchema = String.raw`
     values (1, 'null', x'00ff', 1.2345678, 9007199254740993, 'a''\\"🙂', point(1, 2), 1)`;
 
 const mysqlQueries = { schema: mysqlSchema, id: "select connection_id()", lock: "select get_lock('a', 100)" };
+
+const sharedTables = `create table bystander (n int); insert into bystander values (1); insert into wallets values (1);
+  create table commandé (n int); create table payments (n int); create view shown as select * from wallets;`;
+const sharedWrites = [
+  "update shown set n = n + 1",
+  "insert into commandé select n from bystander",
+  "call Pay()",
+  "insert into payments values (1)",
+];
+const spellings = {
+  postgres: {
+    schema: `create table wallets (n int) partition by list (n); create table rest partition of wallets default;
+      ${sharedTables} create procedure pay() language sql as 'update Wallets set n = n + 1';
+      create function charge() returns trigger language plpgsql as 'begin call pay(); return new; end';
+      create trigger charge after insert on payments for each row execute function charge()`,
+    writes: [
+      `/* a /* b */ it's */ update Public . WALLETS set n = n + 1 where 'a' <> 'update bystander'`,
+      "do $$ begin call pay(); end $$",
+      "with a as (delete from payments) update shown set n = 0",
+      "truncate commandé, wallets",
+    ],
+  },
+  mysql: {
+    schema: `create table wallets (n int); ${sharedTables} create procedure pay() update wallets set n = n + 1;
+      create trigger charge after insert on payments for each row call pay()`,
+    writes: [
+      "update bystander b join wallets as w set w.n = w.n + b.n",
+      "update low_priority `wallets` set n = 0",
+      "/*!50000 insert wallets values (7) */",
+      "delete w from wallets w join bystander b on w.n = 7",
+      "delete from w.* using bystander, wallets w",
+    ],
+  },
+};
+
+/** Compares the tables that each statement resolves to with those that the server changes. */
+async function expectResolvedWrites(server: SqlServer): Promise<void> {
+  const { schema, writes } = spellings[server.kind as keyof typeof spellings];
+  await server.runScript(schema);
+  const catalog = await server.readCatalog!();
+  for (const sql of [...sharedWrites, ...writes]) {
+    const before = await readRows(server);
+    await server.runScript(sql);
+    const after = await readRows(server);
+    const changed = [...subtractRows(before, after), ...subtractRows(after, before)].map(([table]) => table);
+    const decoded =
+      server.kind === "mysql"
+        ? decodeMysql(sql)
+        : decodeCall("postgres", buildFrame("Q", Buffer.from(`${sql}\0`).toString("latin1")))!;
+    const call = new CallLog().add("a", { to: "db", text: sql, commits: 1, decoded });
+    const reached = [...before, ...after].map(([table]) => table).filter((table) => mayReach(call, table, catalog));
+    expect([call.isWrite, changed.length > 0, new Set(reached)], sql).toEqual([true, true, new Set(changed)]);
+  }
+}
 
 describe.each([
   {
@@ -106,6 +165,8 @@ describe.each([
       await first(lock);
       expect(await server.countHeld()).toBe(1);
 
+      await expectResolvedWrites(server);
+
       await first("create database elsewhere");
       await server.snapshot();
       expect(server.otherDatabases).toEqual(["elsewhere"]);
@@ -128,5 +189,10 @@ it.skipIf(isMissing("redis-server"))(
     await start.restore();
     expect(new Set(await readRows(server))).toEqual(new Set(start.rows));
     expect(await send("strlen bytes", "persist session", "exists _kombu.binding.celery")).toBe("3\n1\n1\n");
+
+    const decoded = decodeCall("redis", Buffer.from("BITCOUNT a\r\nMSET a 1 b 2\r\nGETDEL a\r\n"))!;
+    expect(classifyCommands(decoded, server.commands)).toMatchObject({
+      commands: [{ isWrite: false }, { isWrite: true, keys: ["a", "b"] }, { isWrite: true }],
+    });
   },
 );

@@ -7,9 +7,9 @@ const list = (label: string, names: ReadonlySet<string>): string[] =>
 
 /** Returns the back end that runs a Node.js service in virtual time. */
 export function createBackend(plan: Plan, dependencies: Dependencies): Backend {
-  const { outside, keyColumns, postgres, redis } = dependencies;
+  const { outside, keyColumns, catalog, postgres, redis } = dependencies;
   return {
-    hints: { issuedIds: outside.issuedIds, outsideHosts: outside.hosts, keyColumns },
+    hints: { issuedIds: outside.issuedIds, outsideHosts: outside.hosts, keyColumns, catalog },
     hasVirtualTime: true,
     open: (earlier) => new Bench(plan, dependencies, earlier),
     summarize: () => ({

@@ -1,6 +1,15 @@
 // Runs scripts against the service, starting from the state that the earlier requests left.
-import { countHeld, readKeyColumns, skipIds, Client, describeRejection, hangMs, subtractRows } from "@fieldbook/probe";
-import type { Attempt, Effect, Plan, Row, Script, Session, Step, Tools, Trap } from "@fieldbook/probe";
+import {
+  countHeld,
+  readCatalog,
+  readKeyColumns,
+  skipIds,
+  Client,
+  describeRejection,
+  hangMs,
+  subtractRows,
+} from "@fieldbook/probe";
+import type { Attempt, CatalogEntry, Effect, Plan, Row, Script, Session, Step, Tools, Trap } from "@fieldbook/probe";
 import type { Database, PostgresDatabase, Sim } from "../api.ts";
 import { abandon, active } from "../context.ts";
 import { NoVerdictError } from "../errors.ts";
@@ -11,7 +20,7 @@ import type { SimulatedOutside } from "./simulated-outside.ts";
 import { overlap } from "./overlap.ts";
 import { killService, listInstances, listProcesses, resetClients, startService } from "./processes.ts";
 import { draw, findCrash, readReason } from "./run-results.ts";
-import { readPostgres, readRedis } from "./stores.ts";
+import { readPostgres, readRedis, readRedisCommands } from "./stores.ts";
 import { Decoder, watchCalls } from "./traps.ts";
 import type { TrapWatch } from "./traps.ts";
 import { waits } from "./waits.ts";
@@ -27,6 +36,7 @@ export interface Dependencies {
   readonly outside: SimulatedOutside;
   /** Filled in once the service has started, because it may create its own tables. */
   readonly keyColumns: Map<string, readonly string[]>;
+  readonly catalog: CatalogEntry[];
 }
 
 interface Snapshot {
@@ -125,7 +135,7 @@ export class Bench implements Session {
 
   async #start(sim: Sim): Promise<() => Promise<void>> {
     const { steps, schemaHint } = this.#plan;
-    const { postgres, redis, outside, keyColumns } = this.#dependencies;
+    const { postgres, redis, outside, keyColumns, catalog } = this.#dependencies;
     const world = active.world as SimWorld;
     if (postgres) await sim.attach("db", postgres);
     if (redis) await sim.attach("redis", redis);
@@ -162,6 +172,9 @@ export class Bench implements Session {
       restore?.();
       const needsKeys = initial === undefined && postgres !== undefined;
       for (const [table, columns] of needsKeys ? await readKeyColumns(postgres) : []) keyColumns.set(table, columns);
+      // Every start makes these calls, so that they all have the same timing.
+      if (needsKeys) catalog.splice(0, Infinity, ...(await readCatalog(postgres)));
+      if (initial === undefined && redis) this.#decoder.redisCommands = await readRedisCommands();
       initial = await this.#read();
       this.#marks.start = world.trace.length;
       await this.#script(this.#createTools(sim, client, port, initial));

@@ -44,7 +44,7 @@ async function probe(plan: Plan): Promise<Result> {
       const runCommand = migrate === undefined ? undefined : (url: string) => runMigration(migrate, url, plan);
       if (wanted.has("db")) postgres ??= await startPostgres({ schema, cwd, migrate: runCommand });
       if (wanted.has("redis")) redis ??= await startRedis();
-      const backend = createBackend(plan, { postgres, redis, outside: services, keyColumns: new Map() });
+      const backend = createBackend(plan, { postgres, redis, outside: services, keyColumns: new Map(), catalog: [] });
       const stopWatching = watchForStalls(60_000);
       try {
         const result = await explore(plan, backend, (progress) => void report({ progress }));

@@ -3,8 +3,8 @@ import { connect } from "node:net";
 import type { PostgresDatabase } from "../api.ts";
 import { encode, send } from "../databases/redis-wire.ts";
 import { NoVerdictError } from "../errors.ts";
-import { parseKeys, parseRow, readKeys } from "@fieldbook/probe";
-import type { Row } from "@fieldbook/probe";
+import { parseCommands, parseKeys, parseRow, readCommands, readKeys } from "@fieldbook/probe";
+import type { RedisCommands, Row } from "@fieldbook/probe";
 
 const listTables = `select format('select %L as name, to_json(t.*)::text as fields from only %s t',
     replace(oid::regclass::text, '"', ''), oid::regclass) as sql
@@ -17,13 +17,19 @@ export async function readPostgres(database: PostgresDatabase): Promise<Row[]> {
   return rows.map(({ name, fields }) => [name, parseRow(fields)]);
 }
 
-export async function readRedis(lastingKeys: Set<string> | undefined): Promise<{ rows: Row[]; expiring: Row[] }> {
+async function runScript(script: string, subject: string): Promise<string> {
   const socket = connect(6379, "redis");
-  const reply = await send(socket, encode(["EVAL", readKeys, "0"]));
+  const reply = await send(socket, encode(["EVAL", script, "0"]));
   socket.end();
-  if (!reply.startsWith("$")) throw new NoVerdictError(`Redis's keys can't be read: ${reply}`);
-  return parseKeys(reply.split("\r\n")[1]!, lastingKeys);
+  if (!reply.startsWith("$")) throw new NoVerdictError(`Redis's ${subject} can't be read: ${reply}`);
+  return reply.split("\r\n")[1]!;
 }
+
+export const readRedis = async (lastingKeys: Set<string> | undefined): Promise<{ rows: Row[]; expiring: Row[] }> =>
+  parseKeys(await runScript(readKeys, "keys"), lastingKeys);
+
+export const readRedisCommands = async (): Promise<RedisCommands> =>
+  parseCommands(await runScript(readCommands, "commands"));
 
 /** Gives an extension's UUID functions the simulator's seeded one, whenever the service creates the extension. */
 export const seedLateExtensions = `

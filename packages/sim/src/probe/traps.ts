@@ -1,7 +1,7 @@
 // Decodes the service's messages as they're sent, and springs a trap with one of the simulator's faults.
 import { decodeCall, readSqlState } from "@fieldbook/harness/traffic";
-import { CallLog, endsMail, isTelemetry, smtpHost } from "@fieldbook/probe";
-import type { Action, Outgoing, Trap, Watch } from "@fieldbook/probe";
+import { CallLog, classifyCommands, endsMail, isTelemetry, smtpHost } from "@fieldbook/probe";
+import type { Action, Outgoing, RedisCommands, Trap, Watch } from "@fieldbook/probe";
 import type { FaultEffect, Message } from "../model.ts";
 import { connectionOf, Hold } from "./hold.ts";
 import { describeMessage, toPlainText } from "../report/describe-message.ts";
@@ -31,6 +31,7 @@ const replyActions = new Set(["lose-reply", "reset", "delay-reply", "hold-reply"
 
 /** Decodes a service's messages. It remembers prepared statements, because a driver only sends their SQL once. */
 export class Decoder {
+  redisCommands: RedisCommands | undefined;
   /** Each run renumbers the connections, so a statement from an earlier run can only be found by its name. */
   readonly #latest = new Map<string, string>();
   readonly #byConnection = new Map<string, string>();
@@ -60,7 +61,7 @@ export class Decoder {
       decoded.kind === "postgres"
         ? toPlainText(decoded.statements.map(({ sql }) => sql || "(prepared statement)").join("; "))
         : (describeMessage(message) ?? "(pipeline)");
-    return text === "" ? undefined : { to, commits, text, decoded };
+    return text === "" ? undefined : { to, commits, text, decoded: classifyCommands(decoded, this.redisCommands) };
   }
 }
 

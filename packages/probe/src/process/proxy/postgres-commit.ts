@@ -19,7 +19,7 @@ function findCommit(statements: readonly Statement[], inTransaction: boolean): n
   for (const [index, { verb, isWrite }] of statements.entries()) {
     // These may end the transaction or wait for the client, so they can't be split.
     if (["rollback", "abort", "copy", "vacuum"].includes(verb)) return undefined;
-    if (verb === "commit" || verb === "end") return hasWritten ? index : undefined;
+    if (verb === "commit") return hasWritten ? index : undefined;
     isInBlock ||= verb === "begin" || verb === "start";
     hasWritten ||= isWrite;
   }

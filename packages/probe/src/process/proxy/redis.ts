@@ -35,6 +35,8 @@ export class RedisProtocol implements Protocol {
   #queued: Buffer[] | undefined;
   /** In RESP3, a push message is only a reply if the command was about a subscription. */
   #expectsPush = false;
+  /** The mode that CLIENT REPLY set. */
+  #replies = "on";
   #input = "";
   #output: Buffer = Buffer.alloc(0);
 
@@ -62,8 +64,13 @@ export class RedisProtocol implements Protocol {
   }
 
   onSend(message: Buffer): void {
-    this.isWaiting = true;
-    this.#expectsPush = parse(message)[0].endsWith("subscribe");
+    const [name, ...args] = parse(message);
+    const mode = name === "client" ? /^reply (on|off|skip)$/.exec(args.join(" ").toLowerCase())?.[1] : undefined;
+    if (name === "reset") this.#replies = "on";
+    this.isWaiting = (mode ?? this.#replies) === "on";
+    // SKIP lasts for one command, and does nothing while replies are off.
+    if (this.#replies !== "off" || mode === "on") this.#replies = mode ?? "on";
+    this.#expectsPush = name.endsWith("subscribe");
   }
 
   onReceive(chunk: Buffer): Buffer {

@@ -1,6 +1,7 @@
 import { connect } from "node:net";
 import type { Socket } from "node:net";
 import type { DecodedCall } from "@fieldbook/harness/traffic";
+import { classifyCommands } from "../../servers/redis-commands.ts";
 import type { Store } from "../sandbox.ts";
 import { Link } from "./link.ts";
 import { MysqlProtocol } from "./mysql.ts";
@@ -25,10 +26,17 @@ export class Relay {
   readonly #server: Socket;
   readonly #link: Link;
   readonly #protocol: Protocol;
+  readonly #commands: Store["commands"];
   #queue = Promise.resolve();
   #reply: { readonly chunks: Buffer[]; finish(): void } | undefined;
 
-  constructor(wire: Wire, sender: string, client: Socket, { kind, port }: Pick<Store, "kind" | "port">) {
+  constructor(
+    wire: Wire,
+    sender: string,
+    client: Socket,
+    { kind, port, commands }: Pick<Store, "kind" | "port" | "commands">,
+  ) {
+    this.#commands = commands;
     this.#wire = wire;
     this.#client = client;
     this.#server = connect({ port, host: "127.0.0.1", noDelay: true });
@@ -91,7 +99,8 @@ export class Relay {
     if (link.isCut) return;
     const command = this.#protocol.decode(message);
     if (command === undefined) return this.#deliver(await this.#roundTrip(message));
-    const { decoded, isBlocking, sendUncommitted } = command;
+    const { isBlocking, sendUncommitted } = command;
+    const decoded = classifyCommands(command.decoded, this.#commands);
     const text = toDisplayText(describe(decoded));
     // Waiting for a job is background work, however rarely the command is repeated.
     if (isBlocking)
