@@ -82,9 +82,12 @@ export interface Tools {
   send(target: Target): Promise<Response>;
   /** Sends half of the body, or a whole WebSocket message, and then resets the connection. */
   abandon(step: Step): Promise<void>;
+  /** Lists the responses to the file's requests that were sent to reach this state, and perhaps later ones. */
+  listResponses(): Response[];
   hasCredentials(step: Step): boolean;
   /** Repeats the requests that gave this one its credentials. Their writes don't count toward the effect. */
   signIn(step: Step): Promise<void>;
+  /** Releases any held call, and starts a new list of calls. */
   watch(trap?: Trap): Watch;
   /**
    * Holds the first request at the trap until the rival has finished or is blocked. Without a trap, they start together.
@@ -100,7 +103,7 @@ export interface Tools {
   watchIdle(): Promise<{ readonly calls: readonly Call[]; readonly effect: Effect }>;
   /** Counts open transactions and advisory locks. */
   countHeld(): Promise<number>;
-  /** Kills the service and starts it again. */
+  /** Kills the service and starts it again. Its trap is removed, and a held call is lost. */
   restart(): Promise<void>;
   /** Makes the time, the random numbers, and the next serial IDs differ from those of an earlier run. */
   vary(from: Effect): Promise<void>;

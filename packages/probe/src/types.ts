@@ -25,6 +25,8 @@ export interface Step {
   readonly location?: string;
   /** A warning for each nearby comment that resembles a declaration, but isn't one. */
   readonly unread?: readonly string[];
+  /** Whether it's an extra setup request that the probe derived. Later requests can use its response, but not its cookies. */
+  readonly isDerived?: boolean;
   /** The method and path, without IDs or the query. */
   readonly route: string;
   /** Its names in a finding's key, with the preferred one first. A changed copy keeps them. */

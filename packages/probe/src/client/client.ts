@@ -69,7 +69,7 @@ export class Client {
   #visits = new Map<string, Visit>();
   #cookies: Cookies = new Map();
   readonly #cookieSetters = new Map<string, Step>();
-  readonly #sent = new Set<Step>();
+  readonly #sent = new Map<Step, Response>();
   /** The requests whose redirects are followed, because a later request needs the page. */
   readonly #followed = new Set<Step>();
 
@@ -88,9 +88,13 @@ export class Client {
 
   /** Stores a response's cookies, and its values for later requests. */
   remember(step: Step, response: Response, page = response): void {
-    this.#sent.add(step);
+    this.#sent.set(step, response);
     const cookies = this.#storeCookies(step, page);
     if (step.name !== undefined) this.#visits.set(step.name, { response, page, cookies });
+  }
+
+  listResponses(): Response[] {
+    return [...this.#sent.values()];
   }
 
   /** Sends a request that later ones build on. `steps` is the whole file. */
@@ -115,7 +119,7 @@ export class Client {
     const tokens = (path + body).match(responseReference)?.filter((text) => /token|jwt|session/i.test(text));
     const names = [...listReferences([headers, tokens]), ...listPageReferences([path, body])];
     const sources: Step[] = [];
-    for (const step of [...this.#sent].toReversed()) {
+    for (const step of [...this.#sent.keys()].toReversed()) {
       if (!names.includes(step.name ?? "") && ![...this.#cookieSetters.values()].includes(step)) continue;
       sources.unshift(step);
       names.push(...listReferences(step));
@@ -157,6 +161,8 @@ export class Client {
       const finish = (response: Response): void => {
         clearTimeout(timer);
         signal?.removeEventListener("abort", giveUp);
+        if (step.isDerived && step.name)
+          this.#visits.set(step.name, { response, page: response, cookies: this.#cookies });
         // The WebSocket client sends its own headers.
         const sent = step.method === "WEBSOCKET" ? { ...wire, headers: {} } : wire;
         resolve(isSuccess(response) ? response : { ...response, request: formatRequest(sent, step) });

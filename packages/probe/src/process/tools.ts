@@ -90,6 +90,10 @@ export class ProcessTools implements Tools {
     await sent;
   }
 
+  listResponses(): Response[] {
+    return this.#setting.survey.client.listResponses();
+  }
+
   hasCredentials(step: Step): boolean {
     return this.#setting.survey.client.hasCredentials(step);
   }
@@ -266,6 +270,7 @@ export class ProcessTools implements Tools {
   async #restart(members: readonly Member[]): Promise<void> {
     this.#wasKilled = true;
     await this.#rig.stop(members);
+    if (this.#snare?.trap.action === "hold") this.watch();
     await this.#rig.startAll();
     // It started with this script's data, and may remember some of it.
     for (const member of members) member.isUsed = true;

@@ -1,4 +1,5 @@
 // Placeholders for values from earlier responses, such as {{login.response.body.$.token}}. They're filled in on sending.
+import type { Step } from "../types.ts";
 
 /** With a leading `%`, the value is percent-encoded. */
 export const responseReference = /\{\{\s*%?([\w-]+)\.response\.([^{}\s]+)\s*\}\}/g;
@@ -15,6 +16,13 @@ export const listPageReferences = (value: unknown): string[] =>
   [...JSON.stringify(value).matchAll(responseReference)].flatMap(([, name, path]) =>
     readPagePath(path!) ? name! : [],
   );
+
+/** Rewrites each of a request's references. */
+export function replaceReferences(step: Step, replace: (whole: string, name: string, path: string) => string): Step {
+  const edit = (text: string): string => text.replaceAll(responseReference, replace);
+  const headers = step.headers.map(([name, value]) => [name, edit(value)] as const);
+  return { ...step, headers, path: edit(step.path), body: edit(step.body) };
+}
 
 export const hasReference = (text: string): boolean => text.search(responseReference) >= 0;
 

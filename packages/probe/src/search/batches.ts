@@ -3,14 +3,18 @@ import { isAcknowledged } from "../responses.ts";
 import type { Step } from "../types.ts";
 import { listCacheCases } from "./cache-cases.ts";
 import type { Case, Subject } from "./case.ts";
+import { listEarlyCases } from "./early-cases.ts";
 import { listFaultCases } from "./fault-cases.ts";
 import { markLikelyFaults, markLikelyRaces } from "./likely.ts";
 import { listLimitCases } from "./limit-cases.ts";
 import { listRaceCases } from "./race-cases.ts";
 import type { Rival } from "./race-cases.ts";
+import { listReadBackCases } from "./read-back-cases.ts";
 import { record } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
+import { listResponseKillCases } from "./response-kill-cases.ts";
 import { describeCopy, findChangedCopies, findRival } from "./rivals.ts";
+import { listSeriesCases } from "./series-cases.ts";
 
 /** The request whose cases are being listed. */
 export interface Turn {
@@ -101,6 +105,14 @@ async function listLimitsAndCaches({ steps, subject, remarks }: Turn): Promise<C
   return [...(limits ?? []), ...(caches ?? [])];
 }
 
+/** Returns a batch whose cases may not apply to a service. */
+const createOptional = (name: string, block: number, list: (subject: Subject) => Promise<Case[]>): Batch => ({
+  name,
+  block,
+  needsWrite: true,
+  list: async ({ subject, remarks }) => (await list(subject).catch(record(remarks, `${name}: `, true))) ?? [],
+});
+
 /** Lists a request's batches. The first one has all the likely cases. */
 export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
   { name: "faults and races with an exact copy", block: 0, list: listOwnCases },
@@ -119,4 +131,10 @@ export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
       : [],
   ),
   { name: "races at a limit or with a cache", block: steps.length + 1, list: listLimitsAndCaches },
+  createOptional("a kill after the response", steps.length + 2, listResponseKillCases),
+  createOptional("reading back", steps.length + 3, (subject) => listReadBackCases(subject, steps)),
+  createOptional("early deliveries", steps.length + 4, (subject) => listEarlyCases(subject, steps)),
+  createOptional("changed copies at a limit", steps.length + 5, (subject) =>
+    listSeriesCases(subject, steps.slice(0, index)),
+  ),
 ];

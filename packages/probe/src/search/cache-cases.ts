@@ -2,12 +2,13 @@
 import { isDeepStrictEqual } from "node:util";
 import { NoVerdict } from "../backend.ts";
 import type { Overlapped } from "../backend.ts";
-import { isDurable, listCommands, overwritesKey } from "../calls.ts";
+import { isDurable, listCommands, listWrittenKeys, overwritesKey } from "../calls.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { shorten } from "../data/describe-changes.ts";
 import { listReferences } from "../requests/references.ts";
 import { isSuccess } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
+import { briefTtlSeconds, readLater, readTtls } from "./cached-reads.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
@@ -34,6 +35,11 @@ function passIfOverlapped({ obstacle }: Overlapped): Alarm[] {
 }
 
 async function listFills({ references, step, once }: Subject, write: Step): Promise<Case[]> {
+  // Every cache-aside has this race, and a short TTL is its usual fix.
+  const ttls = readTtls(once.calls);
+  const keys = listWrittenKeys(once.calls.filter(overwritesKey));
+  const expiresSoon = keys.length > 0 && keys.every((key) => (ttls.get(key) ?? Infinity) <= briefTtlSeconds);
+  if (expiresSoon && !references.hasVirtualTime) return [];
   const { responses } = readValue(await references.attempt(references.createScript([step, write, step]), true));
   const [before, , after] = responses;
   if (!responses.every(isSuccess) || isDeepStrictEqual(before!.body, after!.body)) return [];
@@ -49,7 +55,11 @@ async function listFills({ references, step, once }: Subject, write: Step): Prom
     async script(tools) {
       const run = await tools.overlap(step, rival, { action: "hold-reply", call });
       await tools.settle();
-      const next = await tools.send(step);
+      let next = await tools.send(step);
+      if (references.hasVirtualTime && isDeepStrictEqual(next.body, before!.body)) {
+        tools.endDiagram();
+        next = await readLater(tools, step);
+      }
       const isStale = run.responses.every(isSuccess) && isDeepStrictEqual(next.body, before!.body);
       return async () => (isStale ? [describeStaleRead([step, write], after!, next)] : passIfOverlapped(run));
     },

@@ -4,12 +4,16 @@ import type { Race } from "../checks/races.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { differ } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
+import type { Response } from "../types.ts";
 import { lazy } from "./lazy.ts";
 import type { Case, Subject } from "./case.ts";
 import { listOverlaps, sendCopies } from "./race-cases.ts";
 import { readValue } from "./references.ts";
 
-const maxLimit = 10;
+export const maxLimit = 10;
+
+/** Whether a rejection may come from a limit. A rate limit or an expired session depends on the time instead. */
+export const isAtLimit = ({ status }: Response): boolean => Number(status) < 500 && status !== 429 && status !== 401;
 
 /** Returns how many copies succeed in a row, if that's at least two and the next one is rejected. */
 async function findLimit({ references, step, once, twice }: Subject): Promise<number | undefined> {
@@ -20,9 +24,7 @@ async function findLimit({ references, step, once, twice }: Subject): Promise<nu
   const attempt = await references.attempt(references.createScript(Array.from({ length: maxLimit + 1 }, () => step)));
   const { responses } = readValue(attempt);
   const limit = responses.findIndex((response) => !isAcknowledged(response, good));
-  const status = Number(responses[limit]?.status);
-  // A rate limit or an expired session depends on the time.
-  return limit >= 2 && status < 500 && status !== 429 && status !== 401 ? limit : undefined;
+  return limit >= 2 && isAtLimit(responses[limit]!) ? limit : undefined;
 }
 
 export async function listLimitCases(subject: Subject): Promise<Case[]> {

@@ -1,6 +1,6 @@
 // Makes the request that a peer would send. Write skew takes two different rows, such as two doctors who both go off call.
 import type { Row } from "../data/effects.ts";
-import { listReferences, responseReference } from "../requests/references.ts";
+import { listReferences, replaceReferences } from "../requests/references.ts";
 import { listValues, replaceValues } from "../requests/values.ts";
 import type { RequestValue } from "../requests/values.ts";
 import type { Step } from "../types.ts";
@@ -45,11 +45,8 @@ function swapReferences(step: Step, earlier: readonly Step[]): ChangedCopy[] {
   });
   return [...(pairs.length > 1 ? [pairs] : []), ...pairs.map((pair) => [pair])].map((swapped) => {
     const names = new Map([...swapped, ...swapped.map(([one, other]) => [other, one] as const)]);
-    const swap = (text: string): string =>
-      text.replaceAll(responseReference, (whole, name: string) => whole.replace(name, names.get(name) ?? name));
-    const headers = step.headers.map(([name, value]) => [name, swap(value)] as const);
     return {
-      step: { ...step, headers, path: swap(step.path), body: swap(step.body) },
+      step: replaceReferences(step, (whole, name) => whole.replace(name, names.get(name) ?? name)),
       value: `${swapped.map((pair) => pair.join(" and ")).join(", ")} swapped`,
     };
   });

@@ -33,6 +33,8 @@ export class References {
   hasColdCalls = false;
   /** The number of processes that serve requests. */
   instances = 1;
+  /** The responses to the file's other requests, as far as they've been sent. */
+  responses: readonly Response[] = [];
   /** The reason that some requests couldn't overlap on one instance. */
   obstacle: "unread" | "silent" | undefined;
   /** Whether every run needs a restart, because the service remembers earlier ones. */
@@ -72,6 +74,7 @@ export class References {
     return this.#session.attempt(
       async (tools) => {
         this.instances = tools.instances;
+        this.responses = tools.listResponses();
         await this.renewCredentials(tools);
         return script(tools);
       },

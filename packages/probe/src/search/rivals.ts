@@ -3,7 +3,7 @@ import { NoVerdict } from "../backend.ts";
 import type { Target } from "../backend.ts";
 import { differ, listTables } from "../data/effects.ts";
 import { listReferences } from "../requests/requests-file.ts";
-import { isSuccess } from "../responses.ts";
+import { isSuccess, parseBody } from "../responses.ts";
 import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
 import { listChangedCopies, listHeaderCopies } from "./changed-copies.ts";
@@ -50,7 +50,8 @@ export async function findChangedCopies(
   await take(listChangedCopies(step), 3);
   await take(listHeaderCopies(step), 2);
   const keyColumns = once.effect.removed.flatMap(([table]) => normalizer.hints.keyColumns.get(table) ?? []);
-  await take(listFieldCopies(step, once, [...new Set(keyColumns)]), 1);
+  const bodies = [...earlier.map(({ body }) => parseBody(body)), ...references.responses.map(({ body }) => body)];
+  await take(listFieldCopies(step, once, [...new Set(keyColumns)], bodies), 1);
   return rivals;
 }
 

@@ -39,6 +39,15 @@ export interface Dependencies {
   readonly catalog: CatalogEntry[];
 }
 
+/** The events of the current run. `start` and `end` are positions in its trace. */
+interface Marks {
+  wasSprung: boolean;
+  wasKilled: boolean;
+  start: number;
+  end: number;
+  hold?: TrapWatch["hold"];
+}
+
 interface Snapshot {
   readonly rows: readonly Row[];
   readonly expiring: readonly Row[];
@@ -61,7 +70,7 @@ export class Bench implements Session {
   readonly #lastingKeys = new Set<string>();
   #session: WarmSession | undefined;
   #script: Script<void> = async () => {};
-  #marks = { wasSprung: false, wasKilled: false, start: 0, end: Infinity };
+  #marks: Marks = { wasSprung: false, wasKilled: false, start: 0, end: Infinity };
   #canReuse = true;
   /** Whether the service timed out during a long hold. From then on, holds don't wait for a slow rival. */
   #isImpatient = false;
@@ -184,6 +193,8 @@ export class Bench implements Session {
   /** @param onKill Gets a promise for the restart, if the trap kills the service. */
   #watch(sim: Sim, trap: Trap | undefined, onKill: (restarted: Promise<unknown>) => void): TrapWatch {
     const [world, marks] = [active.world as SimWorld, this.#marks];
+    // A dead process's call stays lost.
+    if (marks.hold?.isActive && !marks.wasKilled) marks.hold.release();
     const watch = watchCalls(world, this.#decoder, trap, (call) => {
       marks.wasSprung = true;
       if (trap?.action === "reject" && call?.decoded.kind === "http")
@@ -194,6 +205,7 @@ export class Bench implements Session {
       killService(world);
     });
     if (trap?.action === "kill") onKill(watch.sprung.then(() => this.#launch(sim, world)));
+    marks.hold = watch.hold;
     return watch;
   }
 
@@ -231,6 +243,7 @@ export class Bench implements Session {
         await sim.sleep(abandonMs);
         resetClients(world);
       },
+      listResponses: () => client.listResponses(),
       hasCredentials: (step) => client.hasCredentials(step),
       signIn: async (step) => {
         const before = await this.#read();
@@ -248,6 +261,7 @@ export class Bench implements Session {
       restart: async () => {
         marks.wasKilled = true;
         killService(world);
+        watch();
         await this.#launch(sim, world);
       },
       settle: (awaited) => settle(waits[awaited ?? "quiet"]),

@@ -1,0 +1,167 @@
+// Reads a write back through the user's own GETs. The rows can be right while a cache keeps serving the old ones.
+import { NoVerdict } from "../backend.ts";
+import type { Tools, Trap } from "../backend.ts";
+import { isDurable, listCommands } from "../calls.ts";
+import type { Call } from "../calls.ts";
+import type { Alarm } from "../checks/alarm.ts";
+import { decodeBytes } from "../data/bytes.ts";
+import { shorten } from "../data/describe-changes.ts";
+import { listLeaves, tableOfKey } from "../data/effects.ts";
+import { time } from "../data/times.ts";
+import { listReferences } from "../requests/references.ts";
+import { isAcknowledged, isSuccess } from "../responses.ts";
+import type { Response, Step } from "../types.ts";
+import { briefTtlSeconds, readLater, readTtls } from "./cached-reads.ts";
+import { quote } from "./case.ts";
+import type { Case, Subject } from "./case.ts";
+import { readValue } from "./references.ts";
+
+/** Up to a day, a TTL may be the staleness that the service accepts. */
+const maxTolerableSeconds = 86_400;
+
+/** A read that's served from a cache, and that the write changes. */
+interface CachedRead {
+  readonly read: Step;
+  readonly after: Response;
+  /** The response's fields that the write changes. */
+  readonly paths: readonly string[];
+  /** The entries' Redis key prefixes and shortest TTL, if they're known. */
+  readonly tables: readonly string[];
+  readonly ttlSeconds: number | undefined;
+}
+
+const readFields = ({ status, body }: Response) => new Map([["status", status], ...listLeaves(body, "body")]);
+const isTime = (value: unknown): boolean =>
+  /^(\d{10}|\d{13})?$/.test(String(value ?? "-").replaceAll(time, "")) && value !== "";
+
+function listChangedPaths(one: Response, other: Response): string[] {
+  const before = readFields(one);
+  const after = readFields(other);
+  const paths = [...new Set([...before.keys(), ...after.keys()])];
+  // A time may only say when the entry was filled.
+  return paths.filter(
+    (path) => before.get(path) !== after.get(path) && !(isTime(before.get(path)) && isTime(after.get(path))),
+  );
+}
+
+async function observe(tools: Tools, step: Step): Promise<{ response: Response; calls: Call[] }> {
+  const { calls } = tools.watch();
+  const response = await tools.send(step);
+  await tools.pause("next-fault");
+  return { response, calls: [...calls] };
+}
+
+/** Reads twice on each side of the write, so that there's a miss and a hit to compare. */
+async function findCachedRead({ references, step }: Subject, read: Step): Promise<CachedRead | undefined> {
+  const script = async (tools: Tools) => ({
+    first: await observe(tools, read),
+    before: await observe(tools, read),
+    write: await observe(tools, step),
+    fill: await observe(tools, read),
+    hit: await observe(tools, read),
+  });
+  const countQueries = ({ calls }: { calls: readonly Call[] }): number =>
+    calls.filter(
+      ({ decoded, label }) => decoded.kind !== "redis" && !references.polls.some((poll) => poll.label === label),
+    ).length;
+  const { first, before, write, fill, hit } = readValue(await references.attempt(script, references.hasVirtualTime));
+  const hitKeys = listCommands(hit.calls).flatMap(({ isWrite, args }) => (isWrite ? [] : args.map(decodeBytes)));
+  // A hit also renews sessions and rate limits, so their keys aren't entries.
+  const entries = [...readTtls([...write.calls, ...fill.calls])].filter(
+    ([key]) => hitKeys.includes(key) && !readTtls(hit.calls).has(key),
+  );
+  const isCached = entries.length > 0 || countQueries(hit) < Math.max(1, countQueries(first), countQueries(fill));
+  // A rollback doesn't empty a cache in memory.
+  if (isCached && entries.length === 0) await references.close();
+  const unstable = listChangedPaths(fill.response, hit.response);
+  const paths = listChangedPaths(before.response, hit.response).filter((path) => !unstable.includes(path));
+  if (!isCached || !isSuccess(write.response) || paths.length === 0) return undefined;
+  const tables = [...new Set(entries.map(([key]) => tableOfKey(key)))].sort();
+  const ttlSeconds = entries.length > 0 ? Math.min(...entries.map(([, seconds]) => seconds)) : undefined;
+  return { read, paths, tables, ttlSeconds, after: hit.response };
+}
+
+function describeStale({ read, after, tables, ttlSeconds }: CachedRead, stale: Response, isFinal: boolean): Alarm {
+  const show = (label: string, { status, body }: Response) => ({
+    label: `${read.route} ${label} (${status})`,
+    changes: [shorten(JSON.stringify(body), 200)],
+  });
+  const duration = ttlSeconds === undefined ? "" : `, for up to ${Math.ceil(ttlSeconds / 3600)} h`;
+  return {
+    check: "lost",
+    summary: `succeeds, but ${read.route} keeps returning the old data${duration}`,
+    detail: `(${tables.join(", ") || "responses"})`,
+    states: [show("without the fault", after), show("with the fault", stale)],
+    needsReview: !isFinal || (ttlSeconds ?? 0) <= maxTolerableSeconds,
+    fix: "Retry the invalidation, fail the request if the entry can't be invalidated, or shorten the TTL.",
+    toPass: tables.length > 0 ? `# @best-effort ${tables.join(" ")}` : undefined,
+  };
+}
+
+function createCase({ references, step, once }: Subject, cached: CachedRead, trap: Trap & { call: Call }): Case {
+  const { read, paths, tables } = cached;
+  const isOk = (response: Response): boolean => isAcknowledged(response, once.responses[0]!);
+  const fault =
+    trap.action === "drop"
+      ? `the connection closes before ${quote(trap.call)}`
+      : `the reply to ${quote(trap.call)} is lost`;
+  const script: Case["script"] = async (tools) => {
+    const { response: before } = await observe(tools, read);
+    const isStale = (response: Response) => !listChangedPaths(before, response).some((path) => paths.includes(path));
+    const isUnusable = (response: Response) =>
+      !isSuccess(response) && ![before.status, cached.after.status].includes(response.status);
+    tools.watch(trap);
+    const written = await tools.send(step);
+    await tools.settle();
+    tools.watch();
+    const wasAcknowledged = isOk(written) || isOk((await observe(tools, step)).response);
+    let { response } = await observe(tools, read);
+    tools.endDiagram();
+    if (wasAcknowledged && (isStale(response) || isUnusable(response))) response = await readLater(tools, read);
+    return async () => {
+      if (tables.length === 0) await references.close();
+      if (wasAcknowledged && isUnusable(response))
+        throw new NoVerdict(`${read.route} got ${response.status} after the fault.`);
+      // A retry may undo the first attempt, as a toggle's does. In real time, a job may still invalidate the entry.
+      const isFinal = isOk(written) && (references.hasVirtualTime || !references.hasBackgroundWork);
+      return wasAcknowledged && isStale(response) ? [describeStale(cached, response, isFinal)] : [];
+    };
+  };
+  const when = `${read.route} is cached, and ${fault}`;
+  return {
+    step,
+    when,
+    trap,
+    script,
+    faulted: trap.call,
+    isWrite: true,
+    hasTrap: true,
+    isOptional: true,
+    needsFreshStart: tables.length === 0,
+  };
+}
+
+export async function listReadBackCases(subject: Subject, steps: readonly Step[]): Promise<Case[]> {
+  const { references, step, once } = subject;
+  const writes = references.listOwnCalls(once).filter(isDurable);
+  // In real time, only Redis shows how long an entry lasts.
+  if (step.role !== "write" || (!references.hasVirtualTime && listCommands(writes).length === 0)) return [];
+  const names = new Set(steps.slice(0, steps.indexOf(step)).map(({ name }) => name));
+  const reads = steps.filter(
+    (other) => other.role === "read" && listReferences(other).every((name) => names.has(name)),
+  );
+  const isExcused = (table: string) =>
+    references.normalizer.ignored.has(table) || step.bestEffort?.includes(table) === true;
+  const cases: Case[] = [];
+  for (const read of new Map(
+    reads.map((other) => [JSON.stringify([other.path, other.body, other.headers]), other]),
+  ).values()) {
+    const cached = await findCachedRead(subject, read);
+    if (cached === undefined || cached.tables.some(isExcused)) continue;
+    if (cached.ttlSeconds === undefined ? !references.hasVirtualTime : cached.ttlSeconds <= briefTtlSeconds) continue;
+    // Either the invalidation is lost, or the service doesn't learn that it has committed.
+    for (const call of writes)
+      cases.push(createCase(subject, cached, { call, action: "statements" in call.decoded ? "lose-reply" : "drop" }));
+  }
+  return cases;
+}

@@ -1,0 +1,104 @@
+// Kills the service right after it responds. The other kills all follow a write, so they miss work that's only in memory.
+import { NoVerdict } from "../backend.ts";
+import type { Tools } from "../backend.ts";
+import { writesTo } from "../calls.ts";
+import type { Call } from "../calls.ts";
+import { mayReach } from "../catalog.ts";
+import { raise } from "../checks/alarm.ts";
+import type { Alarm } from "../checks/alarm.ts";
+import type { Baseline } from "../checks/runs.ts";
+import { describeRuns } from "../data/describe-changes.ts";
+import { listLeaves, listTables, readChange, subtract, tableOf } from "../data/effects.ts";
+import type { Change, Effect } from "../data/effects.ts";
+import type { Normalizer } from "../data/normalizer.ts";
+import { listValues } from "../requests/values.ts";
+import { isAcknowledged } from "../responses.ts";
+import type { Response, Step } from "../types.ts";
+import type { Case, Subject } from "./case.ts";
+import { readValue } from "./references.ts";
+
+/** Whether the response promised these changes: it says "created," or they hold the client's data. A 202 promises nothing. */
+function wasPromised({ step, once }: Baseline, changes: readonly Change[]): boolean {
+  const { status } = once.responses[0]!;
+  if (changes.length === 0 || status === 202) return false;
+  const stored = listLeaves(changes.map((change) => readChange(change)[2])).map(([, leaf]) => String(leaf));
+  return status === 201 || listValues(step).some(({ part, text }) => part === "body" && stored.includes(text));
+}
+
+export function checkKilledWork(normalizer: Normalizer, baseline: Baseline, effect: Effect): Alarm[] {
+  const expected = normalizer.apply(baseline.once.effect);
+  const actual = normalizer.apply(effect);
+  // A table that changed at all got its work, perhaps with a count of the attempts.
+  const missing = expected.filter((change) => !listTables(actual).includes(tableOf(change)));
+  const lost = missing.filter((change) => !baseline.step.bestEffort?.includes(tableOf(change)));
+  if (lost.length === 0) return [];
+  const rows = lost.filter((change) => !normalizer.hints.outsideHosts.has(tableOf(change)));
+  const isAllLost = subtract(expected, missing).length === 0;
+  return [
+    {
+      ...raise("lost", "responds before its work is stored", lost),
+      compared: [expected, actual],
+      states: describeRuns([
+        ["Without the fault", expected],
+        ["After the restart", actual],
+      ]),
+      needsReview: !(isAllLost && wasPromised(baseline, rows)),
+      fix: "Commit the work, or a job that does it, before you respond.",
+      toPass: listTables(lost).length === 1 ? `# @best-effort ${tableOf(lost[0]!)}` : undefined,
+    },
+  ];
+}
+
+/** Returns the response, unless it waits for the write. Holding the write keeps it from outrunning the kill. */
+async function sendAheadOf(tools: Tools, step: Step, call: Call): Promise<Response | undefined> {
+  const { sprung } = tools.watch({ action: "hold", call });
+  const pending = tools.send(step);
+  const isHeld = await Promise.race([sprung.then(() => true), pending.then(() => false)]);
+  const response = await (isHeld ? Promise.race([pending, tools.pause("next-fault")]) : pending);
+  if (response) return response;
+  tools.watch();
+  await pending;
+  return undefined;
+}
+
+async function respondsBefore({ references, step, once }: Subject, call: Call): Promise<boolean> {
+  const attempt = await references.attempt(async (tools) => {
+    const response = await sendAheadOf(tools, step, call);
+    tools.watch();
+    await tools.settle();
+    return response !== undefined && isAcknowledged(response, once.responses[0]!);
+  });
+  return readValue(attempt);
+}
+
+/** Whether a job that also runs with no request does some of the work, as one that flushes a buffer does. */
+function leavesWorkToJob({ references, once }: Subject, writes: readonly Call[]): boolean {
+  const { normalizer, hasBackgroundWork } = references;
+  const isOwn = (table: string): boolean =>
+    writes.some((call) => writesTo(call, table) || mayReach(call, table, normalizer.hints.catalog ?? []));
+  return hasBackgroundWork && !listTables(normalizer.apply(once.effect)).every(isOwn);
+}
+
+/** A restart is slow, so a request only gets this case if some of its work may follow its response. */
+export async function listResponseKillCases(subject: Subject): Promise<Case[]> {
+  const { references, step, once } = subject;
+  if (step.role !== "write") return [];
+  const writes = references.listOwnCalls(once).filter(({ isWrite }) => isWrite);
+  const first = writes.find(({ isFromWorker }) => !isFromWorker);
+  const late = first && (await respondsBefore(subject, first)) ? first : undefined;
+  if (late === undefined && !leavesWorkToJob(subject, writes)) return [];
+  const check = (effect: Effect): Alarm[] => checkKilledWork(references.normalizer, subject, effect);
+  const script: Case["script"] = async (tools) => {
+    const response = await (late ? sendAheadOf(tools, step, late) : tools.send(step));
+    await tools.restart();
+    let effect = await tools.settle();
+    tools.endDiagram();
+    if (check(effect).length > 0) effect = await tools.settle("takeover");
+    return async () => {
+      if (response && isAcknowledged(response, once.responses[0]!)) return check(effect);
+      throw new NoVerdict("it didn't respond ahead of its work again.");
+    };
+  };
+  const when = "the process is killed right after it responds";
+  return [{ step, when, script, isWrite: true, hasTrap: false, isOptional: true }];
+}
