@@ -15,6 +15,7 @@ import type { Remarks } from "./remarks.ts";
 import { listResponseKillCases } from "./response-kill-cases.ts";
 import { describeCopy, findChangedCopies, findRival } from "./rivals.ts";
 import { listSeriesCases } from "./series-cases.ts";
+import { listShortKeyCases } from "./short-key-cases.ts";
 
 /** The request whose cases are being listed. */
 export interface Turn {
@@ -137,4 +138,5 @@ export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
   createOptional("changed copies at a limit", steps.length + 5, (subject) =>
     listSeriesCases(subject, steps.slice(0, index)),
   ),
+  createOptional("races on keys with a short TTL", steps.length + 6, listShortKeyCases),
 ];

@@ -45,3 +45,14 @@ it("changes a header without printing its value", () => {
     { value: "another idempotency-key", step: { headers: headers.with(2, ["idempotency-key", "k2"]) } },
   ]);
 });
+
+it.each([
+  ["rows", update("attributes", { name: "stage", value: "new" }, { value: "won" }), { name: "city", value: "Oslp" }],
+  ["text", update("contacts", { data: '{"stage":"new"}' }, { data: '{"stage":"won"}' }), { data: '{"city":"Oslp"}' }],
+])("takes field names from other messages, if the fields are stored as %s", (_name, effect, stored) => {
+  const step = createStep("PATCH /contacts/1", { body: '{"stage":"won"}' });
+  const bodies = [{ password: "a" }, { contact: { id: 1, city: "Oslo", stage: "new" } }];
+  const [copy] = listFieldCopies(step, createRun(effect, 204), ["id"], bodies);
+  expect(copy!.step.body).toBe('{"city":"Oslp"}');
+  expect([effect, update("a", {}, stored)].map(copy!.isApplied!)).toEqual([false, true]);
+});

@@ -29,16 +29,16 @@ const listTexts = (value: unknown): string[] => listLeaves(value).map(([, leaf])
 const listInputs = (step: Step): string[] => listValues(step).map(({ text }) => text);
 const readCredentials = ({ headers }: Step) => headers.find(([name]) => name === "authorization")?.[1];
 
-/** Lists the event's values that are in the request's new rows. A number may match by chance, so it doesn't count. */
+/** Lists the values in the event's body that are in the request's new rows. A number may match by chance, so it doesn't count. */
 function listLinks({ effect }: CleanRun, event: Step): string[] {
   const [added, removed] = [effect.added, effect.removed].map((rows) => listTexts(rows.map(([, row]) => row)));
-  return listInputs(event).filter(
+  return listInputs({ ...event, path: "", headers: [] }).filter(
     (text) => added!.includes(text) && !removed!.includes(text) && !/^([\d.]+|true|false)$/.test(text),
   );
 }
 
 /** Whether the event's sender has no need to wait for the request's client, who could otherwise keep them in order. */
-export function isIndependent({ step, once }: Baseline, event: Step, hasCause: boolean): boolean {
+export function isIndependent({ step, once, twice = once }: Baseline, event: Step, hasCause: boolean): boolean {
   const links = listLinks(once, event);
   if (links.length === 0) return false;
   // A client that gets the provider's ID may have to act first, as it does on a payment page.
@@ -47,7 +47,10 @@ export function isIndependent({ step, once }: Baseline, event: Step, hasCause: b
   if (hasCause) return !returned.includes("://") && !links.some((text) => returned.includes(text));
   const known = new Set(listTexts(once.effect.existing?.map(([, row]) => row)));
   const isChosenByClient = listReferences(event).length > 0 || links.some((text) => listInputs(step).includes(text));
-  return !isChosenByClient && links.every((text) => known.has(text));
+  // An event about all of a user's records, say, isn't meant for later ones.
+  const count = ({ effect }: CleanRun, link: string) => listTexts(effect.added).filter((text) => text === link).length;
+  const namesOneRecord = links.some((link) => count(twice, link) === count(once, link));
+  return namesOneRecord && !isChosenByClient && links.every((text) => known.has(text));
 }
 
 /** Lists the tables that the event usually changes after the request has, and that it left as they were. */

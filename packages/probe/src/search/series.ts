@@ -20,7 +20,8 @@ export function varyValue(text: string, nth: number): string {
   if (nth === 0) return text;
   if (/^[\da-f-]{16,}$/i.test(text))
     return text.slice(0, -2) + ((Number.parseInt(text.slice(-2), 16) + nth) % 256).toString(16).padStart(2, "0");
-  const digits = /(?<![%\d])\d{1,15}(?=\D*$)/;
+  // A time moves by days, so that two bookings don't collide.
+  const digits = /(?<=^\d{4}-\d\d-)\d\d|(?<![%\d])\d{1,15}(?=\D*$)/;
   if (digits.test(text)) return text.replace(digits, (old) => String(Number(old) + nth).padStart(old.length, "0"));
   return text.replace(/[a-z]+(?![a-z]*:\/)|$/i, (word) => word + String.fromCodePoint(97 + (nth % 26)));
 }

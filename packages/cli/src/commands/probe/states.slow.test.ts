@@ -11,6 +11,7 @@ const isMissing = ["postgres", "redis-server"].some((name) => spawnSync(name, ["
 
 const paid = (retries: boolean) => `# @idempotent\ncurl localhost/paid --json '{"order":"pi_a","retries":${retries}}'`;
 const files = {
+  wallet: post("spend"),
   kill: post("save"),
   early: post("checkout") + paid(true),
   caused: post("charge") + paid(false),
@@ -47,9 +48,12 @@ describe.skipIf(isMissing)("states beyond the samples (needs postgres and redis-
     expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([0, []]);
   });
 
-  it("leaves an hour of stale reads for review", async () => {
-    const { keys, stdout } = await runCase("cache", "1.5002", "TTL=3600");
-    expect(keys, stdout).toEqual(["review lost POST /rename (redis:title)"]);
+  it.each([
+    ["cache", "1.5002", "lost POST /rename (redis:title)"],
+    ["wallet", "1.7001", "race POST /spend with itself (redis:wallet)"],
+  ] as const)("leaves a %s that expires within an hour for review", async (name, id, key) => {
+    const { keys, stdout } = await runCase(name, id, "TTL=3600");
+    expect(keys, stdout).toEqual([`review ${key}`]);
   });
 
   it.each([

@@ -1,4 +1,4 @@
-// Each bug here needs a state that one sample doesn't reach. With FIXED, every route is correct.
+// Each bug here needs a state that one sample doesn't reach. FIXED corrects all but the one in /spend.
 import { createServer } from "node:http";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
@@ -45,6 +45,10 @@ const routes = {
   async "/rename"() {
     await query("update carts set title = 'new'");
     return redis("del", "title:1").then(() => 200, () => (FIXED ? 503 : 200));
+  },
+  async "/spend"() {
+    await addOrder("a");
+    await redis("set", "wallet:1", String(((await redis("get", "wallet:1")) || 100) - 10), "ex", "300");
   },
   "/signup": async ({ email }) =>
     (await query("insert into users (email) values ($1) on conflict do nothing returning id", email)) ?? 409,

@@ -1,0 +1,77 @@
+// A Redis key with a short TTL isn't in the compared data, so a lost update to it only shows in the commands.
+import { NoVerdict } from "../backend.ts";
+import { listCommands, listRewrittenKeys } from "../calls.ts";
+import type { Call } from "../calls.ts";
+import type { Alarm } from "../checks/alarm.ts";
+import { decodeBytes } from "../data/bytes.ts";
+import { shorten } from "../data/describe-changes.ts";
+import { listTouchedRows, tableOfKey } from "../data/effects.ts";
+import { isAcknowledged } from "../responses.ts";
+import { quote } from "./case.ts";
+import type { Case, Subject } from "./case.ts";
+
+const listUses = (calls: readonly Call[], key: string) =>
+  listCommands(calls).filter(({ args }) => decodeBytes(args[0] ?? "") === key);
+
+/** Lists the values that are stored in a key, in order, without their TTLs. */
+function listStored(calls: readonly Call[], key: string): string[] {
+  return listUses(calls, key).flatMap(({ name, args }) => {
+    if (/^hm?set$/.test(name)) return decodeBytes(args.slice(1).join(" "));
+    return /^(set|p?setex)$/.test(name) ? decodeBytes(args[name === "set" ? 1 : 2] ?? "") : [];
+  });
+}
+
+function describeLostUpdate({ step }: Subject, key: string, serial: string[], stored: string[]): Alarm {
+  const show = (label: string, values: string[]) => ({
+    label,
+    changes: values.map((value) => shorten(JSON.stringify({ key, value }), 140)),
+  });
+  return {
+    check: "race",
+    pair: [step, step],
+    summary: "races with itself: it loses an update to a Redis key with a short TTL",
+    detail: `with itself (${tableOfKey(key)})`,
+    states: [show("One after the other", serial), show("Overlapping", stored)],
+    // It may be a rate limit that's meant to be approximate.
+    needsReview: true,
+    fix: "Update the key in one step, with INCRBY, WATCH, or a script.",
+  };
+}
+
+function listCases(subject: Subject, key: string, serial: string[]): Case[] {
+  const { references, step, once } = subject;
+  const rival = { target: { ...step, instance: references.instances > 1 ? 1 : 0 }, alone: once };
+  const reads = references.listOwnCalls(once).filter((call) => !call.isWrite && listUses([call], key).length > 0);
+  return reads.map((call) => ({
+    step,
+    when: `the second request runs just after ${quote(call)}`,
+    isWrite: true,
+    hasTrap: true,
+    isOptional: true,
+    async script(tools) {
+      const { responses, calls, obstacle } = await tools.overlap(step, rival, { action: "hold-reply", call });
+      await tools.settle();
+      const stored = listStored(calls, key);
+      const areBothOk = responses.every((response) => isAcknowledged(response, once.responses[0]!));
+      return async () => {
+        if (areBothOk && stored.length > 1 && new Set(stored).size === 1)
+          return [describeLostUpdate(subject, key, serial, stored)];
+        if (obstacle !== undefined) throw new NoVerdict("the requests didn't overlap.");
+        return [];
+      };
+    },
+  }));
+}
+
+export async function listShortKeyCases(subject: Subject): Promise<Case[]> {
+  const { references, twice } = subject;
+  if (twice?.varied === undefined) return [];
+  const compared = new Set(listTouchedRows(twice.effect).map(([, row]) => row["key"]));
+  return listRewrittenKeys(twice.calls).flatMap((key) => {
+    if (compared.has(key) || references.normalizer.ignored.has(tableOfKey(key))) return [];
+    const serial = listStored(twice.calls, key);
+    // Each value has to build on the last one, and not on the time.
+    const accumulates = new Set(serial).size > 1 && serial.join() === listStored(twice.varied!.calls, key).join();
+    return accumulates ? listCases(subject, key, serial) : [];
+  });
+}
