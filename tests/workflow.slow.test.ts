@@ -1,5 +1,4 @@
 import { describeMissingTool, runProgram } from "@fieldbook/trials";
-import { spawnSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -12,7 +11,7 @@ it.skipIf(missing !== undefined)(`the GitHub Actions workflows pass actionlint $
   expect(result).toMatchObject({ exitCode: 0, stdout: "", stderr: "" });
 });
 
-it.skipIf(missing !== undefined)(`the probe guide's CI job passes actionlint ${missing ?? ""}`.trim(), () => {
+it.skipIf(missing !== undefined)(`the probe guide's CI job passes actionlint ${missing ?? ""}`.trim(), async () => {
   const input = /```yaml\n(name: probe\n.*?)```/s.exec(readFileSync(join(root, "docs/guides/probe.md"), "utf8"))![1];
-  expect(spawnSync("actionlint", ["-"], { input, encoding: "utf8" })).toMatchObject({ status: 0, stdout: "" });
+  expect(await runProgram("actionlint", ["-"], { input })).toMatchObject({ exitCode: 0, stdout: "" });
 });

@@ -54,7 +54,11 @@ async function report(
       hasTrap: true,
       async script(given) {
         const alone = { ...createRun(add(), 200), calls: toCalls(rival) };
-        await given.overlap(step, { target: step, alone }, action && { action, call: calls[held.length - 1]! });
+        await given.overlap(
+          step,
+          { target: { ...step, body: secret.replace("9", "x") }, alone },
+          action && { action, call: calls[held.length - 1]! },
+        );
         return async () => [{ ...raise("race", "", changes), compared: [[], changes], states }];
       },
     });

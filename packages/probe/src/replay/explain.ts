@@ -5,7 +5,7 @@ import type { Alarm } from "../checks/alarm.ts";
 import { listWrongColumns } from "../data/columns.ts";
 import { shorten } from "../data/describe-changes.ts";
 import { listTables } from "../data/effects.ts";
-import { hideSecrets } from "../requests/secrets.ts";
+import { fragmentLength, hideSecrets } from "../requests/secrets.ts";
 import type { Secrets } from "../requests/secrets.ts";
 import type { Cause, Finding, Replay, Step } from "../types.ts";
 import { findConflict, findHeld, formatCall } from "./conflict.ts";
@@ -13,6 +13,7 @@ import { formatCommands } from "./curl.ts";
 import type { RecordedOverlap, Recording } from "./record.ts";
 
 export interface Context {
+  readonly steps: readonly Step[];
   /** The requests that built the case's starting state. */
   readonly earlier: readonly Step[];
   /** The values that the requests took from the user's environment. */
@@ -22,7 +23,7 @@ export interface Context {
   readonly backgroundCalls: ReadonlySet<string>;
 }
 
-export const noContext: Context = { earlier: [], secrets: [], settings: [], backgroundCalls: new Set() };
+export const noContext: Context = { steps: [], earlier: [], secrets: [], settings: [], backgroundCalls: new Set() };
 
 export const hashSite = ({ route }: Step, { label }: Call): string =>
   createHash("sha256").update(`${route} ${label}`).digest("hex").slice(0, 12);
@@ -54,6 +55,17 @@ export function redact(finding: Finding, context: Context): Finding {
       error: cause.error && hide(cause.error),
     })),
   };
+}
+
+/** The commands read whole secrets from variables, but a copy of a request may have changed any part of one. */
+function hideChangedSecrets(commands: readonly string[], { steps, secrets }: Context): string[] {
+  const long = secrets.filter(([, value]) => value.length >= fragmentLength);
+  if (long.length === 0) return [...commands];
+  const unchanged = steps
+    .flatMap((step) => formatCommands({ before: [step], pair: [step, step], after: [], headStartSeconds: 0 }, secrets))
+    .join("\n");
+  const hidden = long.map(([, value]) => ["HIDDEN", value] as const);
+  return commands.map((line) => hideSecrets(line, hidden, unchanged));
 }
 
 function describeDelay(overlap: RecordedOverlap, show: (call: Call) => string): Replay["delay"] {
@@ -100,8 +112,8 @@ export function explainRace(alarm: Alarm, recording: Recording, context: Context
       reads: conflict?.reads.map(show) ?? [],
       write: conflict && show(conflict.write),
       delay,
-      commands: format(0),
-      staggered: format(trap?.action === "stall" ? 35 : 1),
+      commands: hideChangedSecrets(format(0), context),
+      staggered: hideChangedSecrets(format(trap?.action === "stall" ? 35 : 1), context),
     },
   };
 }

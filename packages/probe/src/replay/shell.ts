@@ -15,7 +15,7 @@ export function quote(text: string): string {
 
 const escapePattern = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");
 const encodeUri = (word: string): string => `"$(jq -rn --arg v ${word} '$v|@uri')"`;
-export const requireVariable = (name: string): string => `"\${${name}:?}"`;
+const requireVariable = (name: string): string => `"\${${name}:?}"`;
 export const toFile = (name: string, part: string): string => quote(`./${percentEncode(name)}.${part}`);
 
 /** Returns the command that prints a value from a saved response. */

@@ -18,6 +18,7 @@ export function createContext(
     .filter(([, value]) => value.length >= 4)
     .map(([placeholder, value]) => [placeholder.replace("}}", "_OTHER}}"), changeValue(value)] as const);
   return {
+    steps,
     earlier: steps.slice(0, steps.indexOf(step)),
     secrets: [...given, ...changed],
     settings: Object.entries(env).flatMap(([name, value]) =>
