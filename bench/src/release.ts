@@ -6,14 +6,13 @@ import { PeerError } from "./peers.ts";
 
 /** The release that benchmarks compare against. */
 export const release = "Fieldbook 0.1.0";
-const commit = "fe077304";
 
 /**
- * Extracts the release's source from Git into the cache and returns its directory. It shares our third-party packages.
+ * Extracts a release's source from Git into the cache and returns its directory. It shares our third-party packages.
  *
  * @throws PeerError if this clone doesn't have the commit
  */
-export function checkOutRelease(): string {
+export function checkOutRelease(commit = "fe077304", title = release): string {
   const dir = repoPath(".cache", "bench", commit);
   if (existsSync(dir)) return dir;
   const partial = `${dir}.partial`;
@@ -22,7 +21,7 @@ export function checkOutRelease(): string {
   mkdirSync(links, { recursive: true });
   const archive = spawnSync("git", ["archive", commit], { cwd: root, maxBuffer: 1e9 });
   if (archive.status !== 0 || spawnSync("tar", ["-x", "-C", partial], { input: archive.stdout }).status !== 0) {
-    throw new PeerError(`${release}, because it couldn't be extracted from Git. Use a full clone.`);
+    throw new PeerError(`${title}, because it couldn't be extracted from Git. Use a full clone.`);
   }
   for (const name of readdirSync(join(partial, "packages"))) symlinkSync(`../../packages/${name}`, join(links, name));
   symlinkSync("../../book", join(links, "book"));

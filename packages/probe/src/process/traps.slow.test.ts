@@ -38,7 +38,15 @@ class StallingLauncher extends Launcher {
 
 async function probe(
   request: string,
-  { mode = "", instances = 2, hasWorker = false, settleMs = 200, stalls = false } = {},
+  {
+    mode = "",
+    instances = 2,
+    hasWorker = false,
+    settleMs = 200,
+    stalls = false,
+    budgetMs = Infinity,
+    hangMs = 1500,
+  } = {},
 ) {
   const workers = hasWorker ? [`MODE=worker ${node}`] : [];
   const cwd = join(import.meta.dirname, "testdata");
@@ -52,10 +60,10 @@ async function probe(
       ...service,
       steps: parseRequests(request, "requests.http"),
       only: undefined,
-      budgetMs: Infinity,
+      budgetMs,
       schemaHint: "",
     };
-    const recruit = () => new ProcessLane(plan, launcher, { fakes: new Map(), settleMs, hangMs: 1500 }, () => {});
+    const recruit = () => new ProcessLane(plan, launcher, { fakes: new Map(), settleMs, hangMs }, () => {});
     const crew = new Crew(plan, { jobs: 1, maxStarting: 1, recruit }, () => {});
     const result = await crew.run().finally(() => crew.close());
     finished.abort();
@@ -88,6 +96,11 @@ describe("real processes", options, () => {
     ]);
   });
 
+  it.concurrent("ends a wait that would outlast the budget", async () => {
+    const { unknown } = await probe("GET /hang", { instances: 1, budgetMs: 6000, hangMs: Infinity });
+    expect(unknown).toContain("the budget ran out");
+  });
+
   it.concurrent("passes a rival that polls for a lock", async () => {
     expect(await probe("POST /spin")).toMatchObject({ keys: [], unknown: "" });
   });
@@ -114,6 +127,7 @@ describe("real processes", options, () => {
   it.concurrent.each([
     ["POST /late-retry", "duplicate POST /late-retry (seats)", {}],
     ["POST /job", "lost POST /job (seats)", { hasWorker: true }],
+    ["POST /swept", "lost POST /swept (seats)", { mode: "sweeping", settleMs: 400 }],
     ["GET /hang", "hang GET /hang", {}],
     ["GET /stuck", "stuck GET /stuck (no recovery)", {}],
     ["GET /exit", "crash GET /exit", {}],

@@ -18,6 +18,6 @@ export function formatCounts({ coverage }: Pick<Result, "coverage">): string {
 export const describeQuickRun = ({ quick }: Pick<Result, "quick">): string[] =>
   quick
     ? [
-        "Left out by --quick: faults in reads, resets, kills, disconnects, some overlaps with an exact copy, and every other kind of race. Run without it to try them.",
+        "Left out by --quick: faults in reads, resets, kills, disconnects, read-backs, early deliveries, some overlaps with an exact copy, and every other kind of race. Run without it to try them.",
       ]
     : [];

@@ -124,7 +124,10 @@ export class Agenda {
     const findings = new Findings();
     for (const task of this.requests.flatMap((request) => this.listCases(request)).sort(compareRanks)) {
       if (task === before) break;
-      for (const finding of task.outcome?.findings ?? []) findings.merge(finding);
+      const { suspected, findings: confirmed = [] } = task.outcome ?? {};
+      // A case that finished ahead of an earlier one counts as it would have after it.
+      const found = suspected?.every((finding) => findings.has(finding)) ? suspected : confirmed;
+      for (const finding of found) findings.merge(finding);
     }
     return findings.list();
   }

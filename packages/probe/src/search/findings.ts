@@ -48,6 +48,8 @@ async function judge({ hasTrap }: Case, attempt: Attempt<Judge>): Promise<Alarm[
 }
 
 export class Findings {
+  /** The findings on a warm service that made a case run again on a fresh one. */
+  suspected: Finding[] | undefined;
   readonly #byKey = new Map<string, Finding>();
   readonly #confirmed: readonly Finding[];
 
@@ -65,6 +67,12 @@ export class Findings {
     this.#byKey.set(identify(finding.key), { ...main, formerKeys, causes: [...main.causes, ...other.causes] });
   }
 
+  /** Whether a finding would need no confirmation. */
+  has({ key, needsReview }: Pick<Finding, "key" | "needsReview">): boolean {
+    const known = [...this.list(), ...this.#confirmed].find((other) => identify(other.key) === identify(key));
+    return known !== undefined && (needsReview || !known.needsReview);
+  }
+
   list(): Finding[] {
     return [...this.#byKey.values()];
   }
@@ -74,12 +82,19 @@ export class Findings {
     let recording: Recording = { before: [], after: [] };
     const script: Case["script"] = (tools) => item.script(record(tools, (recording = { before: [], after: [] })));
     let attempt = await references.attempt(script, item.needsFreshStart);
+    const [{ step, when, faulted }, { context = noContext }] = [item, references];
+    const describe = (alarm: Alarm): Finding => {
+      const evidence = faulted ? { site: hashSite(step, faulted) } : explainRace(alarm, recording, context);
+      const cause = { case: id, when, error: attempt.crash, ...evidence };
+      return redact(toFinding(step, alarm, cause, attempt.drawDiagram()), context);
+    };
     let alarms = await judge(item, attempt).catch((error: unknown) => {
       if (error instanceof NoVerdict && attempt.isWarm) return undefined;
       throw error;
     });
     if (alarms === undefined || (attempt.isWarm && alarms.some((alarm) => this.#isNew(item.step, alarm)))) {
       const [[warmAlarm], error] = [alarms ?? [], attempt.crash ?? "The request got no response."];
+      this.suspected = alarms?.map(describe);
       attempt = await references.attempt(script, true);
       alarms = await judge(item, attempt);
       if ((warmAlarm?.check === "crash" || warmAlarm?.check === "hang") && alarms.length === 0)
@@ -88,18 +103,11 @@ export class Findings {
         );
     }
     if (alarms.some(({ check }) => check === "stuck" || check === "hang")) await references.close();
-    const [{ step, when, faulted }, { context = noContext }] = [item, references];
-    for (const alarm of alarms) {
-      const evidence = faulted ? { site: hashSite(step, faulted) } : explainRace(alarm, recording, context);
-      const cause = { case: id, when, error: attempt.crash, ...evidence };
-      this.merge(redact(toFinding(step, alarm, cause, attempt.drawDiagram()), context));
-    }
+    for (const alarm of alarms) this.merge(describe(alarm));
   }
 
   /** Whether an alarm has a new key, or turns a finding for review into a failure. */
   #isNew(step: Step, alarm: Alarm): boolean {
-    const id = identify(listKeys(step, alarm)[0]!);
-    const known = [...this.list(), ...this.#confirmed].find(({ key }) => identify(key) === id);
-    return known === undefined || (known.needsReview && !alarm.needsReview);
+    return !this.has({ key: listKeys(step, alarm)[0]!, needsReview: alarm.needsReview === true });
   }
 }

@@ -38,6 +38,8 @@ export interface Listing extends Remarks {
 
 export interface Outcome extends Remarks {
   readonly findings: readonly Finding[];
+  /** The findings that it would have had if they'd been known, and so hadn't needed a fresh run. */
+  readonly suspected?: readonly Finding[];
   readonly obstacle?: References["obstacle"];
 }
 

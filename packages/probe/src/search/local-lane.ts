@@ -62,7 +62,7 @@ export class LocalLane implements Lane {
       await findings
         .tryCase(references, id, this.#plan.only === undefined ? item : { ...item, needsFreshStart: true })
         .catch(record(remarks, `case ${id}: `, item.isOptional));
-      return { ...remarks, findings: findings.list(), obstacle: references.obstacle };
+      return { ...remarks, findings: findings.list(), suspected: findings.suspected, obstacle: references.obstacle };
     });
   }
 

@@ -8,6 +8,8 @@ import { buildPartialResult, buildResult } from "./result.ts";
 
 /** Getting a lane ready for a request takes about as long as this many cases. */
 const casesPerLane = 10;
+/** A guess for a batch that hasn't been listed. Most are empty. */
+const casesPerBatch = 3;
 
 /** A lane, and what it's ready for. */
 interface Seat {
@@ -108,7 +110,7 @@ export class Scheduler {
     const choices = [...backlogs].flatMap(([request, tasks]) => {
       const isOwn = request === seat.request;
       const others = this.#seats.filter((other) => other !== seat && other.request === request).length;
-      const backlog = tasks.reduce((sum, task) => sum + ("batch" in task ? 1 : casesPerLane), 0);
+      const backlog = tasks.reduce((sum, task) => sum + ("batch" in task ? 1 : casesPerBatch), 0);
       if (!isOwn && backlog <= (others - 1) * casesPerLane) return [];
       const need = others === 0 ? Number.MAX_SAFE_INTEGER : backlog / others;
       return tasks.map((task) => {

@@ -1,7 +1,8 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
+import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { freePort, runProgram, waitFor } from "@fieldbook/harness";
@@ -104,16 +105,27 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
     expect(real.inspect().connections).toBeGreaterThanOrEqual(8);
   });
 
-  it("leaves no process behind after SIGKILL, not even a daemon", async () => {
-    const count = () => Number(spawnSync("pgrep", ["-cfx", `sleep 200.${process.pid}`]).stdout);
-    const run = `setsid --fork sleep 200.${process.pid}; sleep 200.${process.pid}`;
-    const child = spawn("env", [...command, ...noDatabase, "--run", run], { cwd: dir, stdio: "ignore" });
-    await waitFor("both are running", () => count() === 2).finally(() => child.kill("SIGKILL"));
-    await expect.poll(count, { timeout: 60_000 }).toBe(0);
-  });
+  it.each(["SIGKILL", "SIGINT"] as const)(
+    "isolates each job, and leaves not even a daemon after %s",
+    async (signal) => {
+      const count = () => Number(spawnSync("pgrep", ["-cfx", `sleep 200.${process.pid}`]).stdout);
+      // The second job couldn't create this directory if they shared their files.
+      const run = `mkdir taken || exit; setsid --fork sleep 200.${process.pid}; sleep 200.${process.pid}`;
+      const child = spawn("env", [...command, ...noDatabase, "--jobs", "2", "--run", run], {
+        cwd: dir,
+        stdio: "ignore",
+      });
+      const expected = 2 * Math.min(2, availableParallelism());
+      await waitFor("all are running", () => count() === expected).finally(() => child.kill(signal));
+      await expect.poll(count, { timeout: 60_000 }).toBe(0);
+      expect(existsSync(join(dir, "taken"))).toBe(false);
+    },
+  );
 
   const crashing = [
     ...noDatabase,
+    "--jobs",
+    "2",
     "--settle",
     "1",
     "--run",
@@ -149,7 +161,9 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
 
   it.skipIf(!hasLabPrograms)("finds the Python lab's bugs, and passes its solution (needs Flask)", async () => {
     const run = (name: string) =>
-      probe(["--schema", "schema.sql", "--run", `/usr/bin/gunicorn -b 127.0.0.1:$PORT ${name}:app`], { cwd: lab });
+      probe(["--jobs", "2", "--schema", "schema.sql", "--run", `/usr/bin/gunicorn -b 127.0.0.1:$PORT ${name}:app`], {
+        cwd: lab,
+      });
     const [buggy, solved] = await Promise.all([run("server"), run("solution")]);
     // The simulator reports these keys for the Node.js version.
     expect(buggy.output.match(/(?<=Key: ).*/g)?.toSorted()).toEqual([

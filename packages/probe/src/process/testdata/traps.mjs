@@ -64,6 +64,8 @@ const routes = {
   "late-retry": () => add("late").catch(() => void sleep(500).then(() => add("late")).catch(ignore)),
   "late-write": () => add("now").then(() => void sleep(2500).then(() => add("later"))),
   shared: () => sleep(250).then(readBeats).then(() => add("shared"), ignore),
+  // The sweeper ignores a clean run. After a fault, it undoes the work that the response acknowledged.
+  swept: () => pool.query("select 1").catch(() => (isBroken = true)).then(() => add("paid")),
   job: () => pool.query("insert into jobs default values"),
   hang: () => pool.query("select 1").catch(() => new Promise(ignore)),
   stuck: async () => (isBroken ? 503 : pool.query("select 1").catch(() => ((isBroken = true), 503))),
@@ -97,6 +99,13 @@ async function poll() {
   for (const _ of rows) await add("job");
 }
 
+async function sweep() {
+  if ((await pool.query("select kind from seats")).rowCount === 0 || !isBroken) return;
+  isBroken = false;
+  await pool.query("delete from seats");
+}
+
+if (MODE === "sweeping") setInterval(() => sweep().catch(ignore), 250);
 if (MODE === "polling") setInterval(() => readBeats().catch(ignore), 150);
 if (MODE === "worker") for (;;) await sleep(100).then(poll).catch(ignore);
 if (MODE === "forking" && cluster.isPrimary) cluster.on("exit", () => cluster.fork()).fork();
