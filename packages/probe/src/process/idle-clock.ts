@@ -102,8 +102,8 @@ export class IdleClock {
     this.lockWaits = [];
     if (activity === wire.activity && wire.links.values().some((link) => isOwed(link) && link.pending))
       this.lockWaits = (await Promise.all(stores.map((store) => store.listLockWaits()))).flat();
-    const pids = listPids();
-    if (pids === undefined || wire.links.values().some(isOwed)) return false;
+    const pids = wire.links.values().some(isOwed) ? undefined : listPids();
+    if (pids === undefined) return false;
     if (this.#threads.measureMs(pids) > tickMs * maxIdleLoad) return false;
     // Reads whatever the service sent before it went to sleep.
     await setImmediate();

@@ -9,6 +9,8 @@ it.each([
   ["linux", ["--run", " "], "--run is empty"],
   ["linux", ["--run", "true", "--database", "sqlite"], "postgres, mysql, mariadb, none"],
   ["linux", ["--run", "docker --version"], "Use the command that the container runs"],
+  ["linux", ["--jobs", "2"], "--jobs only works with --run"],
+  ["linux", ["--run", "true", "--jobs", "2", "--no-isolation"], "--jobs needs isolation"],
   ["darwin", ["--run", "true"], "reference/probe-run#run-it-in-a-container"],
 ] as const)("on %s, rejects %j", async (platform, args, message) => {
   const spy = vi.spyOn(process, "platform", "get").mockReturnValue(platform);

@@ -79,7 +79,8 @@ export class Wire {
   }
 
   reportTimeout(): void {
-    this.disturbance = "one of the service's own timeouts fired. Raise it with --env, or use a quieter machine.";
+    this.disturbance =
+      "one of the service's own timeouts fired. Raise it with --env, lower --jobs, or use a quieter machine.";
   }
 
   /** Call it when the service closes a connection or cancels its query. */
