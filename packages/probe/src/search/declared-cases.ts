@@ -1,4 +1,5 @@
 // Checks that a request's declarations apply to it, and that they hold without any fault or overlap.
+import { writesTo } from "../calls.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { readStableFields } from "../checks/races.ts";
 import type { CleanRun } from "../checks/runs.ts";
@@ -24,6 +25,12 @@ export function listUnmatched({ step, once, twice, references }: Subject): strin
       .map((path) => describe(`unique ${path}`, `The response has: ${shorten(paths.join(", "), 200)}`)),
     ...bestEffort
       .filter((name) => !tables.includes(name) && !normalizer.ignored.has(name))
+      // Deleting a cache entry that isn't there changes nothing.
+      .filter(
+        (name) =>
+          !name.startsWith("redis:") ||
+          !once.calls.some((call) => call.decoded.kind === "redis" && writesTo(call, name)),
+      )
       .map((name) => describe(`best-effort ${name}`, `The request writes to: ${tables.join(", ") || "nothing"}`)),
     ...(twice
       ? []

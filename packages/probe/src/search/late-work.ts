@@ -1,19 +1,22 @@
 // Waits out leases, sweepers, and TTLs, for work that isn't finished when a case first looks.
 import type { Tools } from "../backend.ts";
+import { mayTouch } from "../calls.ts";
 import { forgive, listRecounts } from "../checks/counts.ts";
 import type { FaultRun } from "../checks/runs.ts";
-import { readChange, subtract } from "../data/effects.ts";
+import { listTables, readChange, subtract } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import { isAcknowledged, isServerError, readRetryAfterMs } from "../responses.ts";
 import type { Response } from "../types.ts";
-import type { Request } from "./run-fault.ts";
+import type { Subject } from "./case.ts";
+
+export type Request = Pick<Subject, "references" | "step" | "once">;
 
 /** A round is two minutes of virtual time, so these outlast an hourly job. */
 const maxRounds = 32;
 /** A rejected client tries again after 2, 6, and 18 minutes. */
 const retryRounds = new Set([1, 3, 9]);
-/** Virtual time isn't free for a fast poller. */
-const maxCalls = 4000;
+/** Polls cost CPU time, so they end the wait too. It ends sooner if none of them reads what the request left. */
+const maxCalls = { related: 2000, unrelated: 200 };
 
 /** Sends a request again, after a new sign-in if it needs one. */
 type Resend = () => Promise<Response>;
@@ -49,7 +52,7 @@ async function* follow(tools: Tools, { references, once }: Request, first: Fault
  * have changed other data too.
  */
 export async function awaitLateWork(tools: Tools, request: Request, run: FaultRun, resend: Resend): Promise<FaultRun> {
-  const { normalizer, hasBackgroundWork } = request.references;
+  const { normalizer, polls } = request.references;
   const expected = normalizer.apply(request.once.effect);
   const compare = (given: FaultRun) => {
     const changes = normalizer.apply((given.retry ?? given).effect);
@@ -59,14 +62,16 @@ export async function awaitLateWork(tools: Tools, request: Request, run: FaultRu
   const { missing, extra } = compare(run);
   // A row that expires on its own mustn't hide a lost delete.
   const isLostDelete = extra.length === 0 && missing.every((change) => readChange(change)[0] === "-");
-  const mayBeSwept = run.retry !== undefined && hasBackgroundWork;
+  const left = listTables(normalizer.apply((run.retry ?? run).effect));
+  const isPolled = polls.some((call) => left.some((table) => mayTouch(call, table)));
+  const mayBeSwept = run.retry !== undefined && isPolled;
   if (isLostDelete || (missing.length === 0 && !mayBeSwept) || (run.retry ?? run).response.status === "hung")
     return run;
   const { calls } = tools.watch();
   for await (const later of follow(tools, request, run, resend)) {
     const now = compare(later);
     if (now.missing.length === 0 && (missing.length > 0 || now.extra.length === 0)) return { ...later, early: run };
-    if (calls.length > maxCalls) break;
+    if (calls.length > maxCalls[isPolled ? "related" : "unrelated"]) break;
   }
   return run;
 }

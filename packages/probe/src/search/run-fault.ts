@@ -3,22 +3,16 @@ import type { Tools, Trap } from "../backend.ts";
 import { isDurable } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { listPermanentKeys } from "../checks/expiry.ts";
-import type { CleanRun, FaultRun } from "../checks/runs.ts";
+import type { FaultRun } from "../checks/runs.ts";
 import { differ, subtract } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import { isAcknowledged, isDenied, readRetryAfterMs } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { awaitLateWork } from "./late-work.ts";
-import type { References } from "./references.ts";
+import type { Request } from "./late-work.ts";
 
 /** More than the 10 connections in common pools. */
 const drainCount = 12;
-
-export interface Request {
-  readonly references: References;
-  readonly step: Step;
-  readonly once: CleanRun;
-}
 
 async function resend(tools: Tools, step: Step): Promise<Response> {
   const response = await tools.send(step);
