@@ -5,10 +5,14 @@ import { covers, parseKey } from "./keys.ts";
 const isResponse = (item: string): boolean => item.startsWith("responses:");
 const countColumns = ({ key }: Finding): number => parseKey(key).items.filter((item) => !isResponse(item)).length;
 
+/** A quick run only has these races, so they lead their groups in a full run too. */
+const isWithItself = ({ key }: Finding): boolean => parseKey(key).head.endsWith(" with itself");
+
 /** Puts the widest finding first. The order of the cases plays no part. */
 const compare = (a: Finding, b: Finding): number =>
   Number(a.needsReview) - Number(b.needsReview) ||
   Number(b.isStrict ?? false) - Number(a.isStrict ?? false) ||
+  Number(isWithItself(b)) - Number(isWithItself(a)) ||
   countColumns(b) - countColumns(a) ||
   (a.key < b.key ? -1 : 1);
 

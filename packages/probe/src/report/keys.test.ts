@@ -80,6 +80,11 @@ it("accepts exactly the listed findings, for every subset and in either order", 
   }
 });
 
+it("reports a race under its quick run's key when another rival also triggers it", () => {
+  const findings = [withdraw, view].map((rival) => find(view, set({ cents: 1 }), { rival }));
+  expect(build(findings).findings).toMatchObject([{ key: findings[1]!.key, related: [{ key: findings[0]!.key }] }]);
+});
+
 it("keeps findings from different calls apart", () => {
   const findings = [find(view, set({ cents: 1 }), { site: "a" }), find(withdraw, set({ cents: 1 }), { site: "b" })];
   expect(build(findings).findings).toHaveLength(2);
