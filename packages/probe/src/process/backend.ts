@@ -20,6 +20,7 @@ function summarize({ sandbox, stubs, lateMs, hangMs }: Rig): ReturnType<Backend[
     notes: [
       ...notes,
       ...(stubbed.size > 0 ? [`Stubbed with 200 {}: ${[...stubbed].join(", ")}`] : []),
+      ...(sandbox.stores.length > 1 ? ["Not compared: Redis keys that expire within 10 minutes"] : []),
       "Not tried: slow replies, outages, a rival that retries during an overlap, and faults in queries that only a new process or connection sends",
       `Waited ${lateMs / 1000} s of idle time for missing work, and up to ${(2 * hangMs) / 1000} s for a Retry-After. To outlast a longer lease, sweeper, or TTL, shorten it or raise --settle.`,
       `Not seen: work that starts after ${lateMs / 1000} s of idle time, or on a timer after an error response`,
@@ -56,7 +57,7 @@ export class ProcessLane implements Recruit {
       const surveyed = await survey(rig, plan, normalizer, this.#onProgress, isBrief);
       for (const store of rig.sandbox.stores)
         for (const [table, columns] of await store.readKeyColumns()) hints.keyColumns.set(table, columns);
-    const catalog = await rig.sandbox.stores.find(({ kind }) => kind !== "redis")?.readCatalog?.();
+      const catalog = await rig.sandbox.stores.find(({ kind }) => kind !== "redis")?.readCatalog?.();
       this.#lane = new LocalLane(plan, {
         hints: { ...hints, catalog },
         hasVirtualTime: false,

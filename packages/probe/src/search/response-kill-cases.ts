@@ -1,14 +1,14 @@
 // Kills the service right after it responds. The other kills all follow a write, so they miss work that's only in memory.
 import { NoVerdict } from "../backend.ts";
 import type { Tools } from "../backend.ts";
-import { writesTo } from "../calls.ts";
+import { isDurable, writesTo } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { mayReach } from "../catalog.ts";
 import { raise } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import type { Baseline } from "../checks/runs.ts";
 import { describeRuns } from "../data/describe-changes.ts";
-import { listLeaves, listTables, readChange, subtract, tableOf } from "../data/effects.ts";
+import { listLeaves, listTables, readChange, tableOf } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
 import { listValues } from "../requests/values.ts";
@@ -25,7 +25,13 @@ function wasPromised({ step, once }: Baseline, changes: readonly Change[]): bool
   return status === 201 || listValues(step).some(({ part, text }) => part === "body" && stored.includes(text));
 }
 
-export function checkKilledWork(normalizer: Normalizer, baseline: Baseline, effect: Effect): Alarm[] {
+/** @param hasStored Whether the response waited for a write, which may be a job in a table that isn't compared. */
+export function checkKilledWork(
+  normalizer: Normalizer,
+  baseline: Baseline,
+  effect: Effect,
+  hasStored = false,
+): Alarm[] {
   const expected = normalizer.apply(baseline.once.effect);
   const actual = normalizer.apply(effect);
   // A table that changed at all got its work, perhaps with a count of the attempts.
@@ -33,7 +39,6 @@ export function checkKilledWork(normalizer: Normalizer, baseline: Baseline, effe
   const lost = missing.filter((change) => !baseline.step.bestEffort?.includes(tableOf(change)));
   if (lost.length === 0) return [];
   const rows = lost.filter((change) => !normalizer.hints.outsideHosts.has(tableOf(change)));
-  const isAllLost = subtract(expected, missing).length === 0;
   return [
     {
       ...raise("lost", "responds before its work is stored", lost),
@@ -42,7 +47,7 @@ export function checkKilledWork(normalizer: Normalizer, baseline: Baseline, effe
         ["Without the fault", expected],
         ["After the restart", actual],
       ]),
-      needsReview: !(isAllLost && wasPromised(baseline, rows)),
+      needsReview: hasStored || actual.length > 0 || !wasPromised(baseline, rows),
       fix: "Commit the work, or a job that does it, before you respond.",
       toPass: listTables(lost).length === 1 ? `# @best-effort ${tableOf(lost[0]!)}` : undefined,
     },
@@ -87,7 +92,8 @@ export async function listResponseKillCases(subject: Subject): Promise<Case[]> {
   const first = writes.find(({ isFromWorker }) => !isFromWorker);
   const late = first && (await respondsBefore(subject, first)) ? first : undefined;
   if (late === undefined && !leavesWorkToJob(subject, writes)) return [];
-  const check = (effect: Effect): Alarm[] => checkKilledWork(references.normalizer, subject, effect);
+  const hasStored = late === undefined && writes.some(isDurable);
+  const check = (effect: Effect): Alarm[] => checkKilledWork(references.normalizer, subject, effect, hasStored);
   const script: Case["script"] = async (tools) => {
     const response = await (late ? sendAheadOf(tools, step, late) : tools.send(step));
     await tools.restart();

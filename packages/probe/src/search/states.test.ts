@@ -18,13 +18,15 @@ it.each([
   { status: 202, work: [note], left: [], verdicts: ["review lost (notes)"] },
   { status: 200, work: [log], left: [], verdicts: ["review lost (log)"] },
   { status: 201, work: [note, log], left: [note], verdicts: ["review lost (log)"] },
+  { status: 201, work: [note], left: [log], verdicts: ["review lost (notes)"] },
+  { status: 201, work: [note], left: [], hasStored: true, verdicts: ["review lost (notes)"] },
   { status: 201, work: [call], left: [], verdicts: ["review lost (pay.example)"] },
   { status: 201, work: [call], left: [], bestEffort: ["pay.example"], verdicts: [] },
   { status: 201, work: [note], left: [note], verdicts: [] },
-])("judges a kill after a $status as $verdicts", ({ status, work, left, bestEffort, verdicts }) => {
+])("judges a kill after a $status as $verdicts", ({ status, work, left, bestEffort, hasStored, verdicts }) => {
   const step = createStep("POST /notes", { body: '{"text":"hi"}', bestEffort });
   const baseline = { step, once: createRun(add(...work), status), twice: undefined };
-  expect(summarize(checkKilledWork(createNormalizer(), baseline, add(...left)))).toEqual(verdicts);
+  expect(summarize(checkKilledWork(createNormalizer(), baseline, add(...left), hasStored))).toEqual(verdicts);
 });
 
 const order: Row = ["orders", { ref: "pi_a" }];
