@@ -44,7 +44,7 @@ export class ProcessLane implements Recruit {
 
   start(): Promise<Failure | undefined> {
     this.#onProgress("Starting the service");
-    return this.#setUp(async () => void (await this.#rig.startAll()));
+    return this.#setUp(() => this.#rig.startAll().then(() => undefined));
   }
 
   survey(isBrief: boolean): Promise<Failure | SurveySummary> {

@@ -65,7 +65,8 @@ async function probe(
     };
     const recruit = () => new ProcessLane(plan, launcher, { fakes: new Map(), settleMs, hangMs }, () => {});
     const crew = new Crew(plan, { jobs: 1, maxStarting: 1, recruit }, () => {});
-    const result = await crew.run().finally(() => crew.close());
+    const result = await crew.run();
+    await crew.close();
     finished.abort();
     return {
       ...result,

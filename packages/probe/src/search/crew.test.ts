@@ -98,7 +98,8 @@ async function search({ jobs = 1, seed = 0, isQuiet = true, change, ...given }: 
   const crew = new Crew(plan, { jobs, maxStarting: 2, recruit }, (_text, partial) => {
     live += announce(buildReport(partial!, ["crash POST /c"], []));
   });
-  const result = await crew.run().finally(() => crew.close());
+  const result = await crew.run();
+  await crew.close();
   expect(open.size).toBe(0);
   return { result, ran, live, text: formatText(buildReport(result, [], []), false) };
 }
