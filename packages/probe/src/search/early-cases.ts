@@ -25,6 +25,10 @@ interface Delivery {
   readonly cause: Call | undefined;
 }
 
+type Setting = Baseline & {
+  readonly references: Pick<Subject["references"], "normalizer" | "polls" | "hasVirtualTime" | "hasBackgroundWork">;
+};
+
 const listTexts = (value: unknown): string[] => listLeaves(value).map(([, leaf]) => String(leaf));
 const listInputs = (step: Step): string[] => listValues(step).map(({ text }) => text);
 const readCredentials = ({ headers }: Step) => headers.find(([name]) => name === "authorization")?.[1];
@@ -54,7 +58,7 @@ export function isIndependent({ step, once, twice = once }: Baseline, event: Ste
 }
 
 /** Lists the tables that the event usually changes after the request has, and that it left as they were. */
-function listUntouched({ references: { normalizer }, once }: Subject, usual: CleanRun, effect: Effect): string[] {
+function listUntouched({ references: { normalizer }, once }: Setting, usual: CleanRun, effect: Effect): string[] {
   const alone = normalizer.apply(once.effect);
   const touched = listTables(differ(alone, normalizer.apply(effect)));
   const changed = listTables(differ(alone, normalizer.apply(usual.effect)));
@@ -64,7 +68,7 @@ function listUntouched({ references: { normalizer }, once }: Subject, usual: Cle
   return (updated.length > 0 ? updated : changed).filter((table) => !touched.includes(table));
 }
 
-function check(subject: Subject, { event, usual, cause }: Delivery, effect: Effect): Alarm[] {
+export function checkEarlyEvent(subject: Setting, { event, usual, cause }: Delivery, effect: Effect): Alarm[] {
   const { normalizer, polls, hasVirtualTime, hasBackgroundWork } = subject.references;
   const tables = listUntouched(subject, usual, effect).filter((table) => !event.bestEffort?.includes(table));
   const expected = normalizer.apply(usual.effect);
@@ -116,7 +120,7 @@ function createCase(subject: Subject, delivery: Delivery): Case {
       effect = await tools.settle();
     }
     tools.endDiagram();
-    const find = (): Alarm[] => (responses.every(isOk) ? check(subject, delivery, effect) : []);
+    const find = (): Alarm[] => (responses.every(isOk) ? checkEarlyEvent(subject, delivery, effect) : []);
     if (find().length > 0) effect = await tools.settle("takeover");
     return async () => find();
   };

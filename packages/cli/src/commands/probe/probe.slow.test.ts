@@ -105,6 +105,7 @@ describe.skipIf(spawnSync("postgres", ["--version"]).status !== 0)(
       expect(keys.toSorted(), stdout).toEqual(
         [
           "failed crash POST /crash",
+          "review lost POST /crash (notes)",
           "failed duplicate POST /twice (stock)",
           "failed hang POST /hang",
           "failed lost POST /lost (notes)",
