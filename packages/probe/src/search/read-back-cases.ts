@@ -32,7 +32,7 @@ interface CachedRead {
 
 const readFields = ({ status, body }: Response) => new Map([["status", status], ...listLeaves(body, "body")]);
 const isTime = (value: unknown): boolean =>
-  /^(\d{10}|\d{13})?$/.test(String(value ?? "-").replaceAll(time, "")) && value !== "";
+  /^(\d{10}|\d{13})?$/.test(String(value).replaceAll(time, "")) && value !== "";
 
 function listChangedPaths(one: Response, other: Response): string[] {
   const before = readFields(one);
