@@ -72,7 +72,12 @@ const reverse = ({ pair, kind, alone, orders }: Race): Race => ({
   orders: [flip(orders[1]), flip(orders[0])],
 });
 
-async function judgeRace(subject: Subject, stages: Stages, run: Overlap, isWarm: boolean): Promise<Alarm[]> {
+async function judgeRace(
+  subject: Subject,
+  stages: Stages,
+  run: Overlap & { trap?: Trap },
+  isWarm: boolean,
+): Promise<Alarm[]> {
   const { references } = subject;
   const usual = stages.first.orders.flatMap((order) => order.responses.map(({ status }) => status));
   const rejected = run.responses.find(
@@ -103,7 +108,9 @@ async function judgeRace(subject: Subject, stages: Stages, run: Overlap, isWarm:
     return hasRace(rest) ? found : rest;
   };
   const alarms = check(await stages.learned());
-  return isWarm || !hasRace(alarms) ? alarms : inheritKeys(check(await stages.fresh()), alarms);
+  if (isWarm || !hasRace(alarms)) return alarms;
+  const confirmed = inheritKeys(check(await stages.fresh()), alarms);
+  return run.trap ? checkWithoutRival(references, stages.first, run.trap, confirmed) : confirmed;
 }
 
 export async function sendCopies(tools: Tools, target: Target, count: number): Promise<void> {
@@ -134,8 +141,7 @@ function createScript(subject: Subject, stages: Stages, trap: Trap | undefined, 
   return async (tools) => {
     const run = await overlap(tools);
     return async (isWarm) => {
-      const found = await judgeRace(subject, stages, run, isWarm);
-      const alarms = isWarm || !trap ? found : await checkWithoutRival(references, stages.first, trap, found);
+      const alarms = await judgeRace(subject, stages, { ...run, trap }, isWarm);
       if (references.hasVirtualTime || alarms.some(({ needsReview }) => !needsReview)) return alarms;
       if (run.obstacle !== undefined && !hasTwin)
         throw new NoVerdict(`the requests didn't overlap, because ${obstacles[run.obstacle]}.`);
@@ -231,9 +237,11 @@ function listRetryOverlaps(subject: Subject, stages: Stages): Case[] {
     hasTrap: true,
     isOptional: true,
     async script(tools) {
-      const run = await runOverlap(tools, stages.first, { action: "hold", call }, true);
+      const trap: Trap = { action: "hold", call };
+      const run = await runOverlap(tools, stages.first, trap, true);
       // No clean run has two rejections to compare with.
-      return async (isWarm) => (isSuccess(run.responses[1]!) ? judgeRace(subject, stages, run, isWarm) : []);
+      return async (isWarm) =>
+        isSuccess(run.responses[1]!) ? judgeRace(subject, stages, { ...run, trap }, isWarm) : [];
     },
   }));
 }

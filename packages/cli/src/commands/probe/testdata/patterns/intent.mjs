@@ -20,10 +20,13 @@ serve({
     return [201, await sql("insert into orders (item) values ('tea')")];
   },
   // The job starts before the commit, so it may not find its order.
-  "POST /early-job": () =>
-    transact(async (run) => {
+  async "POST /early-job"() {
+    // This write could be a lock, so a rival that retries is tried too.
+    await sql("update pages set is_closed = true");
+    return transact(async (run) => {
       const { id } = await run("insert into orders (item) values ('tea') returning id");
       setTimeout(() => announce(id).catch(console.error), 200);
       return [201];
-    }),
+    });
+  },
 });
