@@ -122,12 +122,16 @@ export class Agenda {
   /** Merges the findings of all cases, or of those that come before one. */
   listFindings(before?: CaseTask): Finding[] {
     const findings = new Findings();
-    for (const task of this.requests.flatMap((request) => this.listCases(request)).sort(compareRanks)) {
+    const needed = new Set(this.requests.flatMap((request) => this.listCases(request)));
+    const tasks = this.requests.flatMap(({ batches }) => batches).flatMap(({ cases }) => cases);
+    for (const task of tasks.sort(compareRanks)) {
       if (task === before) break;
       const { suspected, findings: confirmed = [] } = task.outcome ?? {};
       // A case that finished ahead of an earlier one counts as it would have after it.
       const found = suspected?.every((finding) => findings.has(finding)) ? suspected : confirmed;
-      for (const finding of found) findings.merge(finding);
+      if (needed.has(task)) for (const finding of found) findings.merge(finding);
+      // A confirmed bug is real, even if a single lane would have skipped the run that showed it.
+      for (const finding of confirmed) if (!findings.has(finding)) findings.merge(finding);
     }
     return findings.list();
   }

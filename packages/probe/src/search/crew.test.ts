@@ -5,6 +5,7 @@ import { createAnnouncer } from "../report/live.ts";
 import { buildReport, formatText } from "../report/report.ts";
 import { parseRequests } from "../requests/requests-file.ts";
 import type { Finding, SearchPlan } from "../types.ts";
+import { Agenda } from "./agenda.ts";
 import { listBatches } from "./batches.ts";
 import { Budget } from "./budget.ts";
 import { Crew } from "./crew.ts";
@@ -120,6 +121,24 @@ it.each([true, false])("has one result for any order of completion (quiet servic
     expect(run.live).not.toContain("nonsense");
   }
 });
+
+it.each(["has another warm alarm", "turns out to be redundant", "follows a request that then fails"] as const)(
+  "keeps the confirmed finding of a case that finishes early and %s",
+  (kind) => {
+    const plan = { steps, ignore: [], workers: [], only: undefined, budgetMs: Infinity, schemaHint: "" };
+    const agenda = new Agenda(plan, false);
+    const [earlier, batch] = agenda.requests.map(({ batches }) => batches[0]!);
+    agenda.addListing(batch!, { ...noRemarks, cases: [twin, twin], wasAccepted: true });
+    const [slow, fast] = batch!.cases;
+    const [usual, rare] = [createFinding("usual", slow!.id), createFinding("rare", fast!.id)];
+    fast!.outcome = { ...noRemarks, suspected: [usual], findings: [rare] };
+    expect(agenda.listFindings()).toEqual([rare]);
+    if (kind === "has another warm alarm") slow!.outcome = { ...noRemarks, findings: [usual] };
+    else if (kind === "turns out to be redundant") slow!.outcome = { ...noRemarks, findings: [], obstacle: "unread" };
+    else agenda.addListing(earlier!, { ...noRemarks, cases: [], wasAccepted: false });
+    expect(agenda.listFindings()).toContainEqual(rare);
+  },
+);
 
 it("gives no case to a lane that lists other cases", async () => {
   const only = steps.slice(0, 1);
