@@ -1,8 +1,10 @@
 // After a fault, a row may rightly record that there was another attempt. A repeated increment looks much the same.
+import { blankQuoted } from "@fieldbook/harness/traffic";
 import { readsFrom, writesTo } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { listChangedColumns, listRows, readChange, subtract, toNumber } from "../data/effects.ts";
 import type { Change, Row } from "../data/effects.ts";
+import type { CleanRun } from "./runs.ts";
 import type { Leeway } from "./weigh.ts";
 
 /** A row that's right, except for columns that counted further or are no longer null. */
@@ -47,12 +49,29 @@ export function listRecounts(expected: readonly Change[], actual: readonly Chang
   });
 }
 
-/** Whether the request added the row to a table that the service polls. */
-const isJob = ({ isNew, table }: Recount, polls: readonly Call[] = []): boolean =>
-  isNew && polls.some((call) => "statements" in call.decoded && (readsFrom(call, table) || writesTo(call, table)));
+/** Whether the service polls a table and writes to it after the response, while the request itself only inserts. */
+export function isJobTable(table: string, { calls, foregroundCalls }: CleanRun, polls: readonly Call[] = []): boolean {
+  const isOwnUpdate = (call: Call): boolean =>
+    writesTo(call, table) &&
+    !polls.some(({ label }) => label === call.label) &&
+    "statements" in call.decoded &&
+    call.decoded.statements.some(({ sql }) => /\bupdate\b/i.test(blankQuoted(sql)));
+  return (
+    polls.some((call) => "statements" in call.decoded && (readsFrom(call, table) || writesTo(call, table))) &&
+    calls.slice(foregroundCalls).some((call) => writesTo(call, table)) &&
+    !calls.slice(0, foregroundCalls).some(isOwnUpdate)
+  );
+}
 
-export const listAllowed = (expected: readonly Change[], actual: Change[], leeway: Leeway, polls?: readonly Call[]) =>
-  leeway === "none" ? [] : listRecounts(expected, actual).filter((row) => leeway === "counts" || isJob(row, polls));
+export function listAllowed(
+  expected: readonly Change[],
+  actual: Change[],
+  leeway: Leeway,
+  hasJobs: (table: string) => boolean,
+): Recount[] {
+  if (leeway === "none") return [];
+  return listRecounts(expected, actual).filter(({ isNew, table }) => leeway === "counts" || (isNew && hasJobs(table)));
+}
 
 /** Replaces the recounted rows with the expected ones. */
 export function forgive(actual: readonly Change[], recounts: readonly Recount[]): Change[] {

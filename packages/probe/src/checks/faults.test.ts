@@ -9,6 +9,8 @@ interface Options extends Partial<FaultRun>, Partial<Pick<Baseline, "step" | "po
   readonly twice?: Effect;
   /** The status of a second request without faults. */
   readonly secondStatus?: number;
+  /** The queries without faults. The response follows the first one. */
+  readonly queries?: string[];
 }
 
 const step = createStep("POST /a", { body: '{"item":"tea"}' });
@@ -18,7 +20,7 @@ function judge(expected: Effect, effect: Effect, { twice, secondStatus = 200, po
   const baseline = {
     step: rest.step ?? step,
     polls,
-    once: createRun(expected, 200),
+    once: { ...createRun(expected, 200), calls: (rest.queries ?? []).map(createQuery), foregroundCalls: 1 },
     twice: twice && createRun(twice, 200, secondStatus),
   };
   const run = { response: { status: 200 }, effect, held: 0, wasResent: false, ...rest };
@@ -57,17 +59,21 @@ describe("a request that succeeds", () => {
 
   const job = (fields: Row[1]) => add(["jobs", { attempts: 1, cents: 5, error: null, state: "done", ...fields }]);
   const polls = [createQuery("select * from jobs")];
+  const [insert, claim] = ["insert into jobs values (1)", "update jobs set attempts = attempts + 1"];
 
   it.each<[Row[1], Options, string[]]>([
     [{ attempts: 2 }, {}, ["review"]],
     [{ attempts: 2 }, { wasReplayed: true }, ["failed"]],
     [{ attempts: 3, error: "503" }, { polls }, []],
     [{ attempts: 2 }, { polls: [createQuery("select * from others")] }, ["review"]],
+    [{ error: "503" }, { polls, queries: [insert] }, ["review"]],
+    [{ attempts: 2 }, { polls, queries: [`${insert} on conflict (id) do update set attempts = 2`, claim] }, ["review"]],
+    [{ attempts: 2 }, { polls: [createQuery(claim)], queries: [claim, claim] }, []],
     [{ attempts: 0 }, { polls }, ["failed"]],
     [{ cents: 10 }, { polls }, ["failed"]],
     [{ attempts: 2, state: "failed" }, { polls }, ["failed"]],
   ])("only lets a job's row record its attempts: %j, row %#", (fields, options, statuses) => {
-    const alarms = judge(job({}), job(fields), { wasResent: true, ...options });
+    const alarms = judge(job({}), job(fields), { wasResent: true, queries: [insert, claim], ...options });
     expect(summarize(alarms)).toEqual(statuses.map((status) => `${status} duplicate (jobs)`));
   });
 

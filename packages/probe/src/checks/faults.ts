@@ -12,7 +12,7 @@ import type { Response, Step } from "../types.ts";
 import { drained, hang, leak, nameTables, raise } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
 import { isNeeded, isReversal, listDataTables, overshoots } from "./bookkeeping.ts";
-import { forgive, listAllowed } from "./counts.ts";
+import { forgive, isJobTable, listAllowed } from "./counts.ts";
 import type { Recount } from "./counts.ts";
 import { findMissingTtl } from "./expiry.ts";
 import { dropOrphanedKeys } from "./harmless.ts";
@@ -206,7 +206,7 @@ export function checkFault(
   const isIncrement = ({ isTotal }: Recount) => (isTotal || run.wasReplayed) && !listTables(expected).some(isOutside);
   const read = (given: Pick<FaultRun, "effect" | "response">): Change[] => {
     const changes = addBestEffort(step, expected, normalizer.apply(given.effect, view), isOk(given.response));
-    const recounts = listAllowed(expected, changes, leeway, polls);
+    const recounts = listAllowed(expected, changes, leeway, (table) => isJobTable(table, once, polls));
     return forgive(changes, given === retry ? recounts : recounts.filter((row) => !isIncrement(row)));
   };
   const actual = read(run);

@@ -9,7 +9,7 @@ import { isAcknowledged, isServerError, readSharedValue } from "../responses.ts"
 import type { Response, Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
-import { forgive, listAllowed } from "./counts.ts";
+import { forgive, isJobTable, listAllowed } from "./counts.ts";
 import { onlySkipsNumber, skippedNumber } from "./harmless.ts";
 import type { Baseline, CleanRun, Run } from "./runs.ts";
 import type { Leeway } from "./weigh.ts";
@@ -235,9 +235,10 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
     responses.map((response, index) => isAcknowledged(response, alone[index]!.responses[0]!));
   const read = ({ effect }: Run): Change[] => normalizer.apply(effect, view);
   const changes = read(run);
+  const hasJobs = (table: string): boolean => alone.some((clean) => isJobTable(table, clean, run.polls));
   const compare = (expected: readonly Change[]): Change[] => {
     if (!run.isStalled) return differ(expected, changes);
-    const forgiven = forgive(changes, listAllowed(expected, changes, leeway, run.polls));
+    const forgiven = forgive(changes, listAllowed(expected, changes, leeway, hasJobs));
     return differ([...new Set(expected)], [...new Set(forgiven)]);
   };
   // A request may be rejected because of the other one, as long as it then has no effect.
