@@ -8,22 +8,13 @@ import { raise } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import type { Baseline } from "../checks/runs.ts";
 import { describeRuns } from "../data/describe-changes.ts";
-import { listLeaves, listTables, readChange, tableOf } from "../data/effects.ts";
+import { listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
-import { listValues } from "../requests/values.ts";
 import { isAcknowledged } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
-
-/** Whether the response promised these changes: it says "created," or they hold the client's data. A 202 promises nothing. */
-function wasPromised({ step, once }: Baseline, changes: readonly Change[]): boolean {
-  const { status } = once.responses[0]!;
-  if (changes.length === 0 || status === 202) return false;
-  const stored = listLeaves(changes.map((change) => readChange(change)[2])).map(([, leaf]) => String(leaf));
-  return status === 201 || listValues(step).some(({ part, text }) => part === "body" && stored.includes(text));
-}
 
 /** @param hasStored Whether the response waited for a write, which may be a job in a table that isn't compared. */
 export function checkKilledWork(
@@ -34,11 +25,15 @@ export function checkKilledWork(
 ): Alarm[] {
   const expected = normalizer.apply(baseline.once.effect);
   const actual = normalizer.apply(effect);
-  // A table that changed at all got its work, perhaps with a count of the attempts.
-  const missing = expected.filter((change) => !listTables(actual).includes(tableOf(change)));
+  const count = (changes: readonly Change[], table: string) => changes.filter((row) => tableOf(row) === table).length;
+  // A row may record another attempt, so only a table with too few changes has lost work.
+  const short = listTables(expected).filter((table) => count(actual, table) < count(expected, table));
+  const missing = subtract(expected, actual).filter((change) => short.includes(tableOf(change)));
   const lost = missing.filter((change) => !baseline.step.bestEffort?.includes(tableOf(change)));
   if (lost.length === 0) return [];
   const rows = lost.filter((change) => !normalizer.hints.outsideHosts.has(tableOf(change)));
+  // Only "201 Created" promises that something is stored.
+  const wasPromised = rows.length > 0 && baseline.once.responses[0]!.status === 201;
   return [
     {
       ...raise("lost", "responds before its work is stored", lost),
@@ -47,7 +42,7 @@ export function checkKilledWork(
         ["Without the fault", expected],
         ["After the restart", actual],
       ]),
-      needsReview: hasStored || actual.length > 0 || !wasPromised(baseline, rows),
+      needsReview: hasStored || actual.length > 0 || !wasPromised,
       fix: "Commit the work, or a job that does it, before you respond.",
       toPass: listTables(lost).length === 1 ? `# @best-effort ${tableOf(lost[0]!)}` : undefined,
     },

@@ -13,7 +13,8 @@ const log: Row = ["log", { path: "/notes" }];
 const call: Row = ["pay.example", { text: "hi" }];
 
 it.each([
-  { status: 200, work: [note], left: [], verdicts: ["failed lost (notes)"] },
+  { status: 204, work: [note], left: [], verdicts: ["review lost (notes)"] },
+  { status: 201, work: [note, note], left: [note], verdicts: ["review lost (notes)"] },
   { status: 201, work: [log], left: [], verdicts: ["failed lost (log)"] },
   { status: 202, work: [note], left: [], verdicts: ["review lost (notes)"] },
   { status: 200, work: [log], left: [], verdicts: ["review lost (log)"] },
