@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { buildReport, formatText } from "../report/report.ts";
-import { addUnreadDeclarations } from "../report/settle.ts";
+import { addUnreadDeclarations, listOffers } from "../report/settle.ts";
+import type { Finding } from "../types.ts";
 import { parseRequests } from "./requests-file.ts";
 
 const parse = (text: string) => parseRequests(text, "a.http");
@@ -54,3 +55,22 @@ it.each(["@note", "@name once", "@no-redirect", "@idempotent on purpose", "once"
     expect(report(`# ${comment}\nPOST /a`).notes).toEqual([]);
   },
 );
+
+it.each([
+  ["", "review"],
+  ["# @strict", "failed"],
+])("reports a finding for review under %j as %s", (line, status) => {
+  const alarm = { check: "lost", summary: "loses a note", needsReview: true } as const;
+  const finding: Finding = {
+    ...alarm,
+    ...listOffers(parse(`${line}\nPOST /a`)[0]!, { ...alarm, detail: "(notes)" }),
+    key: "lost POST /a (notes)",
+    route: "POST /a",
+    formerKeys: [],
+    states: [],
+    diagram: "",
+    causes: [{ case: "1.1", when: "the process is killed" }],
+  };
+  const { findings } = buildReport({ findings: [finding], coverage: [], notes: [], unknown: [] }, [], []);
+  expect(findings).toMatchObject([{ status }]);
+});
