@@ -73,3 +73,11 @@ it.each<[Partial<Step>, string]>([
   const once = createRun(charge, 200);
   expect(listUnmatched(createSubject(once, once, declared))).toEqual([expect.stringContaining(reason)]);
 });
+
+it.each([
+  ["changes another column", user(2, 60)],
+  ["deletes a row", both(user(2, 50), { added: [], removed: [["users", { hits: 7, cents: 7 }]] })],
+])("doesn't excuse an error path that %s in a table that counts requests", async (_name, left) => {
+  const subject = createSubject(createRun(both(user(1, 50), order), 200), createRun(user(1, 50), 404));
+  expect(summarize(await judgeFault(subject, fail(left, both(left, order))))).toEqual(["review partial (users)"]);
+});

@@ -7,20 +7,26 @@ import { weigh } from "../checks/weigh.ts";
 import { listTables, overlook, subtract } from "../data/effects.ts";
 import { smtpHost } from "../outside/smtp.ts";
 import type { Subject } from "./case.ts";
-import { listRequestLogs } from "./request-logs.ts";
+import { goesBeyondLog, listRequestLogs } from "./request-logs.ts";
 
 function check(subject: Subject, run: FaultRun): Alarm[] {
   const { normalizer, polls } = subject.references;
   return weigh((view, leeway) => checkFault(normalizer, { ...subject, polls }, run, view, leeway));
 }
 
+const toReview = (alarm: Alarm): Alarm => ({ ...alarm, needsReview: true });
+
 /** A failed request and its retry are two requests to an access log or a rate limit. */
 async function checkWithoutLogs(subject: Subject, run: FaultRun): Promise<Alarm[]> {
   const alarms = check(subject, run);
   if (run.retry === undefined || !alarms.some((alarm) => alarm.check === "partial")) return alarms;
-  const effect = overlook(run.retry.effect, subject.once.effect, await listRequestLogs(subject));
+  const logs = await listRequestLogs(subject);
+  const effect = overlook(run.retry.effect, subject.once.effect, logs);
   const rest = inheritKeys(check(subject, { ...run, retry: { ...run.retry, effect } }), alarms);
-  return alarms.every(({ needsReview }) => needsReview) ? rest.map((alarm) => ({ ...alarm, needsReview: true })) : rest;
+  const expected = subject.references.normalizer.apply(subject.once.effect);
+  const actual = subject.references.normalizer.apply(run.retry.effect);
+  if (rest.length === 0 && logs.some((table) => goesBeyondLog(expected, actual, table))) return alarms.map(toReview);
+  return alarms.every(({ needsReview }) => needsReview) ? rest.map(toReview) : rest;
 }
 
 /**

@@ -5,12 +5,23 @@ import { listChangedColumns, listRows, listTables, overlook } from "../data/effe
 import type { Change } from "../data/effects.ts";
 import type { Subject } from "./case.ts";
 
+const listWrittenColumns = (changes: readonly Change[], table: string): string[][] =>
+  listRows(changes, "+", table).map((row) => listChangedColumns(findOldRow(changes, table, row) ?? {}, row));
+
 /** Describes which rows and columns of a table change, without their values. */
 function describeWrites(changes: readonly Change[], table: string): string {
-  const columns = listRows(changes, "+", table).map((row) =>
-    listChangedColumns(findOldRow(changes, table, row) ?? {}, row).join(),
-  );
+  const columns = listWrittenColumns(changes, table).map((names) => names.join());
   return JSON.stringify([listRows(changes, "-", table).length, columns.sort()]);
+}
+
+/** Whether a run changed more of a table's existing data than a clean run does. A request count may share a user's row. */
+export function goesBeyondLog(expected: readonly Change[], actual: readonly Change[], table: string): boolean {
+  const replaced = listRows(actual, "-", table).length;
+  const usual = listWrittenColumns(expected, table).flat();
+  const hasOtherColumn = listWrittenColumns(actual, table)
+    .flat()
+    .some((name) => !usual.includes(name));
+  return replaced > listRows(expected, "-", table).length || (replaced > 0 && hasOtherColumn);
 }
 
 async function find({ references, step, once }: Subject): Promise<string[]> {
