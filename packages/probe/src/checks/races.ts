@@ -270,5 +270,10 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   const alarm = describeRace(race, problem ? "(responses)" : nameTables(closest!), says);
   const compared = [allowed[differences.indexOf(closest!)]!, changes] as const;
   const gap = problem === undefined && isGap(facts, normalizer) && skippedNumber;
-  return [{ ...alarm, ...verdict, ...gap, states, compared, changes: closest! }, ...leaks];
+  // It gets its own key, so that accepting the wrong data doesn't waive the declaration.
+  const repeated = problem === undefined ? findRepeatedUnique(facts) : undefined;
+  const declared = repeated
+    ? [{ ...describeRace(race, nameTables(closest!), repeated.says), topic: repeated.topic, fix: repeated.fix, states }]
+    : [];
+  return [{ ...alarm, ...verdict, ...gap, states, compared, changes: closest! }, ...declared, ...leaks];
 }

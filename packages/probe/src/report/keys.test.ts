@@ -1,6 +1,8 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { raise } from "../checks/alarm.ts";
-import { add, createNormalizer, update } from "../checks/runs.fixture.ts";
+import { checkRace, flip } from "../checks/races.ts";
+import type { Race } from "../checks/races.ts";
+import { add, createNormalizer, createRun, update } from "../checks/runs.fixture.ts";
 import { differ } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import { parseRequests } from "../requests/requests-file.ts";
@@ -83,6 +85,21 @@ it("accepts exactly the listed findings, for every subset and in either order", 
 it("reports a race under its quick run's key when another rival also triggers it", () => {
   const findings = [withdraw, view].map((rival) => find(view, set({ cents: 1 }), { rival }));
   expect(build(findings).findings).toMatchObject([{ key: findings[1]!.key, related: [{ key: findings[0]!.key }] }]);
+});
+
+it("gives a repeated @unique value its own key when the data is wrong too", () => {
+  const step = { ...withdraw, unique: ["$.ticket"] };
+  const run = (views: number, ...tickets: number[]) => ({
+    ...createRun(set({ views })),
+    responses: tickets.map((ticket) => ({ status: 200, body: { ticket } })),
+  });
+  const [once, twice] = [run(1, 1), run(2, 1, 2)];
+  const race: Race = { kind: "copy", pair: [step, step], alone: [once, once], orders: [twice, flip(twice)] };
+  const list = (...tickets: number[]) =>
+    checkRace(createNormalizer(), race, run(1, ...tickets), "data", "none").map((alarm) => listKeys(step, alarm)[0]);
+  const head = "race POST /rpc @withdraw with itself";
+  expect(list(1, 2)).toEqual([`${head} (accounts.views)`]);
+  expect(list(1, 1)).toEqual([`${head} (accounts.views)`, `${head} (responses:body.ticket)`]);
 });
 
 it("keeps findings from different calls apart", () => {
