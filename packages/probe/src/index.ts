@@ -26,6 +26,7 @@ export { endsMail, openMailSession, smtpHost, smtpPorts } from "./outside/smtp.t
 export { isTelemetry } from "./outside/telemetry.ts";
 export { formatJunit } from "./report/junit.ts";
 export { createAnnouncer } from "./report/live.ts";
+export { redactReasons } from "./report/reasons.ts";
 export { buildReport, formatText, parseAccepted } from "./report/report.ts";
 export { addUnreadDeclarations } from "./report/settle.ts";
 export { createExpander, parseDotenv } from "./requests/dotenv.ts";

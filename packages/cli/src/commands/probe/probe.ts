@@ -168,7 +168,8 @@ async function run(
     loggedAt = Date.now();
     terminal.err(`${text}\n`);
   };
-  const result = probe.addUnreadDeclarations(await start(showProgress).finally(() => line.clear()), steps);
+  const raw = await start(showProgress).finally(() => line.clear());
+  const result = probe.addUnreadDeclarations(probe.redactReasons(raw, steps), steps);
   if (options.writeAccepted) terminal.err(acceptFindings(result, options));
   const report = probe.buildReport(result, options.writeAccepted ? readAccepted(options) : accepted, inferred);
   const [json, junit] = [`${JSON.stringify(report, null, 2)}\n`, probe.formatJunit(report)];
