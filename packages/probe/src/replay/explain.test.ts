@@ -93,3 +93,15 @@ it("hides secrets everywhere, even if they're cut off or changed", async () => {
   expect(JSON.stringify(result)).not.toMatch(/hunter|0123|signing/);
   expect(formatText(result, false)).toMatch(/Response: bad \$KEY.*token = '\{\{\$processEnv TOKEN\}\}'/s);
 });
+
+it("hides a secret in a crash's output", async () => {
+  const references = {
+    context: createContext({ steps: [step] }, step, new Set()),
+    close: async () => {},
+    attempt: async <Value>() => ({ crash: `bad ${secret}`, wasSprung: true, drawDiagram: () => "" }) as Attempt<Value>,
+  };
+  const findings = new Findings();
+  const item = { step, when: "", isWrite: true, hasTrap: true, script: async () => async () => [] };
+  await findings.tryCase(references, "1.1", item);
+  expect(findings.list()[0]!.causes[0]!.error).toBe("bad {{$processEnv TOKEN}}");
+});

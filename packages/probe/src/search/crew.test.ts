@@ -180,6 +180,26 @@ it("has no verdict if any lane has a reason for that", async () => {
   expect((await search({ jobs: 2, change })).result.unknown.toSorted()).toEqual(["lane 0", "lane 1"]);
 });
 
+it("has no verdict for a request if the service changed during its cases", async () => {
+  const change: Scenario["change"] = (lane) => ({
+    leave: async (request) => ({ ...(await lane.leave(request)), unknown: request === 1 ? ["changed"] : [] }),
+  });
+  const { result } = await search({ jobs: 3, change });
+  expect(result.coverage.map(({ unknown }) => unknown)).toEqual([[], ["changed"], []]);
+});
+
+it("discards the work of a lane whose brief survey saw other tables", async () => {
+  const misled: Partial<Recruit> = {
+    survey: async () => ({ tables: [[]], isQuiet: true }),
+    run: async () => ({ ...noRemarks, findings: [] }),
+  };
+  const { findings } = (await search()).result;
+  for (let seed = 1; seed <= 5; seed++) {
+    const { result } = await search({ seed, jobs: 2, change: (_lane, index) => (index === 1 ? misled : {}) });
+    expect(result.findings).toEqual(findings);
+  }
+});
+
 it("says what --quick left out", async () => {
   const { ran, text } = await search({ isQuick: true });
   expect(ran).toEqual(["1.5", "2.5", "3.5", "1.2", "2.2", "3.2"]);
