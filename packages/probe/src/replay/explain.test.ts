@@ -59,7 +59,9 @@ async function report(
           { target: { ...step, body: secret.replace("9", "x") }, alone },
           action && { action, call: calls[held.length - 1]! },
         );
-        return async () => [{ ...raise("race", "", changes), compared: [[], changes], states }];
+        return async () => [
+          { ...raise("race", "", changes), compared: [[], changes], states, formerKeys: [["race", "(accounts)"]] },
+        ];
       },
     });
   }
@@ -104,4 +106,8 @@ it("hides a secret in a crash's output", async () => {
   const item = { step, when: "", isWrite: true, hasTrap: true, script: async () => async () => [] };
   await findings.tryCase(references, "1.1", item);
   expect(findings.list()[0]!.causes[0]!.error).toBe("bad {{$processEnv TOKEN}}");
+});
+
+it("lists each former key once", async () => {
+  expect((await report(noisy, noisy)).findings[0]!.formerKeys).toEqual(["race POST /a (accounts)"]);
 });

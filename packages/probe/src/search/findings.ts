@@ -22,7 +22,7 @@ function toFinding(owner: Step, alarm: Alarm, cause: Cause, diagram: string): Fi
   const step = solo?.step ?? owner;
   const [key = "", ...aliases] = listKeys(step, alarm);
   const released = [...(solo ? [] : [[check, detail] as const]), ...(alarm.formerKeys ?? [])];
-  const formerKeys = released.map((parts) => formatFormerKey(owner, parts));
+  const formerKeys = [...new Set(released.map((parts) => formatFormerKey(owner, parts)))];
   return {
     key,
     aliases,
