@@ -5,8 +5,8 @@ export const withdrawalScene: ClaimScene<TimelinePicture> = {
   setup: "Each one checks the balance and pays if the money is there.",
   result: "The account pays out {paid:0}",
   sliders: [
-    { parameter: "within", label: "The requests arrive within", from: 2, to: 24, step: 2 },
-    { parameter: "latency", label: "A database message takes", from: 1, to: 8, step: 1 },
+    { parameter: "within", label: "The requests start within", from: 2, to: 24, step: 2 },
+    { parameter: "latency", label: "The average message takes", from: 1, to: 8, step: 1 },
   ],
   description: "Ten requests each read an account’s balance of 100, and pay it out if it’s still there.",
   picture: {
@@ -21,7 +21,7 @@ export const withdrawalScene: ClaimScene<TimelinePicture> = {
         ...(index === 0 && { label: "Requests" }),
       })),
     ],
-    shades: { gap: "No write has landed yet" },
+    shades: { gap: "Before the first write" },
     tally: [
       { of: "held", label: "The account held" },
       { of: "paid", label: "Paid out" },

@@ -37,7 +37,7 @@ export const modelSlotsScene: ClaimScene<BatchPicture> = {
     {
       when: { cap: [0, 7], reportWait: [300] },
       title: "Reports pile up behind their cap.",
-      text: "They arrive faster than {cap slot|slots} can finish them, so the average report waits {reportWait:0} s. The cap protects chats, but it adds no capacity.",
+      text: "Reports arrive faster than {cap slot|slots} can finish them, so the average report waits {reportWait:0} s. The cap protects chats, but it adds no capacity.",
     },
     {
       when: { cap: [0, 7], timedOut: [0, 1], reports: [0, 2] },
@@ -61,7 +61,7 @@ export const modelSlotsScene: ClaimScene<BatchPicture> = {
     },
     {
       title: "Reports take the slots and keep them.",
-      text: "Each holds its slot for about a minute, so {reports} per minute need about {reports} of the eight, and more in a burst. Chats only wait 5 s.",
+      text: "Each report holds its slot for about a minute, so {reports} per minute need about {reports} of the eight, and more in a burst. Chats only wait 5 s.",
     },
   ],
   watch: {

@@ -253,10 +253,12 @@ export const guesses: Readonly<Record<string, Guess>> = {
   "deepest-dip": {
     ...recovers,
     claim: "dip-with-naive-retries",
-    question: "Users send 80 per second. How low can capacity dip for ten seconds, with the service still recovering?",
+    question:
+      "Users send 80 per second. How low can capacity dip for ten seconds, with the service usually recovering?",
     slider: dipCapacity,
     sweep: [0, 0, 0, 0, 0, 0, 0, 20, 80, 100, 100],
-    answer: "Only to {}. Almost any dip that lets a queue form outlasts its ten seconds.",
+    answer:
+      "Only to {}. Almost any dip that lets a queue form outlasts its ten seconds, although one run can get lucky.",
     step: "guessed-dip",
   },
   "load-with-backoff": {

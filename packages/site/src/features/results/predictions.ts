@@ -67,7 +67,7 @@ export function summarizePredictions({ guesses, questions }: Pick<UnitData, "gue
     surprise &&
       `Your biggest surprise: you said ${surprise.said}${surprise.unit} for “${surprise.label},” and it was ${surprise.answer}${surprise.unit}.`,
     corrected.length > 0 && `You got ${corrected.length} more on another try.`,
-    open.length > 0 && `You haven’t tried the other ${open.length === 1 ? "one" : open.length}.`,
+    open.length > 0 && `You have ${open.length} more to try.`,
   ];
   return {
     title: `${results.filter(Boolean).length} of ${pluralize(made.length, "prediction")} right`,
