@@ -125,7 +125,7 @@ function renderClosingQuestion(view: ViewState): Markup {
   if (state.phase === "final-status") {
     const back = markup`<p class="oc-buttons">${renderButton("undo", "Back to the drill")}</p>`;
     return renderCard({ id: "ask", title: "What should the status page say from now on?" }, [
-      markup`<p>Choose a status to finish.</p>`,
+      markup`<p>Choose a status to continue.</p>`,
       renderStatusChoices(view),
       back,
     ]);
