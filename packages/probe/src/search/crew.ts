@@ -22,7 +22,7 @@ export interface Recruit extends Lane {
   start(): Promise<Failure | undefined>;
   /** A brief survey skips the waits for late and background work, so it's only valid for a quiet service. */
   survey(isBrief: boolean): Promise<Failure | SurveySummary>;
-  /** Its unanswered calls never settle. */
+  /** Its pending calls never settle. */
   close(): Promise<void>;
 }
 
