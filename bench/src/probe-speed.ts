@@ -14,7 +14,6 @@ import { checkOutRelease } from "./release.ts";
 interface Finding {
   readonly key: string;
   readonly status: string;
-  readonly related?: readonly Finding[];
 }
 
 interface Report {
@@ -74,7 +73,7 @@ async function probe(name: string, checkout: string, args: readonly string[]): P
     unusedKeys,
     seconds: readSeconds(),
     cases: coverage.reduce((sum, { tried }) => sum + tried, 0),
-    findings: findings.flatMap((finding) => [finding, ...(finding.related ?? [])]),
+    findings,
   };
   const keys = listKeys(run);
   console.log([`${name}: ${run.seconds.toFixed(1)} s, ${run.cases} cases${firstFinding}`, ...keys].join("\n    "));

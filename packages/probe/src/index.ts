@@ -24,6 +24,7 @@ export { loadFakes } from "./outside/fakes.ts";
 export { OutsideServices } from "./outside/outside-services.ts";
 export { endsMail, openMailSession, smtpHost, smtpPorts } from "./outside/smtp.ts";
 export { isTelemetry } from "./outside/telemetry.ts";
+export { formatJson } from "./report/json.ts";
 export { formatJunit } from "./report/junit.ts";
 export { createAnnouncer } from "./report/live.ts";
 export { redactReasons } from "./report/reasons.ts";

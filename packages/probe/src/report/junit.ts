@@ -7,8 +7,9 @@ type TestCase = readonly [name: string, element?: "failure" | "error" | "skipped
 
 /** Formats one test case for each finding, missing verdict, and skipped case, and for each request that passed. */
 export function formatJunit(report: Report): string {
-  const { findings, coverage, unknown } = report;
-  const routes = new Set(findings.flatMap((finding) => [finding, ...finding.related]).map(({ route }) => route));
+  const { coverage, unknown } = report;
+  const findings = report.findings.flatMap((finding) => [finding, ...finding.related]);
+  const routes = new Set(findings.map(({ route }) => route));
   const cases: TestCase[] = [
     ...findings.map((finding): TestCase => [
       finding.key,

@@ -8,6 +8,8 @@ import type { Effect } from "../data/effects.ts";
 import { parseRequests } from "../requests/requests-file.ts";
 import type { Finding, Step } from "../types.ts";
 import { listKeys } from "./keys.ts";
+import { formatJson } from "./json.ts";
+import { formatJunit } from "./junit.ts";
 import { buildReport, formatText, parseAccepted } from "./report.ts";
 
 afterEach(() => void vi.unstubAllEnvs());
@@ -85,6 +87,10 @@ it("accepts exactly the listed findings, for every subset and in either order", 
 it("reports a race under its quick run's key when another rival also triggers it", () => {
   const findings = [withdraw, view].map((rival) => find(view, set({ cents: 1 }), { rival }));
   expect(build(findings).findings).toMatchObject([{ key: findings[1]!.key, related: [{ key: findings[0]!.key }] }]);
+  expect(JSON.parse(formatJson(build(findings)))).toMatchObject({
+    findings: [{ key: findings[1]!.key }, { key: findings[0]!.key, sameCauseAs: findings[1]!.key }],
+  });
+  expect(formatJunit(build(findings))).toContain('tests="2" failures="2"');
 });
 
 it("gives a repeated @unique value its own key when the data is wrong too", () => {

@@ -172,7 +172,7 @@ async function run(
   const result = probe.addUnreadDeclarations(probe.redactReasons(raw, steps), steps);
   if (options.writeAccepted) terminal.err(acceptFindings(result, options));
   const report = probe.buildReport(result, options.writeAccepted ? readAccepted(options) : accepted, inferred);
-  const [json, junit] = [`${JSON.stringify(report, null, 2)}\n`, probe.formatJunit(report)];
+  const [json, junit] = [probe.formatJson(report), probe.formatJunit(report)];
   if (typeof options.json === "string") writeFile(options.json, json, true);
   if (typeof options.junit === "string") writeFile(options.junit, junit, true);
   terminal.out(
