@@ -36,7 +36,7 @@ it.each([
   const [once, twice] = [createRun(insert(2, 2), 200), createRun(insert(3, 2), 200, 409)];
   const race: Race = { kind: "copy", pair: [step, step], alone: [once, once], orders: [twice, flip(twice)] };
   const alarms = weigh((view, leeway) => checkRace(normalizer, race, createRun(effect, ...responses), view, leeway));
-  expect(summarize(alarms)).toEqual([expect.stringMatching(`^${status} race`)]);
+  expect([...new Set(summarize(alarms))]).toEqual([expect.stringMatching(`^${status} race`)]);
 });
 
 it.each<[string, Row, number]>([

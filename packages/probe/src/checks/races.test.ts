@@ -109,6 +109,7 @@ it("needs the responses and the data to come from the same order", () => {
       detail: "with another POST /ship (orders)",
       formerKeys: expect.arrayContaining([["race", "with itself (orders)"]]) as unknown,
     },
+    { topic: "both-succeed" },
   ]);
 });
 

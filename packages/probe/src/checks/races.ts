@@ -33,7 +33,7 @@ export interface Overlap extends Run, Pick<Baseline, "polls"> {
   readonly hasTimedOut?: boolean;
 }
 
-/** An overlap whose data is possible in series, in the terms that the response checks share. */
+/** An overlap, in the terms that the response checks share. */
 interface Facts {
   readonly race: Race;
   readonly run: Overlap;
@@ -170,23 +170,30 @@ function findOddValue({ race: { kind, pair, orders }, run, listOks }: Facts): Pr
 }
 
 /** Two requests got the same value for a `# @unique` path, where they don't in series. */
-function findRepeatedUnique({ race, run, listOks }: Facts): Problem | undefined {
+function listRepeatedUniques({ race, run, listOks }: Facts): Problem[] {
   const [one, other] = race.pair;
-  const paths = [...(one.unique ?? []), ...(other.unique ?? [])];
-  for (const path of paths) {
+  const paths = new Set([...(one.unique ?? []), ...(other.unique ?? [])]);
+  return [...paths].flatMap((path) => {
     const read = (given: Run) => (listOks(given).includes(false) ? undefined : readSharedValue(given.responses, path));
     const applies = one.route === other.route || race.pair.every(({ unique }) => unique?.includes(path));
-    if (applies && read(run) !== undefined && race.orders.every((order) => read(order) === undefined))
-      return describeSharedValue(path.replace("$", "body"), read(run)!);
-  }
-  return undefined;
+    const isRepeated = applies && read(run) !== undefined && race.orders.every((order) => read(order) === undefined);
+    return isRepeated ? describeSharedValue(path.replace("$", "body"), read(run)!) : [];
+  });
 }
 
-function findResponseProblem(facts: Facts): Problem | undefined {
-  if (facts.run.isStalled) return findRepeatedUnique(facts);
-  const checks = [findWrongWinners, findServerError, findRepeatedUnique, findOverwrittenValue, findOddValue];
+/** With wrong data, no serial order matches, so two successes are compared with both orders. */
+const findTwoWinners = (facts: Facts): Problem | undefined =>
+  facts.listOks(facts.run).includes(false) ? undefined : findWrongWinners({ ...facts, orders: facts.race.orders });
+
+/** Lists every failure, so that accepting one doesn't hide the next. An item for review only appears on its own. */
+function listResponseProblems(facts: Facts, isDataRight: boolean): Problem[] {
+  if (facts.run.isStalled) return listRepeatedUniques(facts);
+  const findWinners = isDataRight ? findWrongWinners : findTwoWinners;
+  const checks = [findWinners, findServerError, listRepeatedUniques, findOverwrittenValue, findOddValue];
   const problems = checks.flatMap((check) => check(facts) ?? []);
-  return problems.find(({ needsReview }) => !needsReview) ?? problems[0];
+  const failures = problems.filter(({ needsReview }) => !needsReview);
+  if (failures.length === 0 && isDataRight) return problems.slice(0, 1);
+  return failures.filter((problem) => failures.find(({ topic }) => topic === problem.topic) === problem);
 }
 
 /**
@@ -253,8 +260,9 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   const kept = alone.filter((_run, index) => !oks[1 - index] && (oks[index] || isServerError(run.responses[index]!)));
   const isCleanRejection = [...kept.map(read), ...nothing].some((expected) => compare(expected).length === 0);
   const facts = { race, run, changes, orders: matching, isCleanRejection, listOks, read };
-  const problem = closest!.length === 0 ? findResponseProblem(facts) : undefined;
-  if (closest!.length === 0 && problem === undefined) return leaks;
+  const isDataRight = closest!.length === 0;
+  const problems = listResponseProblems(facts, isDataRight);
+  if (isDataRight && problems.length === 0) return leaks;
   const describe = (label: string, given: Run) =>
     [
       `${label} (${given.responses.map(({ status }) => status).join(", ")})`,
@@ -266,14 +274,14 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
     ...(race.kind === "copy" ? [] : [describe("In the other order", orders[1])]),
     describe("Overlapping", run),
   ]);
-  const { says, ...verdict } = problem ?? { says: undefined, needsReview: isMixedRedelivery(facts) };
-  const alarm = describeRace(race, problem ? "(responses)" : nameTables(closest!), says);
-  const compared = [allowed[differences.indexOf(closest!)]!, changes] as const;
-  const gap = problem === undefined && isGap(facts, normalizer) && skippedNumber;
-  // It gets its own key, so that accepting the wrong data doesn't waive the declaration.
-  const repeated = problem === undefined ? findRepeatedUnique(facts) : undefined;
-  const declared = repeated
-    ? [{ ...describeRace(race, nameTables(closest!), repeated.says), topic: repeated.topic, fix: repeated.fix, states }]
-    : [];
-  return [{ ...alarm, ...verdict, ...gap, states, compared, changes: closest! }, ...declared, ...leaks];
+  const detail = isDataRight ? "(responses)" : nameTables(closest!);
+  const evidence = { states, changes: closest!, compared: [allowed[differences.indexOf(closest!)]!, changes] as const };
+  const alarms = problems.map(({ says, ...verdict }) => ({
+    ...describeRace(race, detail, says),
+    ...verdict,
+    ...evidence,
+  }));
+  if (isDataRight) return [...alarms, ...leaks];
+  const verdict = { needsReview: isMixedRedelivery(facts), ...(isGap(facts, normalizer) && skippedNumber) };
+  return [{ ...describeRace(race, detail), ...verdict, ...evidence }, ...alarms, ...leaks];
 }

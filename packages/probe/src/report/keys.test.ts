@@ -7,7 +7,7 @@ import { differ } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import { parseRequests } from "../requests/requests-file.ts";
 import type { Finding, Step } from "../types.ts";
-import { listKeys } from "./keys.ts";
+import { listKeys, parseKey } from "./keys.ts";
 import { formatJson } from "./json.ts";
 import { formatJunit } from "./junit.ts";
 import { buildReport, formatText, parseAccepted } from "./report.ts";
@@ -106,6 +106,29 @@ it("gives a repeated @unique value its own key when the data is wrong too", () =
   const head = "race POST /rpc @withdraw with itself";
   expect(list(1, 2)).toEqual([`${head} (accounts.views)`]);
   expect(list(1, 1)).toEqual([`${head} (accounts.views)`, `${head} (responses:body.ticket)`]);
+});
+
+it.each([
+  ["a server error", {}, 7, 500, ["accounts.views", "responses:error"]],
+  ["a broken @once", { isOnce: true }, 7, 200, ["accounts.views", "responses:both-succeed"]],
+  ["a broken limit", { lead: createRun(add()) }, 7, 200, ["accounts.views", "responses:both-succeed"]],
+  ["nothing that's only for review", {}, 7, 200, ["accounts.views"]],
+  [
+    "each declaration",
+    { isOnce: true, unique: ["$.a", "$.b"] },
+    1,
+    200,
+    ["responses:both-succeed", "responses:body.a", "responses:body.b"],
+  ],
+])("gives a separate key to %s", (_name, given, views, status, items) => {
+  const [step, ok] = [
+    { ...withdraw, ...given },
+    { status: 200, body: { a: 1, b: 1 } },
+  ];
+  const [once, twice] = [createRun(set({ views: 1 }), ok), createRun(set({ views: 1 }), ok, 409)];
+  const race: Race = { kind: "copy", pair: [step, step], alone: [once, once], orders: [twice, flip(twice)], ...given };
+  const alarms = checkRace(createNormalizer(), race, createRun(set({ views }), ok, { ...ok, status }), "data", "none");
+  expect(alarms.flatMap((alarm) => parseKey(listKeys(step, alarm)[0]!).items)).toEqual(items);
 });
 
 it("keeps findings from different calls apart", () => {
