@@ -25,7 +25,7 @@ interface BaseTask {
 }
 
 /** The task of listing a batch. */
-export interface BatchTask extends BaseTask, Omit<Batch, "list"> {
+export interface BatchTask extends BaseTask, Omit<Batch, "list" | "isLikely"> {
   readonly index: number;
   listing?: Listing;
   cases: CaseTask[];
@@ -59,8 +59,9 @@ export class Agenda {
       const budget = new Budget(only === undefined ? budgetMs : Infinity, chooseClock(hasVirtualTime));
       const request: RequestEntry = { index, route, budget, batches: [], debriefs: [] };
       for (const [position, batch] of listBatches(steps, index).entries()) {
-        const rank = this.#rank(position === 0 ? 0 : 2, [index, batch.block, 0, position, -1]);
-        request.batches.push({ ...batch, request, index: position, rank, isLikely: position === 0, cases: [] });
+        const { isLikely = false } = batch;
+        const rank = this.#rank(isLikely ? 0 : 2, [index, batch.block, 0, position, -1]);
+        request.batches.push({ ...batch, request, index: position, rank, isLikely, cases: [] });
       }
       return request;
     });

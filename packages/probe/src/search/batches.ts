@@ -3,6 +3,7 @@ import { isAcknowledged } from "../responses.ts";
 import type { Step } from "../types.ts";
 import { listCacheCases } from "./cache-cases.ts";
 import type { Case, Subject } from "./case.ts";
+import { listDeclaredCases } from "./declared-cases.ts";
 import { listEarlyCases } from "./early-cases.ts";
 import { listFaultCases } from "./fault-cases.ts";
 import { markLikelyFaults, markLikelyRaces } from "./likely.ts";
@@ -30,6 +31,8 @@ export interface Batch {
   readonly name: string;
   /** Its case numbers start at this multiple of 1,000, after those of the block's earlier batches. */
   readonly block: number;
+  /** Whether it may have likely cases. */
+  readonly isLikely?: boolean;
   /** Whether it only applies to a request that changes something. */
   readonly needsWrite?: boolean;
   /** The position of the request that it overlaps with. */
@@ -114,9 +117,14 @@ const createOptional = (name: string, block: number, list: (subject: Subject) =>
   list: async ({ subject, remarks }) => (await list(subject).catch(record(remarks, `${name}: `, true))) ?? [],
 });
 
-/** Lists a request's batches. The first one has all the likely cases. */
+/** Declarations have their own block, so that adding the one that a finding offers doesn't change that finding's case ID. */
+function listDeclaredBatches({ isOnce, unique }: Step, block: number): Batch[] {
+  const list: Batch["list"] = async ({ subject }) => markLikelyFaults(listDeclaredCases(subject));
+  return isOnce || unique ? [{ name: "its declarations", block, isLikely: true, list }] : [];
+}
+
 export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
-  { name: "faults and races with an exact copy", block: 0, list: listOwnCases },
+  { name: "faults and races with an exact copy", block: 0, isLikely: true, list: listOwnCases },
   { name: "races with changed copies", block: 0, needsWrite: true, list: listChangedCopyCases },
   ...steps.flatMap(({ role, route }, rival): Batch[] =>
     role === "write" && rival !== index
@@ -139,4 +147,5 @@ export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
     listSeriesCases(subject, steps.slice(0, index)),
   ),
   createOptional("races on keys with a short TTL", steps.length + 6, listShortKeyCases),
+  ...listDeclaredBatches(steps[index]!, steps.length + 7),
 ];

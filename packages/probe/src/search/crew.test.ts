@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { keyedRandom } from "@fieldbook/kernel";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { createAnnouncer } from "../report/live.ts";
 import { buildReport, formatText } from "../report/report.ts";
 import { parseRequests } from "../requests/requests-file.ts";
@@ -222,6 +222,45 @@ it("has no verdict if the budget cuts a case or a listing short", async () => {
     "",
   ]);
   expect(text).toContain("and left out 1 more group of cases.");
+});
+
+it.each([
+  ["start", 0],
+  ["survey", 0],
+  ["summarize", 3],
+] as const)("ends a run that's stuck in %s once every budget is spent", async (method, findings) => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const block = async (): Promise<never> => {
+    // The other lane has time for some cases, which mustn't count without the full survey.
+    for (let left = 500; left > 0; left--) await setImmediate();
+    vi.advanceTimersByTime(180_000);
+    return new Promise(() => {});
+  };
+  const change: Scenario["change"] = (_lane, index) => (index === 0 ? { [method]: block } : {});
+  const { result } = await search({ jobs: 2, budgetMs: 60_000, change });
+  expect(result.unknown).toEqual([expect.stringContaining("the budget ran out for the whole run after 180 s")]);
+  expect(result.findings).toHaveLength(findings);
+});
+
+it("has no verdict if every case ran, but a lane had no time to check the service afterward", async () => {
+  const change: Scenario["change"] = (lane) => ({
+    leave: async (request) => ({ ...(await lane.leave(request)), isUnchecked: request === 1 }),
+  });
+  const { result } = await search({ jobs: 3, change });
+  expect(result.coverage.map(({ unknown }) => unknown.length)).toEqual([0, 1, 0]);
+});
+
+it("keeps the other cases' IDs when a request gets a declaration, and checks it with --quick", async () => {
+  const change: Scenario["change"] = (lane) => ({
+    async list(order) {
+      const listing = (await lane.list(order))!;
+      const isDeclared = order.batch === listBatches(steps, 0).length;
+      return isDeclared ? { ...listing, cases: [{ ...plain, isLikely: true }] } : listing;
+    },
+  });
+  const { ran } = await search({ isQuick: true, change, steps: steps.with(0, { ...steps[0]!, isOnce: true }) });
+  expect(ran.filter((id) => id.startsWith("1."))).toEqual(["1.5", "1.2", expect.stringMatching(/001$/)]);
 });
 
 it.each(["1.1", "2.6", "2.1001"])("finds case %s by its ID", async (only) => {

@@ -3,7 +3,11 @@ import { isDeepStrictEqual } from "node:util";
 import type { ProgressListener, Result, SearchPlan } from "../types.ts";
 import { Agenda } from "./agenda.ts";
 import type { Lane } from "./lane.ts";
+import { buildOverdueResult } from "./result.ts";
 import { Scheduler } from "./scheduler.ts";
+
+/** A longer timer would fire at once. */
+const maxTimerMs = 2 ** 31 - 1;
 
 export interface Failure {
   readonly failure: Result;
@@ -52,6 +56,7 @@ export class Crew {
   #vacancies: number;
   #starting = 0;
   #isClosed = false;
+  #deadline: NodeJS.Timeout | undefined;
 
   constructor(plan: SearchPlan, options: CrewOptions, onProgress: ProgressListener) {
     this.#plan = plan;
@@ -63,12 +68,26 @@ export class Crew {
 
   /** Call `close` afterward, or at any time to stop the run. */
   run(): Promise<Result> {
-    return Promise.race([this.#lead(), this.#failed.promise]);
+    return Promise.race([this.#lead(), this.#failed.promise, this.#awaitDeadline()]);
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    clearTimeout(this.#deadline);
     await Promise.all(this.#lanes.map((lane) => lane.close()));
+  }
+
+  /** Startup and the survey belong to no one request, so the whole run is limited to the sum of the budgets. */
+  async #awaitDeadline(): Promise<Result> {
+    const untouched = new Agenda(this.#plan, false);
+    const totalMs = this.#plan.budgetMs * Math.max(1, untouched.requests.length);
+    await new Promise((resolve) => {
+      if (this.#plan.only === undefined) this.#deadline = setTimeout(resolve, Math.min(totalMs, maxTimerMs));
+    });
+    const reason = `the budget ran out for the whole run after ${totalMs / 1000} s`;
+    return this.#survey === undefined
+      ? buildOverdueResult(untouched, `${reason}, during startup or the first pass through the requests.`)
+      : buildOverdueResult(this.#scheduler.agenda, `${reason}, including startup.`);
   }
 
   #createScheduler(): Scheduler {

@@ -10,7 +10,6 @@ import type { FaultRun } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
 import { differ, listTables, overlook } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
-import { listDeclaredCases } from "./declared-cases.ts";
 import { judgeFault } from "./judge-fault.ts";
 import { lazy } from "./lazy.ts";
 import { quote } from "./case.ts";
@@ -140,6 +139,5 @@ export function listFaultCases(subject: Subject): Case[] {
       calls.filter((call) => foreground.has(call)),
     ),
     ...listRedeliveryCases(subject),
-    ...listDeclaredCases(subject),
   ];
 }

@@ -49,6 +49,8 @@ export interface Debrief {
   readonly notes: readonly string[];
   readonly maskedPaths: readonly string[];
   readonly backgroundTables: readonly string[];
+  /** Whether the budget ran out before it could check that its cases had left the service unchanged. */
+  readonly isUnchecked?: boolean;
 }
 
 export type Summary = ReturnType<Backend["summarize"]> & {

@@ -16,6 +16,8 @@ interface Request {
   subject?: Subject;
   /** Whether cases have run since the service was last seen to behave as usual. */
   needsCheck?: boolean;
+  /** Whether that check is no longer possible, because the budget ran out and the service was stopped. */
+  isUnchecked?: boolean;
 }
 
 function describeCase({ when, trap, isLikely = false, isWrite, hasTwin = false }: Case): ListedCase {
@@ -75,6 +77,7 @@ export class LocalLane implements Lane {
     const { route } = this.#plan.steps[index]!;
     return {
       unknown: remarks.unknown,
+      isUnchecked: request.isUnchecked,
       notes: references.needsRestarts
         ? [`Restarted for each case of ${route}, because the service remembers earlier requests.`]
         : [],
@@ -108,6 +111,7 @@ export class LocalLane implements Lane {
     } catch (error) {
       await request.references.close();
       if (!(error instanceof OutOfBudget)) throw error;
+      request.isUnchecked ||= request.needsCheck;
       request.needsCheck = false;
       return undefined;
     } finally {

@@ -31,6 +31,8 @@ function describeShortfall(agenda: Agenda, request: RequestEntry): string[] {
     ...(cases.length > 0 ? [`with ${pluralize(cases.length, "case")} left`] : []),
     ...(batches.length > 0 ? [`before ${batches.map(({ name }) => name).join(", ")}`] : []),
   ];
+  if (parts.length === 0 && request.debriefs.some(({ isUnchecked }) => isUnchecked))
+    parts.push("before the last fault-free run");
   return parts.length > 0 ? [`the budget ran out ${parts.join(", and ")}. Raise --budget.`] : [];
 }
 
@@ -69,6 +71,13 @@ export const buildPartialResult = (agenda: Agenda): Result => ({
   unknown: ["the run was interrupted, so the remaining cases weren't tried."],
   notes: [],
   ...(agenda.plan.isQuick && { quick: true }),
+});
+
+/** Returns the result of a run that has used up the budgets of all its requests. */
+export const buildOverdueResult = (agenda: Agenda, reason: string): Result => ({
+  ...buildPartialResult(agenda),
+  coverage: agenda.requests.map((request) => measureCoverage(agenda, request, true)),
+  unknown: [reason],
 });
 
 export function buildResult(agenda: Agenda, summaries: readonly Summary[]): Result {

@@ -38,14 +38,14 @@ function listDisagreements({ listings }: Seat): BatchTask[] {
 }
 
 export class Scheduler {
-  readonly #agenda: Agenda;
+  readonly agenda: Agenda;
   readonly #onProgress: ProgressListener;
   readonly #seats: Seat[] = [];
   readonly #done = Promise.withResolvers<{ error: unknown } | undefined>();
   #isOver = false;
 
   constructor(agenda: Agenda, onProgress: ProgressListener) {
-    this.#agenda = agenda;
+    this.agenda = agenda;
     this.#onProgress = onProgress;
   }
 
@@ -53,7 +53,7 @@ export class Scheduler {
   async finish(): Promise<Result> {
     const failure = await this.#done.promise;
     if (failure !== undefined) throw failure.error;
-    return buildResult(this.#agenda, await Promise.all(this.#seats.map(({ lane }) => lane.summarize())));
+    return buildResult(this.agenda, await Promise.all(this.#seats.map(({ lane }) => lane.summarize())));
   }
 
   /** A lane can join at any time. */
@@ -70,7 +70,7 @@ export class Scheduler {
       if (work !== undefined) void this.#track(seat, work);
     }
     // A lane that's only getting ready to help isn't worth waiting for.
-    if (this.#seats.some(({ hasWorked }) => hasWorked) || this.#agenda.listReady().length > 0) return;
+    if (this.#seats.some(({ hasWorked }) => hasWorked) || this.agenda.listReady().length > 0) return;
     this.#isOver = true;
     this.#done.resolve(undefined);
   }
@@ -102,7 +102,7 @@ export class Scheduler {
   /** Follows the agenda's order, except to avoid the restarts and clean runs that another request or batch needs. */
   #choose(seat: Seat): Task | undefined {
     const disagreements = listDisagreements(seat);
-    const ready = this.#agenda
+    const ready = this.agenda
       .listReady()
       .filter((task) => !listPrerequisites(task).some((batch) => disagreements.includes(batch)));
     if (this.#seats.length === 1) return ready[0];
@@ -130,13 +130,13 @@ export class Scheduler {
       seat.lane.list({ request: request.index, batch: index, leftMs }),
     );
     seat.listings.set(batch, listing);
-    if (isFirst && listing !== undefined) this.#agenda.addListing(batch, listing);
+    if (isFirst && listing !== undefined) this.agenda.addListing(batch, listing);
   }
 
   async #run({ lane }: Seat, task: CaseTask): Promise<void> {
     const { request, batch, position, id } = task;
     // If a later case's finding counted, the order of completion would decide which case confirms it.
-    const order = { request: request.index, batch: batch.index, position, id, known: this.#agenda.listFindings(task) };
+    const order = { request: request.index, batch: batch.index, position, id, known: this.agenda.listFindings(task) };
     this.#reportCases(request);
     task.outcome = await request.budget.spend((leftMs) => lane.run({ ...order, leftMs }));
     this.#reportCases(request);
@@ -149,11 +149,11 @@ export class Scheduler {
   }
 
   #reportCases(request: RequestEntry): void {
-    const cases = this.#agenda.listCases(request).filter((task) => this.#agenda.isPlanned(task));
+    const cases = this.agenda.listCases(request).filter((task) => this.agenda.isPlanned(task));
     this.#report(`${request.route}: case ${cases.filter(({ isStarted }) => isStarted).length} of ${cases.length}`);
   }
 
   #report(text: string): void {
-    this.#onProgress(text, buildPartialResult(this.#agenda));
+    this.#onProgress(text, buildPartialResult(this.agenda));
   }
 }

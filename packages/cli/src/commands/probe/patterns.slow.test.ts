@@ -61,7 +61,7 @@ describe("verdicts (needs postgres and redis-server)", { skip, timeout: 290_000 
     const { exitCode, stdout, report } = await probe(name, post(path));
     expect([exitCode, readOffer(stdout, "fail")], stdout).toEqual([0, line]);
     const only = ["--case", report.findings[0]!.causes[0]!.case];
-    const failed = await probe(name, `${line}\n${post(path)}`);
+    const failed = await probe(name, `${line}\n${post(path)}`, {}, ...only);
     expect([failed.exitCode, failed.report.findings.map(({ status }) => status)], failed.stdout).toEqual([
       1,
       ["failed"],
