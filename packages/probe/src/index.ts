@@ -28,7 +28,7 @@ export { formatJson } from "./report/json.ts";
 export { formatJunit } from "./report/junit.ts";
 export { createAnnouncer } from "./report/live.ts";
 export { redactReasons } from "./report/reasons.ts";
-export { buildReport, formatText, parseAccepted } from "./report/report.ts";
+export { buildReport, formatText, lacksVerdict, parseAccepted } from "./report/report.ts";
 export { addUnreadDeclarations } from "./report/settle.ts";
 export { createExpander, parseDotenv } from "./requests/dotenv.ts";
 export { parseRequests } from "./requests/requests-file.ts";

@@ -98,14 +98,15 @@ it("hides secrets everywhere, even if they're cut off or changed", async () => {
 
 it("hides a secret in a crash's output", async () => {
   const references = {
-    context: createContext({ steps: [step] }, step, new Set()),
+    context: createContext({ steps: [step], env: { KEY: setting } }, step, new Set()),
     close: async () => {},
-    attempt: async <Value>() => ({ crash: `bad ${secret}`, wasSprung: true, drawDiagram: () => "" }) as Attempt<Value>,
+    attempt: async <Value>() =>
+      ({ crash: `bad ${secret} ${setting}`, wasSprung: true, drawDiagram: () => setting }) as Attempt<Value>,
   };
   const findings = new Findings();
   const item = { step, when: "", isWrite: true, hasTrap: true, script: async () => async () => [] };
   await findings.tryCase(references, "1.1", item);
-  expect(findings.list()[0]!.causes[0]!.error).toBe("bad {{$processEnv TOKEN}}");
+  expect(findings.list()).toMatchObject([{ diagram: "$KEY", causes: [{ error: "bad {{$processEnv TOKEN}} $KEY" }] }]);
 });
 
 it("lists each former key once", async () => {

@@ -5,7 +5,7 @@ import type { Alarm } from "../checks/alarm.ts";
 import { listWrongColumns } from "../data/columns.ts";
 import { shorten } from "../data/describe-changes.ts";
 import { listTables } from "../data/effects.ts";
-import { fragmentLength, hideSecrets } from "../requests/secrets.ts";
+import { fragmentLength, hideSecrets, hideSettings } from "../requests/secrets.ts";
 import type { Secrets } from "../requests/secrets.ts";
 import type { Cause, Finding, Replay, Step } from "../types.ts";
 import { findConflict, findHeld, formatCall } from "./conflict.ts";
@@ -28,18 +28,14 @@ export const noContext: Context = { steps: [], earlier: [], secrets: [], setting
 export const hashSite = ({ route }: Step, { label }: Call): string =>
   createHash("sha256").update(`${route} ${label}`).digest("hex").slice(0, 12);
 
-/** Settings are only hidden whole, because part of one is often a table's or a host's name. */
-function hideAll(text: string, { secrets, settings }: Context): string {
-  let hidden = text;
-  for (const [placeholder, value] of settings) hidden = hidden.replaceAll(value, () => placeholder);
-  return hideSecrets(hidden, secrets);
-}
+const hideAll = (text: string, { secrets, settings }: Context): string =>
+  hideSecrets(hideSettings(text, settings), secrets);
 
 const maxBodyLength = 600;
 
 export function redact(finding: Finding, context: Context): Finding {
-  const hide = (text: string): string => hideSecrets(text, context.secrets);
-  const showBody = (body: string): string => shorten(hideAll(body, context).replaceAll(/\s+/g, " "), maxBodyLength);
+  const hide = (text: string): string => hideAll(text, context);
+  const showBody = (body: string): string => shorten(hide(body).replaceAll(/\s+/g, " "), maxBodyLength);
   return {
     ...finding,
     summary: hide(finding.summary),

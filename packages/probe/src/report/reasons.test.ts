@@ -16,3 +16,11 @@ it("hides a secret that the service repeats, and leaves case IDs alone", () => {
     createResult("case 1.1: bad {{$dotenv KEY}}"),
   );
 });
+
+it("hides the service's settings, even if they're cut off, and leaves advice alone", () => {
+  const env = { USER: "billing-user", KEY: "billing-user:hunter2", MODE: "production", DSN: "$DATABASE_URL" };
+  const advice = "Use $DATABASE_URL for billing-uploads in production.";
+  expect(redactReasons(createResult(`${env.KEY} billing-user:hun... ${advice}`), [], env)).toEqual(
+    createResult(`$KEY $KEY... ${advice}`),
+  );
+});

@@ -81,3 +81,7 @@ it("doesn't hide a failing race behind one for review", () => {
   ];
   expect(build(findings).verdict).toBe("failed");
 });
+
+it("doesn't call a key unused if its case may not have run", () => {
+  expect(build([find("hang GET /a")], "hang GET /b", [["budget"]]).unusedKeys).toEqual([]);
+});

@@ -51,7 +51,7 @@ export interface Report extends Omit<Result, "findings"> {
   readonly verdict: "passed" | "failed" | "unknown";
   readonly findings: readonly ReportedFinding[];
   readonly inferred: readonly string[];
-  /** Accepted keys that match no finding. */
+  /** Accepted keys that match no finding. It's empty after a quick run, or if a verdict is missing. */
   readonly unusedKeys: readonly string[];
   /** Accepted keys from an earlier release that cover several findings, each with the keys to replace it with. */
   readonly broadKeys: readonly { readonly key: string; readonly covers: readonly string[] }[];
@@ -84,8 +84,11 @@ function toReported([first, ...others]: readonly Finding[], isAccepted: boolean,
   };
 }
 
+export const lacksVerdict = ({ unknown, coverage }: Pick<Result, "unknown" | "coverage">): boolean =>
+  unknown.length > 0 || coverage.some((counts) => counts.unknown.length > 0);
+
 export function buildReport(result: Result, accepted: readonly string[], inferred: readonly string[]): Report {
-  const isUnknown = result.unknown.length > 0 || result.coverage.some(({ unknown }) => unknown.length > 0);
+  const isUnknown = lacksVerdict(result);
   // With --case, a request's only case is the one that ran.
   const isComplete = !isUnknown && !result.quick && !result.coverage.some(({ total }) => total === 1);
   const matches = new Map(accepted.map((key) => [key, listMatches(key, result.findings)]));
@@ -99,7 +102,7 @@ export function buildReport(result: Result, accepted: readonly string[], inferre
     return covers.length > 1 ? [{ key, covers }] : [];
   });
   const verdict = findings.some(({ status }) => status === "failed") ? "failed" : isUnknown ? "unknown" : "passed";
-  const unusedKeys = result.quick ? [] : accepted.filter((key) => matches.get(key)!.length === 0);
+  const unusedKeys = result.quick || isUnknown ? [] : accepted.filter((key) => matches.get(key)!.length === 0);
   return { verdict, ...result, findings, inferred, unusedKeys, broadKeys };
 }
 

@@ -1,10 +1,8 @@
 import type { Context } from "../replay/explain.ts";
 import type { SendOptions } from "../requests/request.ts";
+import { listSettings } from "../requests/secrets.ts";
 import type { SearchPlan, Step } from "../types.ts";
 import { changeValue } from "./changed-copies.ts";
-
-/** A shorter setting, such as "production," is likelier to be a word in a query than a secret. */
-const minSettingLength = 12;
 
 /** Collects the facts that a finding needs about the request that's being probed. */
 export function createContext(
@@ -21,9 +19,7 @@ export function createContext(
     steps,
     earlier: steps.slice(0, steps.indexOf(step)),
     secrets: [...given, ...changed],
-    settings: Object.entries(env).flatMap(([name, value]) =>
-      value.length >= minSettingLength ? [[`$${name}`, value] as const] : [],
-    ),
+    settings: listSettings(env),
     backgroundCalls,
   };
 }

@@ -45,3 +45,8 @@ it("leaves a file alone if it isn't a list of keys", () => {
   expect(() => accept("server.py")).toThrow("server.py:1");
   expect(read("server.py")).toBe("import os\n");
 });
+
+it("says that one case is an incomplete run", () => {
+  const options = { accepted: join(dir, "case.txt"), writeAccepted: true, case: "1.1" } as const;
+  expect(acceptFindings({ findings, coverage: [], unknown: [], notes: [] }, options)).toContain("incomplete");
+});

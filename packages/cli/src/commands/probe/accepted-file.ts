@@ -1,6 +1,6 @@
 import { pluralize } from "@fieldbook/kernel/internal";
 import { toPrintable } from "@fieldbook/kernel/printable";
-import { buildReport, parseAccepted } from "@fieldbook/probe";
+import { buildReport, lacksVerdict, parseAccepted } from "@fieldbook/probe";
 import type { Result } from "@fieldbook/probe";
 import { existsSync, realpathSync, statSync } from "node:fs";
 import { assertWritable, readFileBytes, readTextFile, writeFile } from "../../files.ts";
@@ -10,6 +10,7 @@ export const acceptedFile = "probe-accepted.txt";
 export interface AcceptedOptions {
   readonly accepted?: string;
   readonly writeAccepted?: true;
+  readonly case?: string;
 }
 
 export function readAccepted({ accepted, writeAccepted }: AcceptedOptions): string[] {
@@ -40,7 +41,7 @@ export function acceptFindings(result: Result, options: AcceptedOptions): string
     .sort();
   if (keys.length > 0) append(path, keys);
   else if (!existsSync(path)) append(path, ["# Findings that don't fail fieldbook probe, one key per line."]);
-  const isIncomplete = result.quick === true || buildReport({ ...result, findings: [] }, [], []).verdict === "unknown";
+  const isIncomplete = result.quick === true || options.case !== undefined || lacksVerdict(result);
   return [
     `Added ${pluralize(keys.length, "key")} to ${path}${keys.length > 0 ? ":" : "."}`,
     ...keys.map((key) => `  ${toPrintable(key)}`),

@@ -21,7 +21,6 @@ interface ProbeOptions extends RunOptions, AcceptedOptions {
   readonly ignore?: string[];
   readonly budget?: string;
   readonly quick?: true;
-  readonly case?: string;
   readonly strict?: true;
   readonly json?: true | string;
   readonly junit?: true | string;
@@ -107,17 +106,16 @@ function parseFake(text: string): [host: string, file: string] {
 function chooseBackend(
   entry: string | undefined,
   args: readonly string[],
-  options: ProbeOptions,
+  options: ProbeOptions & { readonly envText: string | undefined },
   shared: Pick<probe.Plan, "steps" | "redis" | "workers" | "fakes" | "ignore" | "budgetMs" | "only" | "isQuick">,
 ): { inferred: string[]; start: (onProgress: probe.ProgressListener) => Promise<probe.Result> } {
   const cwd = process.cwd();
-  const envText = options.env === undefined ? undefined : readTextFile(options.env);
   if (options.run === undefined) {
     rejectRunOptions(options);
-    const { project, inferred } = inferProject({ ...options, cwd, entry, args, envText });
+    const { project, inferred } = inferProject({ ...options, cwd, entry, args });
     return { inferred, start: (onProgress) => runProbe({ ...project, ...shared }, onProgress) };
   }
-  const env = probe.parseDotenv(envText ?? "");
+  const env = probe.parseDotenv(options.envText ?? "");
   const plan = { ...shared, ...readRunOptions(options.run, options), cwd, env, migrate: options.migrate };
   return { inferred: [], start: (onProgress) => probe.probeCommand(plan, onProgress) };
 }
@@ -142,7 +140,9 @@ async function run(
     .parseRequests(readTextFile(requests), requests)
     .map((step) => (options.strict ? { ...step, isStrict: true } : step));
   const accepted = readAccepted(options);
-  const { inferred, start } = chooseBackend(files.at(-2), args, options, {
+  const envText = options.env === undefined ? undefined : readTextFile(options.env);
+  const settings = { ...options, envText };
+  const { inferred, start } = chooseBackend(files.at(-2), args, settings, {
     steps,
     redis: options.redis === true,
     workers: options.worker ?? [],
@@ -169,18 +169,24 @@ async function run(
     terminal.err(`${text}\n`);
   };
   const raw = await start(showProgress).finally(() => line.clear());
-  const result = probe.addUnreadDeclarations(probe.redactReasons(raw, steps), steps);
-  if (options.writeAccepted) terminal.err(acceptFindings(result, options));
-  const report = probe.buildReport(result, options.writeAccepted ? readAccepted(options) : accepted, inferred);
+  const result = probe.addUnreadDeclarations(probe.redactReasons(raw, steps, probe.parseDotenv(envText ?? "")), steps);
+  let report = probe.buildReport(result, accepted, inferred);
+  try {
+    if (options.writeAccepted) {
+      terminal.err(acceptFindings(result, options));
+      report = probe.buildReport(result, readAccepted(options), inferred);
+    }
+  } finally {
+    writeReports(report, options, terminal);
+  }
+  return ({ passed: 0, failed: 1, unknown: 2 } as const)[report.verdict];
+}
+
+/** Prints first, so that a file that can't be written doesn't lose a long run's report. */
+function writeReports(report: ReturnType<typeof probe.buildReport>, options: ProbeOptions, terminal: Terminal): void {
   const [json, junit] = [probe.formatJson(report), probe.formatJunit(report)];
+  const text = probe.formatText(report, options.case !== undefined);
+  terminal.out(options.json === true ? json : options.junit === true ? junit : text);
   if (typeof options.json === "string") writeFile(options.json, json, true);
   if (typeof options.junit === "string") writeFile(options.junit, junit, true);
-  terminal.out(
-    options.json === true
-      ? json
-      : options.junit === true
-        ? junit
-        : probe.formatText(report, options.case !== undefined),
-  );
-  return ({ passed: 0, failed: 1, unknown: 2 } as const)[report.verdict];
 }
