@@ -27,6 +27,7 @@ function toPlainText(node: Nodes): string {
 
 /**
  * Renders a manual written in GitHub-flavored Markdown. HTML comments are dropped, and other raw HTML is shown as text.
+ * `<!-- Renamed: FORMER CURRENT -->` keeps links to a removed heading working.
  *
  * @param resolveUrl Maps a link or image URL to a URL on the site. Returning `undefined` leaves only the text.
  */
@@ -44,7 +45,9 @@ export function renderManual(markdown: string, resolveUrl: (url: string) => stri
       node.data = { hProperties: { id: slug } };
       if (node.depth === 2 || node.depth === 3) headings.push({ depth: node.depth, slug, text });
     } else if (node.type === "html") {
-      replaceWithText(node.value.startsWith("<!--") ? "" : node.value);
+      const id = /^<!-- Renamed: (\S+) \S+ -->$/.exec(node.value)?.[1];
+      if (id === undefined) replaceWithText(node.value.startsWith("<!--") ? "" : node.value);
+      else parent?.children.splice(index, 1, { type: "text", value: "", data: { hName: "span", hProperties: { id } } });
     } else if (node.type === "link" || node.type === "image" || node.type === "definition") {
       const url = resolveUrl(node.url);
       if (url !== undefined) node.url = url;
