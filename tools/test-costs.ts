@@ -1,4 +1,7 @@
-/** The CPU time of one test file, including its imports, hooks, and child processes. */
+/**
+ * The CPU time of one test file. It includes its hooks, the imports that it's first to load, and, on Linux, its child
+ * processes, but not the shared PostgreSQL server.
+ */
 export interface FileCost {
   readonly file: string;
   readonly seconds: number;

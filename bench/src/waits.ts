@@ -10,7 +10,7 @@ import { launchChromium } from "@fieldbook/export/chromium";
 import { root } from "../../tools/paths.mjs";
 
 const { values, positionals: names } = parseArgs({
-  options: { against: { type: "string", default: "2b367ca10" } },
+  options: { against: { type: "string", default: "9a7636525" } },
   allowPositionals: true,
 });
 const baseline = values.against;
