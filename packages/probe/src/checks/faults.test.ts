@@ -5,7 +5,7 @@ import { add, both, createNormalizer, createQuery, createRun, createStep, summar
 import type { Baseline, FaultRun } from "./runs.ts";
 import { weigh } from "./weigh.ts";
 
-interface Options extends Partial<FaultRun>, Partial<Pick<Baseline, "step" | "polls">> {
+interface Options extends Partial<FaultRun>, Partial<Pick<Baseline, "step">> {
   readonly twice?: Effect;
   /** The status of a second request without faults. */
   readonly secondStatus?: number;
@@ -16,10 +16,9 @@ interface Options extends Partial<FaultRun>, Partial<Pick<Baseline, "step" | "po
 const step = createStep("POST /a", { body: '{"item":"tea"}' });
 
 /** Judges a request that made the changes in `effect` instead of those in `expected`. */
-function judge(expected: Effect, effect: Effect, { twice, secondStatus = 200, polls, ...rest }: Options = {}) {
+function judge(expected: Effect, effect: Effect, { twice, secondStatus = 200, ...rest }: Options = {}) {
   const baseline = {
     step: rest.step ?? step,
-    polls,
     once: { ...createRun(expected, 200), calls: (rest.queries ?? []).map(createQuery), foregroundCalls: 1 },
     twice: twice && createRun(twice, 200, secondStatus),
   };
@@ -58,23 +57,25 @@ describe("a request that succeeds", () => {
   });
 
   const job = (fields: Row[1]) => add(["jobs", { attempts: 1, cents: 5, error: null, state: "done", ...fields }]);
-  const polls = [createQuery("select * from jobs")];
   const [insert, claim] = ["insert into jobs values (1)", "update jobs set attempts = attempts + 1"];
 
   it.each<[Row[1], Options, string[]]>([
     [{ attempts: 2 }, {}, ["review"]],
     [{ attempts: 2 }, { wasReplayed: true }, ["failed"]],
-    [{ attempts: 3, error: "503" }, { polls }, []],
-    [{ attempts: 2 }, { polls: [createQuery("select * from others")] }, ["review"]],
-    [{ error: "503" }, { polls, queries: [insert] }, ["review"]],
-    [{ attempts: 2 }, { polls, queries: [`${insert} on conflict (id) do update set attempts = 2`, claim] }, ["review"]],
-    [{ attempts: 2 }, { polls: [createQuery(claim)], queries: [claim, claim] }, []],
-    [{ attempts: 0 }, { polls }, ["failed"]],
-    [{ cents: 10 }, { polls }, ["failed"]],
-    [{ attempts: 2, state: "failed" }, { polls }, ["failed"]],
-  ])("only lets a job's row record its attempts: %j, row %#", (fields, options, statuses) => {
+    [{ attempts: 3, error: "503" }, {}, ["review"]],
+    [{ error: "503" }, {}, ["review"]],
+    [{ cents: 6 }, {}, ["review"]],
+    [{ attempts: 0 }, {}, ["failed"]],
+    [{ cents: 10 }, {}, ["failed"]],
+    [{ attempts: 2, state: "failed" }, {}, ["failed"]],
+  ])("never passes a job's row that differs: %j, row %#", (fields, options, statuses) => {
     const alarms = judge(job({}), job(fields), { wasResent: true, queries: [insert, claim], ...options });
     expect(summarize(alarms)).toEqual(statuses.map((status) => `${status} duplicate (jobs)`));
+  });
+
+  it("names the columns that may only record attempts", () => {
+    const [alarm] = judge(job({}), job({ attempts: 2, error: "503" }));
+    expect(alarm!.fix).toContain("add --ignore jobs.attempts --ignore jobs.error.");
   });
 
   it.each([
@@ -82,7 +83,7 @@ describe("a request that succeeds", () => {
     [[charge], "review"],
   ])("fails a total that's raised twice, unless it could count calls: %j", (calls, status) => {
     const raise = (to: number) => both(add(...calls), balance(1, 0, to));
-    const alarms = judge(raise(1), raise(2), { wasResent: true, polls: [createQuery("select * from accounts")] });
+    const alarms = judge(raise(1), raise(2), { wasResent: true });
     expect(summarize(alarms)).toEqual([`${status} duplicate (accounts)`]);
   });
 
@@ -166,7 +167,7 @@ describe("a request that fails halfway", () => {
       add(debit, order),
       add(debit, credit),
       retried(add(debit, credit, order)),
-      ["failed partial (entries)"],
+      ["review partial (entries)"],
     ],
     [
       "a row for each attempt",
@@ -212,14 +213,18 @@ describe("a request that fails halfway", () => {
 
   const user = add(["users", { id: 7 }]);
 
+  const wallet = add(["wallets", { owner: 7 }]);
+
   it.each<[string, Effect, boolean, Options?]>([
-    ["a credit", balance(2, 0, 100), true],
-    ["a credit, while the request is still in progress", balance(2, 0, 100), false, { secondStatus: 200 }],
-    ["a row that shares its key", add(["wallets", { owner: 7 }]), true],
-    ["the request's own data", add(order), true],
+    ["a credit", balance(2, 0, 100), false],
+    ["a row that shares its key", wallet, true],
+    ["that row, while the request is still in progress", wallet, false, { secondStatus: 200 }],
+    ["that row and an outside call", both(wallet, add(charge)), false],
+    ["a row with another key", add(["wallets", { owner: 8 }]), false],
+    ["the request's own data", add(order), false],
     ["a change in another store", update("redis:a", { value: 1 }, { value: 2 }), false],
     ["a log entry", add(["entries", { user: 7 }]), false],
-    ["a timestamp", update("teams", { seen: null }, { seen: "2033-05-18T03:33:20Z" }), false],
+    ["a timestamp", update("wallets", { owner: 7, seen: null }, { seen: "2033-05-18T03:33:20Z" }), false],
     ["an outside call", add(charge), false],
   ])("judges a retry that's rejected as a duplicate without %s", (_name, missing, fails, options = {}) => {
     const expected = both(user, missing);
@@ -227,13 +232,12 @@ describe("a request that fails halfway", () => {
     expect(alarms).toMatchObject([{ check: "partial", needsReview: !fails }]);
   });
 
-  it.each([
-    [-500, "failed duplicate (entries)"],
-    [500, "review partial (entries)"],
-  ])("takes an error path's row for a refund if it cancels an amount: %i", (cents, key) => {
+  it.each([-500, 500])("only fails an error path's row with %i cents if the request reads its table", (cents) => {
     const expected = add(["entries", { kind: "a", cents: 500 }], order);
     const actual = both(expected, add(["entries", { kind: "b", cents }]));
-    expect(summarize(judge(expected, actual, retried(actual)))).toEqual([key]);
+    const check = (...queries: string[]) => summarize(judge(expected, actual, { ...retried(actual), queries }));
+    expect(check()).toEqual(["review partial (entries)"]);
+    expect(check("select sum(cents) from entries")).toEqual(["failed duplicate (entries)"]);
   });
 
   it("fails on an orphan whose key other rows refer to", () => {

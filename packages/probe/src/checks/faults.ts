@@ -11,8 +11,8 @@ import { isAcknowledged, isDenied, isServerError } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { drained, hang, leak, nameTables, raise } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
-import { isNeeded, isReversal, listDataTables, overshoots } from "./bookkeeping.ts";
-import { forgive, isJobTable, listAllowed } from "./counts.ts";
+import { listDataTables, overshoots, sharesKey } from "./bookkeeping.ts";
+import { forgive, listRecounts } from "./counts.ts";
 import type { Recount } from "./counts.ts";
 import { findMissingTtl } from "./expiry.ts";
 import { dropOrphanedKeys } from "./harmless.ts";
@@ -32,7 +32,7 @@ interface Facts {
   isData(change: Change): boolean;
   isOutside(table: string): boolean;
   isRead(table: string): boolean;
-  isNeeded(change: Change): boolean;
+  sharesKey(table: string): boolean;
   /** The client's retry, if it was rejected, and the response to a duplicate of a finished request. */
   readonly rejection: Response | undefined;
   readonly duplicate: (Response & { readonly isOk: boolean }) | undefined;
@@ -61,7 +61,7 @@ function isHarmful(change: Change, facts: Facts): boolean {
   const [, table, { call }] = readChange(change);
   const isNewEndpoint = facts.isOutside(table) && !listRows(expected, "+", table).some((row) => row["call"] === call);
   const isRead = listRows(expected, "+", table).length > 0 && facts.isRead(table);
-  return isNewEndpoint || isRead || isReversal(change, expected);
+  return isNewEndpoint || isRead;
 }
 
 /** The service's own retry or error handling repeated a side effect. */
@@ -108,27 +108,20 @@ function findStuck({ actual, retry }: Facts): Alarm | undefined {
 
 /** Whether the rows that a successful retry leaves beside the expected ones are wrong. */
 function areLeftoversWrong(leftovers: readonly Change[], facts: Facts): boolean {
-  const { expected } = facts;
-  const copies = leftovers.filter((change) => expected.includes(change));
-  const others = subtract(leftovers, copies);
   // A row that no clean run writes shows that the service handled the failure, for example with a refund.
-  if (copies.length > 0) return others.length === 0 && copies.some((change) => facts.isData(change));
-  return others.some((change) => isReversal(change, expected));
+  const areCopies = leftovers.every((change) => facts.expected.includes(change));
+  return areCopies && leftovers.some((change) => facts.isData(change));
 }
 
-/** Whether the service considers the request done, although work that it needs is missing. */
+/** Whether the service considers the request done, although a record lacks a part, such as a user's wallet. */
 function isStranded(facts: Facts, unfinished: readonly Change[]): boolean {
-  if (facts.rejection === undefined || facts.rejection.status !== facts.duplicate?.status) return false;
+  const { expected, actual, extra, rejection, duplicate } = facts;
   // An extra change, such as a pending status, leaves a way to finish the work later.
-  if (facts.extra.length > 0 || unfinished.length === 0) return false;
-  // No transaction covers an outside call. Even a 503 may come from a proxy, so never repeating it is a valid choice.
-  if (listTables(facts.expected).some((table) => table !== smtpHost && facts.isOutside(table))) return false;
-  // Nor does one cover both Redis and the database.
-  const isRedis = (change: Change): boolean => tableOf(change).startsWith("redis:");
-  const stores = new Set(facts.actual.map(isRedis));
-  return unfinished.some(
-    (change) => tableOf(change) !== smtpHost && stores.has(isRedis(change)) && facts.isNeeded(change),
-  );
+  if (rejection === undefined || rejection.status !== duplicate?.status || extra.length > 0) return false;
+  // No transaction covers an outside call or Redis, so never repeating the work is a valid choice.
+  if (listTables(expected).some((table) => table !== smtpHost && facts.isOutside(table))) return false;
+  if (listTables(actual).every((table) => table.startsWith("redis:"))) return false;
+  return listTables(unfinished).some((table) => listRows(expected, "-", table).length === 0 && facts.sharesKey(table));
 }
 
 /** Whether the request deleted rows that it should have replaced, and no longer works without them. */
@@ -198,7 +191,7 @@ export function checkFault(
   const { response, retry, wasResent } = run;
   if (response.status === "hung") return [hang];
   assertRetried(run);
-  const { step, once, polls } = baseline;
+  const { step, once } = baseline;
   const isOk = (given: Response): boolean => isAcknowledged(given, once.responses[0]!);
   const expected = normalizer.apply(once.effect, view);
   const isOutside = (table: string): boolean => normalizer.hints.outsideHosts.has(table);
@@ -206,7 +199,7 @@ export function checkFault(
   const isIncrement = ({ isTotal }: Recount) => (isTotal || run.wasReplayed) && !listTables(expected).some(isOutside);
   const read = (given: Pick<FaultRun, "effect" | "response">): Change[] => {
     const changes = addBestEffort(step, expected, normalizer.apply(given.effect, view), isOk(given.response));
-    const recounts = listAllowed(expected, changes, leeway, (table) => isJobTable(table, once, polls));
+    const recounts = leeway === "counts" ? listRecounts(expected, changes) : [];
     return forgive(changes, given === retry ? recounts : recounts.filter((row) => !isIncrement(row)));
   };
   const actual = read(run);
@@ -224,7 +217,7 @@ export function checkFault(
     retry: retry && { status: retry.response.status, isOk: isOk(retry.response), changes: retried! },
     isData: (change) => (dataTables ??= listDataTables(baseline, normalizer)).includes(tableOf(change)),
     isRead: (table) => once.calls.some((call) => readsFrom(call, table)),
-    isNeeded: (change) => isNeeded(change, baseline, normalizer),
+    sharesKey: (table) => sharesKey(table, (once.varied ?? once).effect.added, normalizer),
     rejection: isRejected ? retry.response : undefined,
     duplicate: duplicate && { ...duplicate, isOk: isOk(duplicate) },
     isOutside,

@@ -157,3 +157,18 @@ it("doesn't fail on mixed values from a changed copy that's taken for a redelive
     false,
   ]);
 });
+
+it.each([
+  ["each stores its own holder", { holder: "bob" }, false, false],
+  ["both store the same, as when two people archive a project", { holder: "ann" }, false, true],
+  ["both store the same, and one is declared @once", { holder: "ann" }, true, false],
+])("judges two different requests that both win if %s", (_name, written, isOnce, needsReview) => {
+  const other = update("seats", { holder: null }, written);
+  const race: Race = {
+    kind: "other",
+    pair: [createStep("POST /a", { body: "ann", isOnce }), createStep("POST /a", { body: "bob" })],
+    alone: [createRun(seat, 200), createRun(other, 200)],
+    orders: [createRun(seat, 200, 409), createRun(other, 409, 200)],
+  };
+  expect(judge(race, createRun(seat, 200, 200))).toMatchObject([{ topic: "both-succeed", needsReview }]);
+});

@@ -9,9 +9,9 @@ import { isAcknowledged, isServerError, readSharedValue } from "../responses.ts"
 import type { Response, Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
 import type { Alarm, KeyParts } from "./alarm.ts";
-import { forgive, isJobTable, listAllowed } from "./counts.ts";
+import { forgive, listRecounts } from "./counts.ts";
 import { onlySkipsNumber, skippedNumber } from "./harmless.ts";
-import type { Baseline, CleanRun, Run } from "./runs.ts";
+import type { CleanRun, Run } from "./runs.ts";
 import type { Leeway } from "./weigh.ts";
 
 export interface Race {
@@ -26,7 +26,7 @@ export interface Race {
   readonly lead?: Run;
 }
 
-export interface Overlap extends Run, Pick<Baseline, "polls"> {
+export interface Overlap extends Run {
   /** Whether a call was late enough to trigger the service's own retries, which the fault checks cover. */
   readonly isStalled?: boolean;
   /** Whether the held request gave up while it was held, so that its error isn't the rival's doing. */
@@ -242,10 +242,9 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
     responses.map((response, index) => isAcknowledged(response, alone[index]!.responses[0]!));
   const read = ({ effect }: Run): Change[] => normalizer.apply(effect, view);
   const changes = read(run);
-  const hasJobs = (table: string): boolean => alone.some((clean) => isJobTable(table, clean, run.polls));
   const compare = (expected: readonly Change[]): Change[] => {
     if (!run.isStalled) return differ(expected, changes);
-    const forgiven = forgive(changes, listAllowed(expected, changes, leeway, hasJobs));
+    const forgiven = leeway === "counts" ? forgive(changes, listRecounts(expected, changes)) : changes;
     return differ([...new Set(expected)], [...new Set(forgiven)]);
   };
   // A request may be rejected because of the other one, as long as it then has no effect.

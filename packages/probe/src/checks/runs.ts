@@ -28,8 +28,6 @@ export interface Baseline {
   readonly once: CleanRun;
   /** The request followed by a copy of itself. */
   readonly twice: CleanRun | undefined;
-  /** The calls that the service makes with no request. */
-  readonly polls?: readonly Call[];
 }
 
 export interface FaultRun {

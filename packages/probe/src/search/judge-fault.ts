@@ -10,8 +10,8 @@ import type { Subject } from "./case.ts";
 import { goesBeyondLog, listRequestLogs } from "./request-logs.ts";
 
 function check(subject: Subject, run: FaultRun): Alarm[] {
-  const { normalizer, polls } = subject.references;
-  return weigh((view, leeway) => checkFault(normalizer, { ...subject, polls }, run, view, leeway));
+  const { normalizer } = subject.references;
+  return weigh((view, leeway) => checkFault(normalizer, subject, run, view, leeway));
 }
 
 const toReview = (alarm: Alarm): Alarm => ({ ...alarm, needsReview: true });

@@ -90,10 +90,7 @@ async function judgeRace(
     const keys = race.orders.flatMap(({ calls }) => listRewrittenKeys(calls));
     const isData = ({ changes = [] }: Alarm) =>
       changes.some((change) => keys.includes(String(readChange(change)[2]["key"])));
-    return weigh(
-      (view, given) => checkRace(references.normalizer, race, { ...overlap, polls: references.polls }, view, given),
-      isData,
-    );
+    return weigh((view, given) => checkRace(references.normalizer, race, overlap, view, given), isData);
   };
   const hasRace = (alarms: readonly Alarm[]): boolean => alarms.some((alarm) => alarm.check === "race");
   const suspected = checkAll(stages.first, run);

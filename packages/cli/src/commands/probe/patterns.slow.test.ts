@@ -35,7 +35,7 @@ describe("correct services (needs postgres and redis-server)", { skip, timeout: 
     ["rate-limiter", order(), []],
     ["idempotency-table", order("idempotency-key: a1"), []],
     ["saga-reconciler", send("POST /rentals", { code: "a1" }), []],
-    ["outbox-lease", order(), []],
+    ["outbox-lease", order(), ["review duplicate POST /orders (outbox)"]],
     ["view-counter", post("views"), ["review race POST /views with itself (responses)"]],
     [
       "session-touch",
