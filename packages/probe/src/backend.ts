@@ -83,7 +83,7 @@ export interface Tools {
   /** Sends half of the body, or a whole WebSocket message, and then resets the connection. */
   abandon(step: Step): Promise<void>;
   /** Lists the responses to the file's requests that were sent to reach this state, and perhaps later ones. */
-  listResponses(): Response[];
+  listResponses(steps?: readonly Step[]): Response[];
   hasCredentials(step: Step): boolean;
   /** Repeats the requests that gave this one its credentials. Their writes don't count toward the effect. */
   signIn(step: Step): Promise<void>;

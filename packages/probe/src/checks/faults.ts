@@ -7,6 +7,7 @@ import { differ, listRows, listTables, readChange, subtract, tableOf } from "../
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { smtpHost } from "../outside/smtp.ts";
+import { formatBestEffort } from "../requests/declarations.ts";
 import { isAcknowledged, isDenied, isServerError } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { drained, hang, leak, nameTables, raise } from "./alarm.ts";
@@ -89,7 +90,7 @@ function findLost(facts: Facts): Alarm | undefined {
     if (lost.length === 0 || isReapplied(facts)) return undefined;
     const formerKeys: KeyParts[] = [["lost", nameTables(facts.missing)]];
     const isOnlyCalls = facts.extra.length === 0 && listTables(lost).every((table) => facts.isOutside(table));
-    const toPass = isOnlyCalls ? `# @best-effort ${listTables(lost).join(" ")}` : undefined;
+    const toPass = isOnlyCalls ? formatBestEffort(listTables(lost)) : undefined;
     return { ...raise("lost", "succeeds, but its work isn't done", lost), formerKeys, toPass };
   }
   const lost = retry?.isOk && actual.length === 0 ? subtract(expected, retry.changes) : [];

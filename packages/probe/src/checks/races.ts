@@ -5,6 +5,7 @@ import { differ, listLeaves, listTables } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { time } from "../data/times.ts";
+import { listUniquePaths } from "../requests/declarations.ts";
 import { isAcknowledged, isServerError, readSharedValue } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
@@ -171,12 +172,9 @@ function findOddValue({ race: { kind, pair, orders }, run, listOks }: Facts): Pr
 
 /** Two requests got the same value for a `# @unique` path, where they don't in series. */
 function listRepeatedUniques({ race, run, listOks }: Facts): Problem[] {
-  const [one, other] = race.pair;
-  const paths = new Set([...(one.unique ?? []), ...(other.unique ?? [])]);
-  return [...paths].flatMap((path) => {
+  return listUniquePaths(...race.pair).flatMap((path) => {
     const read = (given: Run) => (listOks(given).includes(false) ? undefined : readSharedValue(given.responses, path));
-    const applies = one.route === other.route || race.pair.every(({ unique }) => unique?.includes(path));
-    const isRepeated = applies && read(run) !== undefined && race.orders.every((order) => read(order) === undefined);
+    const isRepeated = read(run) !== undefined && race.orders.every((order) => read(order) === undefined);
     return isRepeated ? describeSharedValue(path.replace("$", "body"), read(run)!) : [];
   });
 }

@@ -93,8 +93,8 @@ export class Client {
     if (step.name !== undefined) this.#visits.set(step.name, { response, page, cookies });
   }
 
-  listResponses(): Response[] {
-    return [...this.#sent.values()];
+  listResponses(steps: readonly Step[] = [...this.#sent.keys()]): Response[] {
+    return steps.flatMap((step) => this.#sent.get(step) ?? []);
   }
 
   /** Sends a request that later ones build on. `steps` is the whole file. */

@@ -90,8 +90,8 @@ export class ProcessTools implements Tools {
     await sent;
   }
 
-  listResponses(): Response[] {
-    return this.#setting.survey.client.listResponses();
+  listResponses(steps?: readonly Step[]): Response[] {
+    return this.#setting.survey.client.listResponses(steps);
   }
 
   hasCredentials(step: Step): boolean {

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { buildReport, formatText } from "../report/report.ts";
 import { addUnreadDeclarations, listOffers } from "../report/settle.ts";
 import type { Finding } from "../types.ts";
+import { formatBestEffort } from "./declarations.ts";
 import { parseRequests } from "./requests-file.ts";
 
 const parse = (text: string) => parseRequests(text, "a.http");
@@ -73,4 +74,9 @@ it.each([
   };
   const { findings } = buildReport({ findings: [finding], coverage: [], notes: [], unknown: [] }, [], []);
   expect(findings).toMatchObject([{ status }]);
+});
+
+it("reads the best-effort line that a finding offers", () => {
+  const names = ["mailer", "analytics", "redis:cache", "a.example"];
+  expect(parse(`${formatBestEffort(names)}\nPOST /a`)[0]!.bestEffort).toEqual(names);
 });

@@ -22,7 +22,7 @@ const examples = new Map([
 const foreignTags = new Set(["note", "script"]);
 
 /** Returns the declaration that a comment seems to mean, and how it's written. */
-function readComment(text: string): { meant: string; tag: string; values: string[] } | undefined {
+function readComment(text: string): { meant: string; tag: string; list: string } | undefined {
   const [, tag, rest = ""] = /^\s*(?:#+|\/\/)\s*(@\s?[\w-]{1,20}|unique(?= \$))\s*=?(.*)/.exec(text) ?? [];
   const name = tag?.replace("@", "").trim().toLowerCase();
   if (name === undefined || foreignTags.has(name)) return undefined;
@@ -31,19 +31,26 @@ function readComment(text: string): { meant: string; tag: string; values: string
   const meant = examples.keys().find(isClose);
   // `###` starts a request's title.
   const written = /^\s*##/.test(text) ? "" : tag!;
-  const values = rest.split(/(?:^|\s)(?:#|\/\/)/)[0]!.match(/[^\s,]+/g) ?? [];
-  return meant === undefined ? undefined : { meant, tag: written, values };
+  const list = rest.split(/(?:^|\s)(?:#|\/\/)/)[0]!;
+  return meant === undefined ? undefined : { meant, tag: written, list };
 }
 
 const isOneValue = (path: string): boolean =>
   /^\$($|[.[])/.test(path) &&
   parsePath(`body.${path}`)?.every(({ key, isDeep }) => key !== undefined && !isDeep) === true;
 
-function areValid(name: string, values: readonly string[]): boolean {
+const splitValues = (list: string): string[] => list.match(/[^\s,]+/g) ?? [];
+
+/** Several plain words with no comma between them are a sentence. */
+const isSentence = (text: string): boolean =>
+  splitValues(text).filter((word) => !/[.:]\w|^smtp$/.test(word)).length > 1;
+
+export const formatBestEffort = (names: readonly string[]): string => `# @best-effort ${names.join(", ")}`;
+
+function isValid(name: string, list: string): boolean {
+  const values = splitValues(list);
   if (name === "unique") return values.length > 0 && values.every(isOneValue);
-  // Several plain words are a sentence.
-  if (name === "best-effort")
-    return values.length > 0 && values.filter((value) => !/[.:]\w|^smtp$/.test(value)).length <= 1;
+  if (name === "best-effort") return values.length > 0 && !list.split(",").some(isSentence);
   return name === "idempotent" || values.length === 0;
 }
 
@@ -66,9 +73,9 @@ export function readDeclarations(above: readonly SourceLine[], others: readonly 
   for (const line of above) {
     const comment = readComment(line.text);
     if (comment === undefined) continue;
-    const { meant, tag, values } = comment;
-    if (tag === `@${meant}` && areValid(meant, values))
-      declared.set(meant, [...(declared.get(meant) ?? []), ...values]);
+    const { meant, tag, list } = comment;
+    if (tag === `@${meant}` && isValid(meant, list))
+      declared.set(meant, [...(declared.get(meant) ?? []), ...splitValues(list)]);
     else unread.push(warn(line, `Write it like "${examples.get(meant)}", or reword the comment.`));
   }
   unread.push(...listMisplaced(others));
@@ -79,4 +86,10 @@ export function readDeclarations(above: readonly SourceLine[], others: readonly 
     ...(declared.has("strict") && { isStrict: true }),
     ...(unread.length > 0 && { unread }),
   };
+}
+
+/** Lists the `# @unique` paths that two requests share: either's on one route, and otherwise those that both declare. */
+export function listUniquePaths(one: Step, other: Step): string[] {
+  const [own, others] = [new Set(one.unique), new Set(other.unique)];
+  return [...(one.route === other.route ? own.union(others) : own.intersection(others))];
 }

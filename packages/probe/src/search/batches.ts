@@ -3,7 +3,7 @@ import { isAcknowledged } from "../responses.ts";
 import type { Step } from "../types.ts";
 import { listCacheCases } from "./cache-cases.ts";
 import type { Case, Subject } from "./case.ts";
-import { listDeclaredCases } from "./declared-cases.ts";
+import { listDeclaredCases, listUniqueCases } from "./declared-cases.ts";
 import { listEarlyCases } from "./early-cases.ts";
 import { listFaultCases } from "./fault-cases.ts";
 import { markLikelyFaults, markLikelyRaces } from "./likely.ts";
@@ -119,7 +119,8 @@ const createOptional = (name: string, block: number, list: (subject: Subject) =>
 
 /** Declarations have their own block, so that adding the one that a finding offers doesn't change that finding's case ID. */
 function listDeclaredBatches({ isOnce, unique }: Step, block: number): Batch[] {
-  const list: Batch["list"] = async ({ subject }) => markLikelyFaults(listDeclaredCases(subject));
+  const list: Batch["list"] = async ({ subject }) =>
+    markLikelyFaults([...listDeclaredCases(subject), ...listUniqueCases(subject, steps.slice(0, index))]);
   return isOnce || unique ? [{ name: "its declarations", block, isLikely: true, list }] : [];
 }
 

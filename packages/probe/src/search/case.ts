@@ -1,4 +1,4 @@
-import type { Script, Trap } from "../backend.ts";
+import type { Script, Target, Tools, Trap } from "../backend.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import type { Baseline } from "../checks/runs.ts";
 import { shorten } from "../data/describe-changes.ts";
@@ -41,3 +41,10 @@ export interface Subject extends Baseline {
 }
 
 export const quote = ({ text }: Call): string => `"${shorten(text, 72)}"`;
+
+export async function sendCopies(tools: Tools, target: Target, count: number): Promise<void> {
+  for (let left = count; left > 0; left--) {
+    await tools.send(target);
+    await tools.pause("next-request");
+  }
+}

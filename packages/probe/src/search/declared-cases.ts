@@ -1,12 +1,15 @@
 // Checks that a request's declarations apply to it, and that they hold without any fault or overlap.
+import { NoVerdict } from "../backend.ts";
 import { writesTo } from "../calls.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { readStableFields } from "../checks/races.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { shorten } from "../data/describe-changes.ts";
 import { differ, listLeaves, listTables } from "../data/effects.ts";
+import { listUniquePaths } from "../requests/declarations.ts";
 import { selectText } from "../requests/references.ts";
 import { isAcknowledged, readSharedValue } from "../responses.ts";
+import type { Response, Step } from "../types.ts";
 import type { Case, Subject } from "./case.ts";
 
 /** Returns a reason for no verdict for each declaration that has nothing to check. */
@@ -38,6 +41,12 @@ export function listUnmatched({ step, once, twice, references }: Subject): strin
   ];
 }
 
+const describeResponses = (responses: readonly Response[]): Alarm["states"] =>
+  responses.map(({ status, body }, index) => ({
+    label: `${index === 0 ? "The first" : "The second"} response (${status})`,
+    changes: [shorten(JSON.stringify(body ?? ""), 200)],
+  }));
+
 function checkSeries(
   { step, once, twice, references: { normalizer } }: Subject,
   { responses, effect }: CleanRun,
@@ -50,10 +59,7 @@ function checkSeries(
     summary,
     topic,
     detail: "(responses)",
-    states: responses.map(({ status, body }, index) => ({
-      label: `${index === 0 ? "The first" : "The second"} response (${status})`,
-      changes: [shorten(JSON.stringify(body ?? ""), 200)],
-    })),
+    states: describeResponses(responses),
     fix: 'Make the service keep to the declaration. If it replays its first response on purpose, add "# @idempotent".',
   });
   const shared = (step.unique ?? []).filter((path) => readSharedValue(responses, path) !== undefined);
@@ -79,4 +85,36 @@ export function listDeclaredCases(subject: Subject): Case[] {
     return async () => checkSeries(subject, twice);
   };
   return [{ step, when: "it's sent a second time", hasTrap: false, isWrite: true, needsFreshStart: true, script }];
+}
+
+/** Compares a `# @unique` value with an earlier request's. Unless both declare it on one route, they may have separate series. */
+function checkUnique(step: Step, other: Step, responses: readonly Response[]): Alarm[] {
+  return listUniquePaths(step, other)
+    .filter((path) => readSharedValue(responses, path) !== undefined)
+    .map((path) => ({
+      check: "duplicate",
+      summary: `returns the same ${path} as an earlier ${other.route}, although it's @unique`,
+      topic: path.replace("$", "body"),
+      detail: "(responses)",
+      states: describeResponses(responses),
+      needsReview: step.route !== other.route || ![step, other].every(({ unique }) => unique?.includes(path)),
+      fix: "Take the value from one sequence, and give its column a unique constraint.",
+    }));
+}
+
+export function listUniqueCases({ step, once, twice }: Subject, earlier: readonly Step[]): Case[] {
+  const others = earlier.filter((other) => listUniquePaths(step, other).length > 0);
+  if (others.length === 0 || twice === undefined) return [];
+  const script: Case["script"] = async (tools) => {
+    const response = await tools.send(step);
+    await tools.settle();
+    const alarms = others.flatMap((other) =>
+      tools.listResponses([other]).flatMap((first) => checkUnique(step, other, [first, response])),
+    );
+    return async () => {
+      if (isAcknowledged(response, once.responses[0]!)) return alarms;
+      throw new NoVerdict(`it got ${response.status} with no faults.`);
+    };
+  };
+  return [{ step, when: "it follows the earlier requests", hasTrap: false, isWrite: true, script }];
 }

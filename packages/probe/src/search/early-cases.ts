@@ -41,14 +41,9 @@ function listLinks({ effect }: CleanRun, event: Step): string[] {
   );
 }
 
-/** Whether the event's sender has no need to wait for the request's client, who could otherwise keep them in order. */
-export function isIndependent({ step, once, twice = once }: Baseline, event: Step, hasCause: boolean): boolean {
+/** Whether the event names one record by an ID that was stored before the request, so that its sender may know it already. */
+export function namesKnownRecord({ step, once, twice = once }: Baseline, event: Step): boolean {
   const links = listLinks(once, event);
-  if (links.length === 0) return false;
-  // A client that gets the provider's ID may have to act first, as it does on a payment page.
-  const { body, headers } = once.responses[0]!;
-  const returned = JSON.stringify([body, headers?.["location"]]);
-  if (hasCause) return !returned.includes("://") && !links.some((text) => returned.includes(text));
   const known = new Set(listTexts(once.effect.existing?.map(([, row]) => row)));
   const isChosenByClient = listReferences(event).length > 0 || links.some((text) => listInputs(step).includes(text));
   // An event about all of a user's records, say, isn't meant for later ones.
@@ -88,7 +83,8 @@ export function checkEarlyEvent(subject: Setting, { event, usual, cause }: Deliv
         ["In the file's order", expected],
         ["When it arrives early", actual],
       ]),
-      needsReview: mayCatchUp || !isIndependent(subject, event, cause !== undefined),
+      // Only the provider knows how soon after a call it may send its event.
+      needsReview: mayCatchUp || cause !== undefined || !namesKnownRecord(subject, event),
       fix: "Reject an event whose record doesn't exist yet, so that its sender retries, or store it and apply it later.",
     },
   ];

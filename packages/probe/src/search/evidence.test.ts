@@ -5,7 +5,8 @@ import type { CleanRun } from "../checks/runs.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Response, Step } from "../types.ts";
 import type { Subject } from "./case.ts";
-import { listDeclaredCases, listUnmatched } from "./declared-cases.ts";
+import { listDeclaredCases, listUniqueCases, listUnmatched } from "./declared-cases.ts";
+import { judgeKill } from "./fault-cases.ts";
 import { judgeFault } from "./judge-fault.ts";
 import type { References } from "./references.ts";
 
@@ -80,4 +81,30 @@ it.each([
 ])("doesn't excuse an error path that %s in a table that counts requests", async (_name, left) => {
   const subject = createSubject(createRun(both(user(1, 50), order), 200), createRun(user(1, 50), 404));
   expect(summarize(await judgeFault(subject, fail(left, both(left, order))))).toEqual(["review partial (users)"]);
+});
+
+const unique = ["$.number"];
+
+it.each([
+  ["POST /a", unique, 1, ["failed"]],
+  ["POST /a", unique, 2, []],
+  ["POST /a", undefined, 1, ["review"]],
+  ["POST /b", unique, 1, ["review"]],
+  ["POST /b", undefined, 1, []],
+])("compares a unique 1 with an earlier %s that declares %j and got %i", async (route, paths, number, statuses) => {
+  const once = createRun(order, ok(1));
+  const [item] = listUniqueCases({ ...createSubject(once, once, { unique }), twice: once }, [
+    createStep(route, { unique: paths }),
+  ]);
+  const tools = { listResponses: () => [ok(number)], send: async () => ok(1), settle: async () => order };
+  const judge = await item?.script(tools as unknown as Tools);
+  expect(summarize((await judge?.(false)) ?? [])).toEqual(statuses.map((status) => `${status} duplicate (responses)`));
+});
+
+it("doesn't pass a kill that loses a write to a table that a restart also changes", async () => {
+  const subject = createSubject(createRun(both(charge, order), 200), createRun(add(), 404));
+  const seeded = both(charge, add(["orders", { item: "sample" }]));
+  const control = both(seeded, order);
+  expect(await judgeKill(subject, fail(seeded, control), control)).toEqual([]);
+  await expect(judgeKill(subject, fail(seeded, seeded), control)).rejects.toThrow("orders can't be compared");
 });

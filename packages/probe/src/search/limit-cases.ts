@@ -6,8 +6,9 @@ import { differ } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
 import type { Response } from "../types.ts";
 import { lazy } from "./lazy.ts";
+import { sendCopies } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
-import { listOverlaps, sendCopies } from "./race-cases.ts";
+import { listOverlaps } from "./race-cases.ts";
 import { readValue } from "./references.ts";
 
 export const maxLimit = 10;

@@ -7,15 +7,15 @@ import { inheritKeys } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { checkRace, flip, sortByRoute } from "../checks/races.ts";
 import type { Overlap, Race } from "../checks/races.ts";
-import type { CleanRun } from "../checks/runs.ts";
+import type { CleanRun, Run } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
 import { listTables, readChange } from "../data/effects.ts";
 import { isDenied, isSuccess } from "../responses.ts";
 import { lazy } from "./lazy.ts";
-import { quote } from "./case.ts";
+import { quote, sendCopies } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
-import { listRequestLogs, omitTables } from "./request-logs.ts";
+import { listRequestLogs, logsAlike, omitTables } from "./request-logs.ts";
 import { checkWithoutRival } from "./without-rival.ts";
 
 export interface Rival {
@@ -102,19 +102,16 @@ async function judgeRace(
     const found = checkAll(race, run);
     const alone = [omitTables(race.alone[0], logs), omitTables(race.alone[1], logs)] as const;
     const rest = logs.length > 0 ? checkAll({ ...race, alone }, omitTables(run, logs)) : found;
-    return hasRace(rest) ? found : rest;
+    if (hasRace(rest)) return found;
+    const read = ({ effect }: Run) => references.normalizer.apply(effect, "with-expiring");
+    const isUsual = (table: string) => race.orders.some((order) => logsAlike(read(order), read(run), table));
+    if (logs.every(isUsual)) return rest;
+    return found.map((alarm) => (alarm.check === "race" ? { ...alarm, needsReview: true } : alarm));
   };
   const alarms = check(await stages.learned());
   if (isWarm || !hasRace(alarms)) return alarms;
   const confirmed = inheritKeys(check(await stages.fresh()), alarms);
   return run.trap ? checkWithoutRival(references, stages.first, run.trap, confirmed) : confirmed;
-}
-
-export async function sendCopies(tools: Tools, target: Target, count: number): Promise<void> {
-  for (let left = count; left > 0; left--) {
-    await tools.send(target);
-    await tools.pause("next-request");
-  }
 }
 
 async function runOverlap(

@@ -1,13 +1,14 @@
 // Reads a write back through the user's own GETs. The rows can be right while a cache keeps serving the old ones.
 import { NoVerdict } from "../backend.ts";
 import type { Tools, Trap } from "../backend.ts";
-import { isDurable, listCommands } from "../calls.ts";
+import { isDurable, listCommands, listWrittenKeys } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { decodeBytes } from "../data/bytes.ts";
 import { shorten } from "../data/describe-changes.ts";
-import { listLeaves, tableOfKey } from "../data/effects.ts";
+import { listLeaves, subtract, tableOfKey } from "../data/effects.ts";
 import { time } from "../data/times.ts";
+import { formatBestEffort } from "../requests/declarations.ts";
 import { listReferences } from "../requests/references.ts";
 import { isAcknowledged, isSuccess } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
@@ -16,8 +17,8 @@ import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
 
-/** Up to a day, a TTL may be the staleness that the service accepts. */
-const maxTolerableSeconds = 86_400;
+/** A shorter TTL may be the staleness that the service accepts. */
+const minFailingTtlSeconds = 7 * 86_400;
 
 /** A read that's served from a cache, and that the write changes. */
 interface CachedRead {
@@ -25,9 +26,11 @@ interface CachedRead {
   readonly after: Response;
   /** The response's fields that the write changes. */
   readonly paths: readonly string[];
-  /** The entries' Redis key prefixes and shortest TTL, if they're known. */
+  /** The Redis key prefixes of the entries that matter, and their longest TTL, if they're known. */
   readonly tables: readonly string[];
   readonly ttlSeconds: number | undefined;
+  /** Whether old data is a failure, whichever entry it comes from. */
+  readonly isLasting: boolean;
 }
 
 const readFields = ({ status, body }: Response) => new Map([["status", status], ...listLeaves(body, "body")]);
@@ -66,22 +69,38 @@ async function findCachedRead({ references, step }: Subject, read: Step): Promis
     ).length;
   const { first, before, write, fill, hit } = readValue(await references.attempt(script, references.hasVirtualTime));
   const hitKeys = listCommands(hit.calls).flatMap(({ isWrite, args }) => (isWrite ? [] : args.map(decodeBytes)));
+  const ttls = readTtls([...write.calls, ...fill.calls]);
   // A hit also renews sessions and rate limits, so their keys aren't entries.
-  const entries = [...readTtls([...write.calls, ...fill.calls])].filter(
-    ([key]) => hitKeys.includes(key) && !readTtls(hit.calls).has(key),
-  );
+  const entries = [...new Set([...ttls.keys(), ...listWrittenKeys(fill.calls)])]
+    .filter((key) => hitKeys.includes(key) && !readTtls(hit.calls).has(key))
+    .filter((key) => ttls.has(key) || !listWrittenKeys(hit.calls).includes(key))
+    .map((key) => ({ table: tableOfKey(key), seconds: ttls.get(key) }));
   const isCached = entries.length > 0 || countQueries(hit) < Math.max(1, countQueries(first), countQueries(fill));
   // A rollback doesn't empty a cache in memory.
   if (isCached && entries.length === 0) await references.close();
   const unstable = listChangedPaths(fill.response, hit.response);
   const paths = listChangedPaths(before.response, hit.response).filter((path) => !unstable.includes(path));
   if (!isCached || !isSuccess(write.response) || paths.length === 0) return undefined;
-  const tables = [...new Set(entries.map(([key]) => tableOfKey(key)))].sort();
-  const ttlSeconds = entries.length > 0 ? Math.min(...entries.map(([, seconds]) => seconds)) : undefined;
-  return { read, paths, tables, ttlSeconds, after: hit.response };
+  const excused = new Set([...references.normalizer.ignored, ...(step.bestEffort ?? [])]);
+  const open = entries.filter(({ table, seconds = Infinity }) => seconds > briefTtlSeconds && !excused.has(table));
+  // In real time, nothing shows how long an entry in memory lasts.
+  if (entries.length > 0 ? open.length === 0 : !references.hasVirtualTime) return undefined;
+  const known = open.flatMap(({ seconds }) => seconds ?? []);
+  return {
+    read,
+    paths,
+    after: hit.response,
+    tables: [...new Set(open.map(({ table }) => table))].sort(),
+    ttlSeconds: known.length > 0 && known.length === open.length ? Math.max(...known) : undefined,
+    isLasting: entries.length > 0 && known.filter((ttl) => ttl >= minFailingTtlSeconds).length === entries.length,
+  };
 }
 
-function describeStale({ read, after, tables, ttlSeconds }: CachedRead, stale: Response, isFinal: boolean): Alarm {
+function describeStale(
+  { read, after, tables, ttlSeconds, isLasting }: CachedRead,
+  stale: Response,
+  isFinal: boolean,
+): Alarm {
   const show = (label: string, { status, body }: Response) => ({
     label: `${read.route} ${label} (${status})`,
     changes: [shorten(JSON.stringify(body), 200)],
@@ -92,9 +111,9 @@ function describeStale({ read, after, tables, ttlSeconds }: CachedRead, stale: R
     summary: `succeeds, but ${read.route} keeps returning the old data${duration}`,
     detail: `(${tables.join(", ") || "responses"})`,
     states: [show("without the fault", after), show("with the fault", stale)],
-    needsReview: !isFinal || (ttlSeconds ?? 0) <= maxTolerableSeconds,
+    needsReview: !isFinal || !isLasting,
     fix: "Retry the invalidation, fail the request if the entry can't be invalidated, or shorten the TTL.",
-    toPass: tables.length > 0 ? `# @best-effort ${tables.join(" ")}` : undefined,
+    toPass: tables.length > 0 ? formatBestEffort(tables) : undefined,
   };
 }
 
@@ -107,7 +126,8 @@ function createCase({ references, step, once }: Subject, cached: CachedRead, tra
       : `the reply to ${quote(trap.call)} is lost`;
   const script: Case["script"] = async (tools) => {
     const { response: before } = await observe(tools, read);
-    const isStale = (response: Response) => !listChangedPaths(before, response).some((path) => paths.includes(path));
+    const countStale = (response: Response) => subtract(paths, listChangedPaths(before, response)).length;
+    const isStale = (response: Response) => countStale(response) > 0;
     const isUnusable = (response: Response) =>
       !isSuccess(response) && ![before.status, cached.after.status].includes(response.status);
     tools.watch(trap);
@@ -124,7 +144,8 @@ function createCase({ references, step, once }: Subject, cached: CachedRead, tra
         throw new NoVerdict(`${read.route} got ${response.status} after the fault.`);
       // A retry may undo the first attempt, as a toggle's does. In real time, a job may still invalidate the entry.
       const isFinal = isOk(written) && (references.hasVirtualTime || !references.hasBackgroundWork);
-      return wasAcknowledged && isStale(response) ? [describeStale(cached, response, isFinal)] : [];
+      const isWhole = countStale(response) === paths.length;
+      return wasAcknowledged && isStale(response) ? [describeStale(cached, response, isFinal && isWhole)] : [];
     };
   };
   const when = `${read.route} is cached, and ${fault}`;
@@ -150,15 +171,12 @@ export async function listReadBackCases(subject: Subject, steps: readonly Step[]
   const reads = steps.filter(
     (other) => other.role === "read" && listReferences(other).every((name) => names.has(name)),
   );
-  const isExcused = (table: string) =>
-    references.normalizer.ignored.has(table) || step.bestEffort?.includes(table) === true;
   const cases: Case[] = [];
   for (const read of new Map(
     reads.map((other) => [JSON.stringify([other.path, other.body, other.headers]), other]),
   ).values()) {
     const cached = await findCachedRead(subject, read);
-    if (cached === undefined || cached.tables.some(isExcused)) continue;
-    if (cached.ttlSeconds === undefined ? !references.hasVirtualTime : cached.ttlSeconds <= briefTtlSeconds) continue;
+    if (cached === undefined) continue;
     // Either the invalidation is lost, or the service doesn't learn that it has committed.
     for (const call of writes)
       cases.push(createCase(subject, cached, { call, action: "statements" in call.decoded ? "lose-reply" : "drop" }));

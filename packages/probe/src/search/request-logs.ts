@@ -1,7 +1,7 @@
 // Finds access logs and rate limits by experiment: a request for a path that doesn't exist writes them too.
 import { findOldRow } from "../checks/counts.ts";
 import type { Run } from "../checks/runs.ts";
-import { listChangedColumns, listRows, listTables, overlook } from "../data/effects.ts";
+import { differ, listChangedColumns, listRows, listTables, overlook } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Subject } from "./case.ts";
 
@@ -22,6 +22,13 @@ export function goesBeyondLog(expected: readonly Change[], actual: readonly Chan
     .flat()
     .some((name) => !usual.includes(name));
   return replaced > listRows(expected, "-", table).length || (replaced > 0 && hasOtherColumn);
+}
+
+/** Whether two runs log the same requests. A new entry may record another status, but an existing row has to match. */
+export function logsAlike(expected: readonly Change[], actual: readonly Change[], table: string): boolean {
+  if (listRows([...expected, ...actual], "-", table).length > 0)
+    return !listTables(differ(expected, actual)).includes(table);
+  return listRows(expected, "+", table).length === listRows(actual, "+", table).length;
 }
 
 async function find({ references, step, once }: Subject): Promise<string[]> {

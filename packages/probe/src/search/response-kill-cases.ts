@@ -9,8 +9,9 @@ import type { Alarm } from "../checks/alarm.ts";
 import type { Baseline } from "../checks/runs.ts";
 import { describeRuns } from "../data/describe-changes.ts";
 import { listTables, subtract, tableOf } from "../data/effects.ts";
-import type { Change, Effect } from "../data/effects.ts";
+import type { Effect } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
+import { formatBestEffort } from "../requests/declarations.ts";
 import { isAcknowledged } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import type { Case, Subject } from "./case.ts";
@@ -25,18 +26,16 @@ export function checkKilledWork(
 ): Alarm[] {
   const expected = normalizer.apply(baseline.once.effect);
   const actual = normalizer.apply(effect);
-  const count = (changes: readonly Change[], table: string) => changes.filter((row) => tableOf(row) === table).length;
-  // A row may record another attempt, so only a table with too few changes has lost work.
-  const short = listTables(expected).filter((table) => count(actual, table) < count(expected, table));
-  const missing = subtract(expected, actual).filter((change) => short.includes(tableOf(change)));
-  const lost = missing.filter((change) => !baseline.step.bestEffort?.includes(tableOf(change)));
+  const lost = subtract(expected, actual).filter((change) => !baseline.step.bestEffort?.includes(tableOf(change)));
   if (lost.length === 0) return [];
   const rows = lost.filter((change) => !normalizer.hints.outsideHosts.has(tableOf(change)));
   // Only "201 Created" promises that something is stored.
   const wasPromised = rows.length > 0 && baseline.once.responses[0]!.status === 201;
+  const isAltered = subtract(actual, expected).length > 0;
+  const summary = isAltered ? "leaves different data after a restart" : "responds before its work is stored";
   return [
     {
-      ...raise("lost", "responds before its work is stored", lost),
+      ...raise("lost", summary, lost),
       compared: [expected, actual],
       states: describeRuns([
         ["Without the fault", expected],
@@ -44,7 +43,7 @@ export function checkKilledWork(
       ]),
       needsReview: hasStored || actual.length > 0 || !wasPromised,
       fix: "Commit the work, or a job that does it, before you respond.",
-      toPass: listTables(lost).length === 1 ? `# @best-effort ${tableOf(lost[0]!)}` : undefined,
+      toPass: formatBestEffort(listTables(lost)),
     },
   ];
 }

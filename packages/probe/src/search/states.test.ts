@@ -4,11 +4,12 @@ import { CallLog } from "../calls.ts";
 import { add, createNormalizer, createRun, createStep, summarize } from "../checks/runs.fixture.ts";
 import type { Row } from "../data/effects.ts";
 import { readTtls } from "./cached-reads.ts";
-import { checkEarlyEvent, isIndependent } from "./early-cases.ts";
+import { checkEarlyEvent, namesKnownRecord } from "./early-cases.ts";
 import { checkKilledWork } from "./response-kill-cases.ts";
 import { listSeries, varyValue } from "./series.ts";
 
 const note: Row = ["notes", { text: "hi" }];
+const pending: Row = ["notes", { text: null }];
 const log: Row = ["log", { path: "/notes" }];
 const call: Row = ["pay.example", { text: "hi" }];
 
@@ -23,6 +24,7 @@ it.each([
   { status: 201, work: [note], left: [], hasStored: true, verdicts: ["review lost (notes)"] },
   { status: 201, work: [call], left: [], verdicts: ["review lost (pay.example)"] },
   { status: 201, work: [call], left: [], bestEffort: ["pay.example"], verdicts: [] },
+  { status: 201, work: [note], left: [pending], verdicts: ["review lost (notes)"] },
   { status: 201, work: [note], left: [note], verdicts: [] },
 ])("judges a kill after a $status as $verdicts", ({ status, work, left, bestEffort, hasStored, verdicts }) => {
   const step = createStep("POST /notes", { body: '{"text":"hi"}', bestEffort });
@@ -38,13 +40,11 @@ it.each([
   { name: "is new", existing: [], expected: false },
   { name: "comes from the client", body: '{"ref":"pi_a"}', expected: false },
   { name: "has many records", second: [order], expected: false },
-  { name: "only went to the provider", existing: [], hasCause: true, expected: true },
-  { name: "goes back to the client", hasCause: true, response: { secret: "pi_a_secret" }, expected: false },
 ])("knows whether an event can come first if its ID $name", (given) => {
-  const { existing = [cart], body = "", second = [], hasCause = false, response, expected } = given;
-  const once = createRun({ ...add(order), existing }, { status: 200, body: response });
+  const { existing = [cart], body = "", second = [], expected } = given;
+  const once = createRun({ ...add(order), existing }, 200);
   const baseline = { step: createStep("POST /checkout", { body }), once, twice: createRun(add(order, ...second)) };
-  expect(isIndependent(baseline, createStep("POST /paid", { body: '{"ref":"pi_a"}' }), hasCause)).toBe(expected);
+  expect(namesKnownRecord(baseline, createStep("POST /paid", { body: '{"ref":"pi_a"}' }))).toBe(expected);
 });
 
 const paid: Row = ["orders", { ref: "pi_a", isPaid: true }];
@@ -55,16 +55,17 @@ it.each([
   { name: "is applied later", left: [paid], verdicts: [] },
   { name: "only deletes", usual: [], verdicts: [] },
   { name: "is stored for later", left: [order, log], verdicts: ["review lost (orders)"] },
+  { name: "follows an outside call", cause: poll, verdicts: ["review lost (orders)"] },
   { name: "has a reconciler", polls: [poll], verdicts: ["review lost (orders)"] },
   { name: "may have a job in real time", hasVirtualTime: false, verdicts: ["review lost (orders)"] },
 ])(
   "judges an early event that $name",
-  ({ usual = [paid], left = [order], polls = [], hasVirtualTime = true, verdicts }) => {
+  ({ usual = [paid], left = [order], polls = [], hasVirtualTime = true, cause, verdicts }) => {
     const references = { normalizer: createNormalizer(), polls, hasVirtualTime, hasBackgroundWork: true };
     const once = createRun({ ...add(order), existing: [cart] }, 200);
     const setting = { references, step: createStep("POST /checkout"), once, twice: once };
     const event = createStep("POST /paid", { body: '{"ref":"pi_a"}' });
-    const delivery = { event, usual: createRun(add(...usual), 200, 200), cause: undefined };
+    const delivery = { event, usual: createRun(add(...usual), 200, 200), cause };
     expect(summarize(checkEarlyEvent(setting, delivery, add(...left)))).toEqual(verdicts);
   },
 );

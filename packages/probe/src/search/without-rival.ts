@@ -7,7 +7,7 @@ import type { Race } from "../checks/races.ts";
 import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listTables, subtract } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
-import { quote } from "./case.ts";
+import { quote, sendCopies } from "./case.ts";
 import type { References } from "./references.ts";
 
 const outcomes = {
@@ -29,9 +29,10 @@ export async function checkWithoutRival(
   alarms: Alarm[],
 ): Promise<Alarm[]> {
   const alarm = alarms.find(({ check, changes = [] }) => check === "race" && changes.length > 0);
-  if (alarm === undefined || !("call" in trap) || race.lead !== undefined) return alarms;
-  const { pair, alone } = race;
+  if (alarm === undefined || !("call" in trap)) return alarms;
+  const { pair, alone, lead } = race;
   const attempt = await references.attempt(async (tools) => {
+    await sendCopies(tools, pair[0], lead?.responses.length ?? 0);
     const { responses } = await tools.overlap(pair[0], { target: pair[1], alone: alone[1], isAbsent: true }, trap);
     return { response: responses[0]!, effect: await tools.settle() };
   }, references.hasVirtualTime);

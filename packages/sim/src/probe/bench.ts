@@ -243,7 +243,7 @@ export class Bench implements Session {
         await sim.sleep(abandonMs);
         resetClients(world);
       },
-      listResponses: () => client.listResponses(),
+      listResponses: (sent) => client.listResponses(sent),
       hasCredentials: (step) => client.hasCredentials(step),
       signIn: async (step) => {
         const before = await this.#read();

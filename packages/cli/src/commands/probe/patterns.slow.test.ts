@@ -22,6 +22,7 @@ const probe = (name: string, requests: string, files: Record<string, string> = {
 const send = (route: string, body: object, header = "accept: */*"): string =>
   `${route}\n${header}\n\n${JSON.stringify(body)}\n###\n`;
 const order = (header?: string): string => send("POST /orders", { item: "tea" }, header);
+const attempts = ["review duplicate POST /orders (outbox)", "review lost POST /orders (outbox)"];
 const token = "authorization: {{login.response.body.$.token}}";
 
 describe("correct services (needs postgres and redis-server)", { skip, timeout: 290_000 }, () => {
@@ -35,7 +36,7 @@ describe("correct services (needs postgres and redis-server)", { skip, timeout: 
     ["rate-limiter", order(), []],
     ["idempotency-table", order("idempotency-key: a1"), []],
     ["saga-reconciler", send("POST /rentals", { code: "a1" }), []],
-    ["outbox-lease", order(), ["review duplicate POST /orders (outbox)"]],
+    ["outbox-lease", order(), attempts],
     ["view-counter", post("views"), ["review race POST /views with itself (responses)"]],
     [
       "session-touch",
@@ -95,7 +96,13 @@ describe("verdicts (needs postgres and redis-server)", { skip, timeout: 290_000 
   });
 
   it("finds a duplicate that only comes after a lease", async () => {
-    const { keys, stdout } = await probe("outbox-lease", order(), { ".env.example": "NO_KEY=1" });
+    const { keys, stdout } = await probe(
+      "outbox-lease",
+      order(),
+      { ".env.example": "NO_KEY=1" },
+      "--ignore",
+      "outbox.attempts",
+    );
     expect(keys, stdout).toEqual(["failed duplicate POST /orders (provider.example)"]);
   });
 

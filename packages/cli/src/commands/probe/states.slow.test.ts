@@ -37,13 +37,13 @@ async function runCase(name: keyof typeof files, id: string, env: string, args =
 
 describe.skipIf(isMissing)("states beyond the samples (needs postgres and redis-server)", { timeout: 290_000 }, () => {
   it.each([
-    ["early", "1.6001", "lost POST /paid (orders)"],
-    ["caused", "1.6001", "lost POST /paid (orders)"],
-    ["cache", "1.5002", "lost POST /rename (redis:title)"],
-    ["limit", "2.7001", "race POST /join with itself (members)"],
+    ["early", "1.6001", "failed lost POST /paid (orders)"],
+    ["caused", "1.6001", "review lost POST /paid (orders)"],
+    ["cache", "1.5002", "failed lost POST /rename (redis:title)"],
+    ["limit", "2.7001", "failed race POST /join with itself (members)"],
   ] as const)("finds the %s bug, and passes its fix", async (name, id, key) => {
     const buggy = await runCase(name, id, "");
-    expect(buggy.keys, buggy.stdout).toEqual([`failed ${key}`]);
+    expect(buggy.keys, buggy.stdout).toEqual([key]);
     const fixed = await runCase(name, id, "FIXED=1");
     expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([0, []]);
   });

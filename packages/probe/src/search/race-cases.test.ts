@@ -1,0 +1,85 @@
+import { expect, it } from "vitest";
+import type { Script, Tools } from "../backend.ts";
+import { raise } from "../checks/alarm.ts";
+import { flip } from "../checks/races.ts";
+import type { Race } from "../checks/races.ts";
+import {
+  add,
+  both,
+  createNormalizer,
+  createQuery,
+  createRun,
+  createStep,
+  summarize,
+  update,
+} from "../checks/runs.fixture.ts";
+import type { CleanRun } from "../checks/runs.ts";
+import type { Row } from "../data/effects.ts";
+import { listOverlaps } from "./race-cases.ts";
+import type { References } from "./references.ts";
+import { checkWithoutRival } from "./without-rival.ts";
+
+const step = createStep("POST /a");
+const order = add(["orders", { item: "tea" }]);
+const user = (hits: number, cents = 50) => update("users", { hits: 0, cents: 50 }, { hits, cents });
+const log = (...statuses: number[]) => add(...statuses.map((status): Row => ["log", { status }]));
+const createRace = (once: CleanRun, twice: CleanRun): Race => ({
+  kind: "copy",
+  pair: [step, step],
+  alone: [once, once],
+  orders: [twice, flip(twice)],
+});
+
+it.each([
+  ["is counted and logged", both(user(2), log(200, 409)), []],
+  ["is charged in the row that counts it", both(user(2, 40), log(200, 409)), [true]],
+  ["loses a count", both(user(1), log(200, 409)), [true]],
+  ["adds two rows", both(user(2), log(200, 409, 409)), [true]],
+  ["places its order", both(order, user(2), log(200, 409)), [false]],
+])("judges a rejected rival that %s", async (_name, left, reviews) => {
+  const once = createRun(both(order, user(1), log(200)), 200);
+  const twice = createRun(both(order, order, user(2), log(200, 200)), 200, 200);
+  const references = {
+    normalizer: createNormalizer(),
+    hasVirtualTime: true,
+    listOwnCalls: () => [],
+    createScript() {},
+    attempt: async () => ({ value: createRun(both(user(1), log(404)), 404) }),
+  } as unknown as References;
+  const tools = {
+    overlap: async () => createRun(add(), 200, 409),
+    settle: async () => both(order, left),
+    countHeld: async () => 0,
+  } as unknown as Tools;
+  const first = createRace(once, twice);
+  const stages = { first, learned: async () => first, fresh: async () => first };
+  const [item] = listOverlaps({ references, step, once, twice }, stages, "a copy", false);
+  const judge = await item!.script(tools);
+  expect((await judge(false)).map(({ needsReview }) => needsReview)).toEqual(reviews);
+});
+
+it.each([
+  [add(), "failed lost when a call is slow (orders)"],
+  [order, "failed race (orders)"],
+])("fills a limit before it checks that a race needs its rival: %j", async (held, key) => {
+  let effect = held;
+  const tools = {
+    send: async () => void (effect = both(effect, order)),
+    pause: async () => {},
+    overlap: async () => createRun(add(), 200),
+    settle: async () => effect,
+  } as unknown as Tools;
+  const references = {
+    normalizer: createNormalizer(),
+    attempt: async (script: Script<unknown>) => ({
+      value: await script(tools),
+      wasSprung: true,
+      drawDiagram: () => "",
+    }),
+  } as unknown as References;
+  const full = both(order, order);
+  const race = { ...createRace(createRun(full, 200), createRun(full, 200, 409)), lead: createRun(order, 200) };
+  const alarm = raise("race", "races with itself", references.normalizer.apply(order));
+  const trap = { action: "hold", call: createQuery("commit") } as const;
+  expect(summarize(await checkWithoutRival(references, race, trap, [alarm]))).toEqual([key]);
+});
