@@ -1,4 +1,4 @@
-// Follows a write through partitions, views, triggers, and routines to the tables whose rows it may change.
+// Follows a write through partitions, views, triggers, routines, and cascades to the tables whose rows it may change.
 import { blankQuoted, listCallees, listTargets, splitStatements } from "@fieldbook/harness/traffic";
 import type { Dialect } from "@fieldbook/harness/traffic";
 import type { Call } from "./calls.ts";
@@ -9,8 +9,10 @@ export interface CatalogEntry {
   readonly name: string;
   /** Another name that the write reaches, such as a partition or a trigger's function. */
   readonly target?: string | null;
-  /** The code that runs, with standard quoting. */
+  /** The code that runs, with standard quoting, or the definition that leads to the target. */
   readonly body?: string | null;
+  /** Whether it's a foreign key that only a deletion follows. */
+  readonly isCascade?: boolean | number;
 }
 
 /** Stands for the target of SQL that's built at run time, or that the probe never saw. */
@@ -27,15 +29,35 @@ function listNames(sql: string, dialect: Dialect): string[] {
   });
 }
 
+/** Returns the names that a SQL call may write to, and all the SQL on the way. */
+function follow({ decoded }: Call, catalog: readonly CatalogEntry[]): { names: Set<string>; code: string[] } {
+  if (!("statements" in decoded)) return { names: new Set(), code: [] };
+  const visit = (entries: readonly CatalogEntry[]) => {
+    const code = decoded.statements.map(({ sql }) => sql);
+    const names = new Set(code.flatMap((sql) => (sql ? listNames(sql, decoded.kind) : anyTable)));
+    // A set's iterator also visits the names that are added on the way.
+    for (const name of names)
+      for (const { target, body } of entries.filter((entry) => entry.name === name)) {
+        code.push(body ?? "");
+        for (const next of target ? [target] : listNames(body ?? "", decoded.kind)) names.add(next);
+      }
+    return { names, code };
+  };
+  const direct = visit(catalog.filter(({ isCascade }) => !isCascade));
+  const mayDelete = direct.code.some((sql) => /\b(delete|truncate|replace)\b(?!\s*\()/i.test(blankQuoted(sql)));
+  return mayDelete ? visit(catalog) : direct;
+}
+
 /** Whether a SQL call may change a table's rows, under any name. */
-export function mayReach({ decoded }: Call, table: string, catalog: readonly CatalogEntry[]): boolean {
-  if (!("statements" in decoded)) return false;
-  const reached = new Set(decoded.statements.flatMap(({ sql }) => (sql ? listNames(sql, decoded.kind) : anyTable)));
-  // A set's iterator also visits the names that are added on the way.
-  for (const name of reached) {
-    if (name === anyTable || table === name || table.endsWith(`.${name}`)) return true;
-    for (const { target, body } of catalog.filter((entry) => entry.name === name))
-      for (const next of target ? [target] : listNames(body ?? "", decoded.kind)) reached.add(next);
-  }
-  return false;
+export const mayReach = (call: Call, table: string, catalog: readonly CatalogEntry[]): boolean =>
+  follow(call, catalog)
+    .names.values()
+    .some((name) => name === anyTable || table === name || table.endsWith(`.${name}`));
+
+/** Whether a SQL call may set a column: its code names the column, is unknown, or inserts without listing columns. */
+export function maySet(call: Call, column: string, catalog: readonly CatalogEntry[]): boolean {
+  const { names, code } = follow(call, catalog);
+  const text = code.join(";").toLowerCase();
+  const isPositional = /\b(insert|replace|copy)\s(?!\s*into\s+[^\s(]+\s*\((?!\s*select\b))/.test(text);
+  return names.has(anyTable) || isPositional || text.includes(column.toLowerCase());
 }

@@ -82,7 +82,10 @@ export class LocalLane implements Lane {
         ? [`Restarted for each case of ${route}, because the service remembers earlier requests.`]
         : [],
       maskedPaths: [...references.normalizer.maskedPaths],
-      backgroundTables: [...references.backgroundTables],
+      backgroundTables: [
+        ...references.backgroundTables,
+        ...[...references.jobColumns].flatMap(([table, columns]) => columns.map((column) => `${table}.${column}`)),
+      ],
     };
   }
 

@@ -2,6 +2,7 @@
 import { NoVerdict } from "../backend.ts";
 import type { Attempt, Backend, Script, Session, Target, Tools } from "../backend.ts";
 import type { Call } from "../calls.ts";
+import { mayReach } from "../catalog.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { describeChanges } from "../data/describe-changes.ts";
 import { differ, listTables, subtract, tableOf } from "../data/effects.ts";
@@ -12,6 +13,7 @@ import { describeRejection, isDenied, isSuccess } from "../responses.ts";
 import type { SearchPlan, Response, Step } from "../types.ts";
 import { OutOfBudget } from "./budget.ts";
 import { createContext } from "./context.ts";
+import { listJobColumns } from "./job-columns.ts";
 import { lazy } from "./lazy.ts";
 import { keepRepeatedCalls } from "./repeated-calls.ts";
 
@@ -27,6 +29,8 @@ export class References {
   readonly normalizer: Normalizer;
   /** Tables that change with no request. */
   readonly backgroundTables = new Set<string>();
+  /** The columns that change with no request, in tables that the request writes and that are otherwise compared. */
+  readonly jobColumns = new Map<string, string[]>();
   /** Whether the request succeeded without faults. */
   wasAccepted = false;
   /** Whether the request makes some calls only the first time, which suggests that it keeps their results in memory. */
@@ -101,7 +105,7 @@ export class References {
     if (!isSuccess(response!))
       throw new NoVerdict(describeRejection(step, response!, attempt.log, this.#plan.schemaHint));
     this.wasAccepted = true;
-    await this.#watchIdle();
+    await this.#watchIdle(first);
     const restart = lazy(async () => readValue(await this.#send([step], true)));
     // A repeat has to wait for the real clock's next second, and a restart uses that time.
     if (!this.hasVirtualTime) await restart();
@@ -224,13 +228,23 @@ export class References {
     };
   }
 
-  async #watchIdle(): Promise<void> {
+  async #watchIdle(first: CleanRun): Promise<void> {
     const idle = readValue(await this.attempt((tools) => tools.watchIdle()));
     this.polls = [...new Map(idle.calls.map((call) => [call.label, call])).values()];
     for (const { label } of idle.calls) this.#backgroundCalls.add(label);
+    const { hints, ignored } = this.normalizer;
+    const own = first.calls.filter(({ label }) => !this.#backgroundCalls.has(label));
     for (const table of this.normalizer.listTouchedTables(idle.effect)) {
-      this.backgroundTables.add(table);
-      this.normalizer.ignored.add(table);
+      const isWritten = own.some((call) => mayReach(call, table, hints.catalog ?? []));
+      const changed = isWritten ? listJobColumns(idle.effect, table, hints.keyColumns.get(table) ?? []) : [];
+      const columns = changed.filter((column) => !this.#plan.ignore.includes(`${table}.${column}`));
+      if (columns.length === 0) {
+        this.backgroundTables.add(table);
+        ignored.add(table);
+      } else {
+        this.jobColumns.set(table, [...(this.jobColumns.get(table) ?? []), ...columns]);
+        for (const column of columns) ignored.add(`${table}.${column}`);
+      }
     }
   }
 

@@ -29,9 +29,13 @@ const listTables = `select table_name as name from information_schema.tables
 const listTriggers = `select trigger_name as name, event_object_table as owner from information_schema.triggers
   where trigger_schema = database() and event_manipulation <> 'UPDATE' order by action_order`;
 /** The server stores a view's definition with every table's name qualified and quoted. */
-const listCatalog = `select v.table_name as name, t.table_name as target
+const listCatalog = `select v.table_name as name, t.table_name as target, view_definition as body
     from information_schema.views v join information_schema.tables t on t.table_schema = v.table_schema
     where v.table_schema = database() and instr(view_definition, concat(database(), '\`.\`', t.table_name, '\`'));
+  select r.referenced_table_name as name, r.table_name as target, column_name as body, true as isCascade
+    from information_schema.referential_constraints r
+      join information_schema.key_column_usage k using (constraint_schema, constraint_name, table_name)
+    where r.constraint_schema = database() and delete_rule in ('CASCADE', 'SET NULL');
   select event_object_table as name, action_statement as body
     from information_schema.triggers where trigger_schema = database();
   select concat(lower(routine_name), '()') as name, routine_definition as body

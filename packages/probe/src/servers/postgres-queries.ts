@@ -32,19 +32,22 @@ export async function readKeyColumns(database: Queryable): Promise<[table: strin
   return rows.map(({ name, columns }) => [name, columns]);
 }
 
-/** Lists partitions, the tables behind views and rules, triggers, and the service's routines that may write. */
+/** Lists partitions, the tables behind views and rules, cascades, triggers, and the service's routines that may write. */
 export const readCatalog = (database: Queryable): Promise<CatalogEntry[]> =>
   database.query(`
-    select c.relname::text as name, t.relname::text as target, null as body
-    from (select inhparent, inhrelid from pg_inherits
-        union select ev_class, refobjid from pg_rewrite r
+    select c.relname::text as name, t.relname::text as target, body, is_cascade as "isCascade"
+    from (select inhparent, inhrelid, null::text, false from pg_inherits
+        union select confrelid, conrelid, pg_get_constraintdef(oid), true from pg_constraint
+          where confdeltype in ('c', 'n', 'd')
+        union select ev_class, refobjid, pg_get_ruledef(r.oid), false from pg_rewrite r
           join pg_depend on classid = 'pg_rewrite'::regclass and objid = r.oid and refclassid = 'pg_class'::regclass
-      ) links (parent, child) join pg_class c on c.oid = parent join pg_class t on t.oid = child
+          where ev_class >= 16384
+      ) links (parent, child, body, is_cascade) join pg_class c on c.oid = parent join pg_class t on t.oid = child
     where c.oid >= 16384
-    union all select relname::text, lower(proname) || '()', null
+    union all select relname::text, lower(proname) || '()', null, false
     from pg_trigger join pg_class c on c.oid = tgrelid join pg_proc p on p.oid = tgfoid where not tgisinternal
     union all select lower(proname) || '()', case when lanname not in ('sql', 'plpgsql') then '${anyTable}' end,
-      coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid))
+      coalesce(nullif(prosrc, ''), pg_get_functiondef(p.oid)), false
     from pg_proc p join pg_language l on l.oid = prolang
     where p.oid >= 16384 and provolatile = 'v' and lanname not in ('c', 'internal')`);
 

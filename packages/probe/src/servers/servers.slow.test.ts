@@ -59,11 +59,17 @@ const mysqlSchema = String.raw`
 const mysqlQueries = { schema: mysqlSchema, id: "select connection_id()", lock: "select get_lock('a', 100)" };
 
 const sharedTables = `create table bystander (n int); insert into bystander values (1); insert into wallets values (1);
-  create table commandé (n int); create table payments (n int); create view shown as select * from wallets;`;
+  create table commandé (n int); create table payments (n int); create view shown as select * from wallets;
+  create table owners (id int primary key, n int); insert into owners values (1, 1);
+  create table pets (id int primary key, foreign key (id) references owners (id) on delete cascade);
+  create table toys (pet int, foreign key (pet) references pets (id) on delete set null);
+  insert into pets values (1); insert into toys values (1);`;
 const sharedWrites = [
   "update shown set n = n + 1",
   "insert into commandé select n from bystander",
   "call Pay()",
+  "update owners set n = 2",
+  "delete from owners",
   "insert into payments values (1)",
 ];
 const spellings = {

@@ -95,6 +95,15 @@ describe("verdicts (needs postgres and redis-server)", { skip, timeout: 290_000 
     expect(exitCode).toBe(2);
   });
 
+  it.each([
+    ["", 1, ["failed race POST /edit with itself (pages)"]],
+    ["FIXED=1", 0, []],
+  ])("compares the columns that a job leaves alone: %s", async (env, ...expected) => {
+    const { exitCode, keys, stdout } = await probe("shared-table", post("edit"), { ".env.example": env });
+    expect([exitCode, keys], stdout).toEqual(expected);
+    expect(stdout).toContain("change with no request: pages.views");
+  });
+
   it("finds a duplicate that only comes after a lease", async () => {
     const { keys, stdout } = await probe(
       "outbox-lease",
