@@ -1,7 +1,7 @@
-import { decodeCall, decodeMysql } from "@fieldbook/harness/traffic";
+import { decodeCall } from "@fieldbook/harness/traffic";
 import type { DecodedCall } from "@fieldbook/harness/traffic";
 import { expect, it } from "vitest";
-import { CallLog, readsFrom, writesTo } from "./calls.ts";
+import { CallLog, writesTo } from "./calls.ts";
 
 const toCall = (decoded: DecodedCall) => new CallLog().add("a", { to: "db", text: "", commits: 0, decoded });
 
@@ -13,9 +13,4 @@ it.each([
   ["GET stock", false],
 ])("knows whether %s writes a Redis key without a prefix", (command, writes) => {
   expect(writesTo(toCall(decodeCall("redis", Buffer.from(`${command}\r\n`))!), "redis:keys")).toBe(writes);
-});
-
-it("only counts a whole table name as read", () => {
-  const call = toCall(decodeMysql("select log from `catalog` join shop.items"));
-  expect(["catalog", "items", "log"].map((table) => readsFrom(call, table))).toEqual([true, true, false]);
 });

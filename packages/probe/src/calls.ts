@@ -83,13 +83,6 @@ export function writesTo(call: Call, table: string): boolean {
   return decoded.commands.some(({ isWrite, args }) => isWrite && args.some((arg) => arg.split(":").includes(name)));
 }
 
-/** Whether the call selects from a table. */
-export function readsFrom({ decoded }: Call, table: string): boolean {
-  const queries = "statements" in decoded ? decoded.statements.filter(({ verb }) => verb === "select") : [];
-  const sources = queries.flatMap(({ sql }) => [...sql.replaceAll('"', "").matchAll(/\b(?:from|join)\s+([\w.-]+)/gi)]);
-  return sources.some(([, name]) => name!.split(".").at(-1) === table.split(".").at(-1));
-}
-
 /** Whether the call may read or write a table, a Redis key, or an outside host. */
 export function mayTouch({ to, decoded }: Call, table: string): boolean {
   if (decoded.kind === "redis") return table.startsWith("redis:");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Effect, Row } from "../data/effects.ts";
 import { checkFault, checkIdempotent } from "./faults.ts";
-import { add, both, createNormalizer, createQuery, createRun, createStep, summarize, update } from "./runs.fixture.ts";
+import { add, both, createNormalizer, createRun, createStep, summarize, update } from "./runs.fixture.ts";
 import type { Baseline, FaultRun } from "./runs.ts";
 import { weigh } from "./weigh.ts";
 
@@ -9,8 +9,6 @@ interface Options extends Partial<FaultRun>, Partial<Pick<Baseline, "step">> {
   readonly twice?: Effect;
   /** The status of a second request without faults. */
   readonly secondStatus?: number;
-  /** The queries without faults. The response follows the first one. */
-  readonly queries?: string[];
 }
 
 const step = createStep("POST /a", { body: '{"item":"tea"}' });
@@ -19,7 +17,7 @@ const step = createStep("POST /a", { body: '{"item":"tea"}' });
 function judge(expected: Effect, effect: Effect, { twice, secondStatus = 200, ...rest }: Options = {}) {
   const baseline = {
     step: rest.step ?? step,
-    once: { ...createRun(expected, 200), calls: (rest.queries ?? []).map(createQuery), foregroundCalls: 1 },
+    once: createRun(expected, 200),
     twice: twice && createRun(twice, 200, secondStatus),
   };
   const run = { response: { status: 200 }, effect, held: 0, wasResent: false, ...rest };
@@ -57,7 +55,6 @@ describe("a request that succeeds", () => {
   });
 
   const job = (fields: Row[1]) => add(["jobs", { attempts: 1, cents: 5, error: null, state: "done", ...fields }]);
-  const [insert, claim] = ["insert into jobs values (1)", "update jobs set attempts = attempts + 1"];
 
   it.each<[Row[1], Options, string[]]>([
     [{ attempts: 2 }, {}, ["review"]],
@@ -69,7 +66,7 @@ describe("a request that succeeds", () => {
     [{ cents: 10 }, {}, ["failed"]],
     [{ attempts: 2, state: "failed" }, {}, ["failed"]],
   ])("never passes a job's row that differs: %j, row %#", (fields, options, statuses) => {
-    const alarms = judge(job({}), job(fields), { wasResent: true, queries: [insert, claim], ...options });
+    const alarms = judge(job({}), job(fields), { wasResent: true, ...options });
     expect(summarize(alarms)).toEqual(statuses.map((status) => `${status} duplicate (jobs)`));
   });
 
@@ -232,12 +229,15 @@ describe("a request that fails halfway", () => {
     expect(alarms).toMatchObject([{ check: "partial", needsReview: !fails }]);
   });
 
-  it.each([-500, 500])("only fails an error path's row with %i cents if the request reads its table", (cents) => {
-    const expected = add(["entries", { kind: "a", cents: 500 }], order);
-    const actual = both(expected, add(["entries", { kind: "b", cents }]));
-    const check = (...queries: string[]) => summarize(judge(expected, actual, { ...retried(actual), queries }));
-    expect(check()).toEqual(["review partial (entries)"]);
-    expect(check("select sum(cents) from entries")).toEqual(["failed duplicate (entries)"]);
+  it.each([
+    [credit, "review partial (entries)"],
+    [deposit, "review partial (entries)"],
+    [refund, "review partial (pay.example)"],
+    [charge, "failed duplicate (pay.example)"],
+  ])("only fails an error path's write if it repeats finished work: %j", (row, key) => {
+    const expected = add(debit, charge, order);
+    const actual = both(expected, add(row));
+    expect(summarize(judge(expected, actual, retried(actual)))).toEqual([key]);
   });
 
   it("fails on an orphan whose key other rows refer to", () => {

@@ -1,6 +1,5 @@
 // The checks for a run with a fault. Each is a pure function that compares it with the clean runs.
 import { NoVerdict } from "../backend.ts";
-import { readsFrom } from "../calls.ts";
 import { listUnusualBody } from "../data/describe-bodies.ts";
 import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listRows, listTables, readChange, subtract, tableOf } from "../data/effects.ts";
@@ -32,7 +31,6 @@ interface Facts {
   /** Whether a second copy of an expected change is known to be harmful. */
   isData(change: Change): boolean;
   isOutside(table: string): boolean;
-  isRead(table: string): boolean;
   sharesKey(table: string): boolean;
   /** The client's retry, if it was rejected, and the response to a duplicate of a finished request. */
   readonly rejection: Response | undefined;
@@ -55,16 +53,6 @@ const listOvershot = (facts: Facts): Change[] =>
     ? []
     : facts.missing.filter((wanted) => facts.extra.some((change) => overshoots(change, wanted, facts.expected)));
 
-/** Whether an extra change is more than a log entry about the error. */
-function isHarmful(change: Change, facts: Facts): boolean {
-  const { expected } = facts;
-  if (expected.includes(change)) return facts.isData(change);
-  const [, table, { call }] = readChange(change);
-  const isNewEndpoint = facts.isOutside(table) && !listRows(expected, "+", table).some((row) => row["call"] === call);
-  const isRead = listRows(expected, "+", table).length > 0 && facts.isRead(table);
-  return isNewEndpoint || isRead;
-}
-
 /** The service's own retry or error handling repeated a side effect. */
 function findDuplicate(facts: Facts): Alarm | undefined {
   const summary = "does its work twice";
@@ -74,7 +62,7 @@ function findDuplicate(facts: Facts): Alarm | undefined {
   if (!facts.isOk && !facts.wasResent) {
     // A request that fails without retrying may only have logged its error.
     const formerKeys: KeyParts[] = [["partial", nameTables(copies)]];
-    const isCertain = copies.some((change) => isHarmful(change, facts));
+    const isCertain = copies.some((change) => facts.expected.includes(change) && facts.isData(change));
     return isCertain ? { ...raise("duplicate", summary, copies), formerKeys } : undefined;
   }
   const overshot = listOvershot(facts);
@@ -217,7 +205,6 @@ export function checkFault(
     isOk: isOk(response),
     retry: retry && { status: retry.response.status, isOk: isOk(retry.response), changes: retried! },
     isData: (change) => (dataTables ??= listDataTables(baseline, normalizer)).includes(tableOf(change)),
-    isRead: (table) => once.calls.some((call) => readsFrom(call, table)),
     sharesKey: (table) => sharesKey(table, (once.varied ?? once).effect.added, normalizer),
     rejection: isRejected ? retry.response : undefined,
     duplicate: duplicate && { ...duplicate, isOk: isOk(duplicate) },
