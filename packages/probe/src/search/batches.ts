@@ -1,4 +1,5 @@
 // A request's cases come in batches. Listing a batch takes clean runs, so it's put off until the batch is needed.
+import { listUniquePaths } from "../requests/declarations.ts";
 import { isAcknowledged } from "../responses.ts";
 import type { Step } from "../types.ts";
 import { listCacheCases } from "./cache-cases.ts";
@@ -118,10 +119,12 @@ const createOptional = (name: string, block: number, list: (subject: Subject) =>
 });
 
 /** Declarations have their own block, so that adding the one that a finding offers doesn't change that finding's case ID. */
-function listDeclaredBatches({ isOnce, unique }: Step, block: number): Batch[] {
+function listDeclaredBatches(steps: readonly Step[], index: number, block: number): Batch[] {
+  const step = steps[index]!;
+  const hasUnique = steps.slice(0, index + 1).some((other) => listUniquePaths(step, other).length > 0);
   const list: Batch["list"] = async ({ subject }) =>
     markLikelyFaults([...listDeclaredCases(subject), ...listUniqueCases(subject, steps.slice(0, index))]);
-  return isOnce || unique ? [{ name: "its declarations", block, isLikely: true, list }] : [];
+  return step.isOnce || hasUnique ? [{ name: "its declarations", block, isLikely: true, list }] : [];
 }
 
 export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
@@ -148,5 +151,5 @@ export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
     listSeriesCases(subject, steps.slice(0, index)),
   ),
   createOptional("races on keys with a short TTL", steps.length + 6, listShortKeyCases),
-  ...listDeclaredBatches(steps[index]!, steps.length + 7),
+  ...listDeclaredBatches(steps, index, steps.length + 7),
 ];

@@ -82,6 +82,13 @@ describe("verdicts (needs postgres and redis-server)", { skip, timeout: 290_000 
     expect([exitCode, keys]).toEqual([1, ["failed race POST /close with itself (responses)"]]);
   });
 
+  it("fails a unique value that an earlier request also got", async () => {
+    const declared = `# @unique $.item\n${order()}`;
+    const { report, stdout } = await probe("rate-limiter", declared + declared, {}, "--quick");
+    const causes = report.findings.flatMap((finding) => finding.causes.map(({ when }) => when));
+    expect(causes, stdout).toContain("it follows the earlier requests");
+  });
+
   it("passes a lost call once it's declared best effort", async () => {
     const { exitCode, stdout } = await probe("intent", post("notify"));
     const declared = await probe("intent", `${readOffer(stdout, "pass")}\n${post("notify")}`);
