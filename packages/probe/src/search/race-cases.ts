@@ -50,11 +50,10 @@ async function prepare(subject: Subject, rival: Rival): Promise<Stages> {
   const { references, step, once, twice } = subject;
   const { target, kind } = rival;
   type Maker = (targets: readonly Target[], earlier: CleanRun | undefined) => Promise<CleanRun>;
-  const build = async (make: Maker, from?: Race): Promise<Race> => {
+  const build = async (make: Maker, from?: Race, isSame = isSameRequest(subject, rival)): Promise<Race> => {
     const forward = await make([step, target], from?.orders[0]);
-    const isSame = isSameRequest(subject, rival);
     const backward = isSame ? forward : await make([target, step], from && flip(from.orders[1]));
-    const alone = isSame || from === undefined ? rival.alone : await make([target], from.alone[1]);
+    const alone = isSame ? once : from === undefined ? rival.alone : await make([target], from.alone[1]);
     return { pair: [step, target], kind, alone: [once, alone], orders: [forward, flip(backward)] };
   };
   const first = await build(async (targets) => (isSameRequest(subject, rival) ? twice! : references.run(targets)));
@@ -62,7 +61,9 @@ async function prepare(subject: Subject, rival: Rival): Promise<Stages> {
     build(async (targets, run) => (run!.varied ? run! : references.repeat(targets, run!)), first),
   );
   const refresh: Maker = async (targets, run) => ({ ...(await references.run(targets, true)), varied: run!.varied });
-  return { first, learned, fresh: lazy(async () => build(refresh, await learned())) };
+  // Two real instances that have just started are interchangeable, so an exact copy needs no restarts for the other order.
+  const isSymmetric = isSameRequest(subject, rival) || (kind === "copy" && !references.hasVirtualTime);
+  return { first, learned, fresh: lazy(async () => build(refresh, await learned(), isSymmetric)) };
 }
 
 const reverse = ({ pair, kind, alone, orders }: Race): Race => ({
