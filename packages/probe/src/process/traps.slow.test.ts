@@ -98,8 +98,10 @@ describe("real processes", options, () => {
   });
 
   it.concurrent("ends a wait that would outlast the budget", async () => {
-    const { unknown } = await probe("GET /hang", { instances: 1, budgetMs: 6000, hangMs: Infinity });
-    expect(unknown).toContain("the budget ran out");
+    // The other requests fail at once, and leave their budgets to the run as a whole.
+    const requests = `GET /hang${"\n###\nGET /missing".repeat(20)}`;
+    const { unknown } = await probe(requests, { instances: 1, budgetMs: 6000, hangMs: Infinity });
+    expect(unknown).toMatch(/^the budget ran out (with|before)/);
   });
 
   it.concurrent("passes a rival that polls for a lock", async () => {

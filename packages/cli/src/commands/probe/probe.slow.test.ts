@@ -26,6 +26,13 @@ describe("without a database", { timeout: 290_000 }, () => {
     expect(exitCode).toBe(1);
   });
 
+  it("keeps the report if the accepted file can't be written", async () => {
+    const args = ["--case", "1.2", "--write-accepted", "--accepted", "too-long".repeat(40)];
+    const { exitCode, stdout, stderr, report } = await probe("unwritable", files, ...args, join(shop, "buggy.mjs"));
+    expect(stdout + stderr).toMatch(/DUPLICATE.*Can't write too-long/s);
+    expect([exitCode, report.verdict]).toEqual([2, "failed"]);
+  });
+
   it("passes a service that retries with an idempotency key", async () => {
     const { exitCode, stdout } = await probe("fixed", files, join(shop, "fixed.mjs"));
     expect(stdout).toMatch(/Tried 10 of 10 cases.*isn't proof/s);

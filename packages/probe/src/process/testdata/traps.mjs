@@ -67,6 +67,7 @@ const routes = {
   // The sweeper ignores a clean run. After a fault, it undoes the work that the response acknowledged.
   swept: () => pool.query("select 1").catch(() => (isBroken = true)).then(() => add("paid")),
   job: () => pool.query("insert into jobs default values"),
+  missing: async () => 404,
   hang: () => pool.query("select 1").catch(() => new Promise(ignore)),
   stuck: async () => (isBroken ? 503 : pool.query("select 1").catch(() => ((isBroken = true), 503))),
   exit: () => pool.query("select 1").catch(() => process.exit(1)),
