@@ -42,7 +42,7 @@ describe.skipIf(whyNoChromium !== undefined)(`the service pages ${whyNoChromium 
       expect(await getField("note").isVisible()).toBe(false);
       await page.check('[name="result.rollback-was-done"][value="waived"]');
       await getField("note").fill("the new format comes in January");
-      await getField("until").fill("2099-01-31");
+      await getField("until").fill(`${new Date().getFullYear() + 1}-01-31`);
       await page.fill('[name="name"]', "Ada");
       await page.click("text=Sign the review");
       await page.waitForURL("**/reviews/**");

@@ -41,6 +41,16 @@ export const sourceTypes = [
   "webpage",
 ] as const;
 
+/** How much of a source was read. "secondhand" is through other people's quotations or summaries. */
+const readExtents = ["full", "part", "abstract", "secondhand"] as const;
+
+const readLabels: Readonly<Record<(typeof readExtents)[number], string>> = {
+  full: "read in full",
+  part: "partially read",
+  abstract: "abstract",
+  secondhand: "read secondhand",
+};
+
 const nameSchema = v.union(
   [
     v.strictObject({ literal: textSchema }),
@@ -59,7 +69,7 @@ const yearSchema = v.pipe(
   v.minValue(1800, "expected a year"),
 );
 
-/** CSL-JSON fields, plus the handbook's own: the date last checked, the topic, and the level. */
+/** CSL-JSON fields, plus the handbook's own, which start at `checked`. */
 const sourceSchema = v.strictObject({
   type: v.picklist(sourceTypes, `expected one of ${sourceTypes.join(", ")}`),
   /** In title page order. */
@@ -88,6 +98,14 @@ const sourceSchema = v.strictObject({
   URL: v.optional(webLinkSchema),
   /** The date someone last verified that the source supports its citations, if anyone has. */
   checked: v.optional(dateSchema),
+  /** The date the entry was added, which starts the clock for its first check. */
+  added: v.optional(dateSchema),
+  /** Absent if nobody recorded it, which doesn't mean that all of it was read. */
+  read: v.optional(v.picklist(readExtents, `expected one of ${readExtents.join(", ")}`)),
+  /** The part or copy that was read, such as "opening only". */
+  readNote: v.optional(textSchema),
+  /** Whether the cited facts can change, as prices and defaults do. Only `false` stops rechecks. */
+  canChange: v.optional(v.boolean("expected true or false")),
   /** Overrides the author names in citations. */
   short: v.optional(textSchema),
   topic: v.picklist(topics, `expected one of ${topics.join(", ")}`),
@@ -105,7 +123,7 @@ const entrySchema = v.pipe(
 
 export type SourceEntry = v.InferOutput<typeof entrySchema>;
 
-export interface Source {
+export interface Source extends Readonly<Pick<SourceEntry, "added" | "canChange">> {
   readonly key: string;
   /** The raw entry from the file. */
   readonly entry: SourceEntry;
@@ -120,11 +138,16 @@ export interface Source {
   readonly link: string;
   /** The date the source was last checked, if ever. */
   readonly checked?: string;
+  /** How much was read, in words for readers, if that was recorded. */
+  readonly reading?: string;
   readonly topic: Topic;
   readonly level: Level;
 }
 
 export type Sources = ReadonlyMap<string, Source>;
+
+/** Formats the text that follows a source's title, such as " (opening only)". It can be empty. */
+export const formatReading = ({ reading }: Source): string => (reading === undefined ? "" : ` (${reading})`);
 
 /** Caches the last parse. Every edition and draft reloads the book, and this is its largest file. */
 let cached: { readonly text: string; readonly sources: Sources } | undefined;
@@ -155,7 +178,7 @@ export function nameSources(entries: readonly (readonly [key: string, entry: Sou
 }
 
 function toSource(key: string, entry: SourceEntry, citedAs: string): Source {
-  const { title, DOI, URL, checked, topic, level } = entry;
+  const { title, DOI, URL, checked, added, read, readNote, canChange, topic, level } = entry;
   return {
     key,
     entry,
@@ -166,6 +189,9 @@ function toSource(key: string, entry: SourceEntry, citedAs: string): Source {
     year: getYear(entry),
     link: DOI === undefined ? (URL ?? "") : `https://doi.org/${DOI}`,
     checked,
+    added,
+    canChange,
+    reading: readNote ?? (read && readLabels[read]),
     topic,
     level,
   };

@@ -58,7 +58,7 @@ function collectOverrides<Entry>(
   list: "terms" | "sources",
   editionEntries: ReadonlyMap<string, Entry>,
   baseEntries: ReadonlyMap<string, Entry>,
-  pinOf: (entry: Entry) => PinnedText,
+  pinOf: (entry: Entry, pin?: string) => PinnedText,
   { plan, dir, base }: OverlayContext,
 ): readonly Override[] {
   const file = list === "terms" ? "glossary.yaml" : "sources.yaml";
@@ -84,7 +84,7 @@ function collectOverrides<Entry>(
       const hint = "Remove this entry. New items don't need one.";
       throw new ContentError(location, `The base has no ${target} "${key}".`, hint);
     }
-    const current = baseEntry === undefined ? undefined : pinOf(baseEntry);
+    const current = baseEntry === undefined ? undefined : pinOf(baseEntry, pin);
     return {
       edition: plan.title,
       target,

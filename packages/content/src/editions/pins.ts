@@ -33,7 +33,12 @@ export function pinTerm({ term, definition }: Omit<Term, "key">): PinnedText {
   return { hash: hashContent("term", text), text };
 }
 
-export function pinSource({ authors, title, container, year, link }: Source): PinnedText {
-  const text = `${authors.join(", ")} (${year}). ${title}. ${container}. ${link}`;
-  return { hash: hashContent("source", text), text };
+/** @param pin An existing pin. Through 0.5.0, titles ended with how much was read, and those pins still fit. */
+export function pinSource({ authors, title, reading, container, year, link }: Source, pin?: string): PinnedText {
+  const pinWithTitle = (fullTitle: string): PinnedText => {
+    const text = `${authors.join(", ")} (${year}). ${fullTitle}. ${container}. ${link}`;
+    return { hash: hashContent("source", text), text };
+  };
+  const formerTitles = reading === undefined ? [] : [`${title} (${reading})`, `${title}, ${reading}`];
+  return formerTitles.map(pinWithTitle).find(({ hash }) => hash === pin) ?? pinWithTitle(title);
 }

@@ -1,15 +1,15 @@
 import type { Claim, Evidence } from "@fieldbook/lab";
 import { slugify } from "../parse/block-ids.ts";
 import { limitsHeading } from "../parse/book-lint.ts";
+import type { Source } from "../assemble/sources.ts";
 import type { Chapter } from "../chapter.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { addDays, countDaysBetween } from "../date.ts";
 import type { Ring } from "../parse/front-matter.ts";
 import { numberProblem } from "../parse/quoted-number.ts";
+import { reviewStatus } from "./review-status.ts";
+import { sourceCheckDays } from "./source-schedule.ts";
 import type { Proofs } from "./verification-status.ts";
-
-/** A source check expires after this many days. */
-export const sourceCheckDays = 400;
 
 /** The facts that a chapter is checked against. */
 export interface CriteriaContext {
@@ -47,11 +47,14 @@ const locateClaim = (chapter: Chapter, claim: string): SourceLocation =>
   toLocation(chapter, chapter.blocks.find((block) => block.kind === "claim" && block.claim === claim)?.line ?? 1);
 const formatDays = (count: number): string => `${count} ${count === 1 ? "day" : "days"}`;
 
-function findReviewProblems({ review, path, ...chapter }: Chapter, { today }: CriteriaContext): readonly Problem[] {
+function findReviewProblems(chapter: Chapter, { today }: CriteriaContext): readonly Problem[] {
+  const { review, path } = chapter;
   if (review === undefined) {
+    const { due = "", overdueDays } = reviewStatus(chapter, today);
+    const overdue = overdueDays === 0 ? "" : ` The first review was due by ${due}.`;
     const hint =
       "A person must read the chapter and sign a review, either on the page or with review: in a ledger entry.";
-    return [{ place: { path, line: 1 }, problem: "No person has reviewed the chapter yet.", mend: hint }];
+    return [{ place: { path, line: 1 }, problem: `No person has reviewed the chapter yet.${overdue}`, mend: hint }];
   }
   const { day, by, place: location } = review;
   if (day > today) {
@@ -138,17 +141,17 @@ const findStaleSources = (
   chapter: Chapter,
   { today, placeOfSource: locateSource }: CriteriaContext,
 ): readonly Problem[] =>
-  chapter.sources.flatMap(({ key, checked }) => {
-    const problem = findSourceProblem(key, checked, today);
+  chapter.sources.flatMap((source) => {
+    const problem = findSourceProblem(source, today);
     if (problem === undefined) return [];
     const hint = "Open it, check that it supports the citation, and set `checked`.";
-    return [{ place: locateSource(key), problem, mend: hint }];
+    return [{ place: locateSource(source.key), problem, mend: hint }];
   });
 
-function findSourceProblem(key: string, checked: string | undefined, today: string): string | undefined {
+function findSourceProblem({ key, checked, canChange }: Source, today: string): string | undefined {
   if (checked === undefined) return `The source "${key}" hasn't been checked yet.`;
   if (checked > today) return `The source "${key}" is marked as checked on ${checked}, but today is ${today}.`;
-  if (addDays(checked, sourceCheckDays) >= today) return undefined;
+  if (canChange === false || addDays(checked, sourceCheckDays) >= today) return undefined;
   return `The source "${key}" was last checked on ${checked}, ${formatDays(countDaysBetween(checked, today))} ago.`;
 }
 
@@ -192,7 +195,7 @@ export const criteria = {
   "has-source": { says: "It cites at least one source.", find: findTooFewSources(1) },
   "two-sources": { says: "It cites at least two sources.", find: findTooFewSources(2) },
   "sources-checked": {
-    says: `Each source was checked within the last ${sourceCheckDays} days.`,
+    says: `Each source was checked, and within the last ${sourceCheckDays} days if it can change.`,
     find: findStaleSources,
   },
   "managers-box": { says: "It has a box for managers.", find: findMissingBox("manager") },

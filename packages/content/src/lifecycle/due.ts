@@ -1,17 +1,19 @@
 import type { Chapter } from "../chapter.ts";
 import { chapterUrl } from "../chapter.ts";
-import { addDays } from "../date.ts";
 import { getReviewDueDate } from "../parse/front-matter.ts";
+import { formatReading } from "../assemble/sources.ts";
 import type { Source } from "../assemble/sources.ts";
-import { sourceCheckDays } from "./criteria.ts";
+import { scheduleCheck } from "./source-schedule.ts";
 
 /** A review or source check with a due date. */
 export interface DueItem {
   readonly kind: "review" | "source";
   /** The due date (inclusive), as YYYY-MM-DD. */
   readonly due: string;
-  /** The date of the last review or check. */
+  /** The date of the last review or check. With `isFirst`, the date its clock started. */
   readonly since: string;
+  /** Set if it has never been reviewed or checked. */
+  readonly isFirst?: true;
   /** The chapter or source title. */
   readonly title: string;
   /** The chapter ID or source key. */
@@ -35,25 +37,39 @@ interface ChapterList {
 export function dueItems({ parts, pages = [] }: ChapterList): readonly DueItem[] {
   const chapters = [...parts.flatMap((part) => part.chapters), ...pages];
   const reviews = chapters.flatMap((chapter): readonly DueItem[] => {
-    const { id, title, owner, review } = chapter;
+    const { id, title, owner, review, published } = chapter;
     const due = getReviewDueDate(chapter);
-    if (review === undefined || due === undefined) return [];
-    return [{ kind: "review", due, since: review.day, title, id, url: chapterUrl(id), owners: [owner ?? review.by] }];
+    const since = review?.day ?? published;
+    if (since === undefined || due === undefined) return [];
+    const owners = [owner ?? review?.by].filter((name) => name !== undefined);
+    return [
+      {
+        kind: "review",
+        due,
+        since,
+        ...(review === undefined && { isFirst: true }),
+        title,
+        id,
+        url: chapterUrl(id),
+        owners,
+      },
+    ];
   });
   const cited = new Map<string, Source>(
     chapters.flatMap((chapter) => chapter.sources.map((source) => [source.key, source])),
   );
-  const checks = [...cited.values()].flatMap(({ key, title, citedAs, checked }): readonly DueItem[] => {
-    if (checked === undefined) return [];
-    const owners = chapters
-      .filter(({ sources }) => sources.some((source) => source.key === key))
-      .flatMap(({ owner }) => owner ?? []);
+  const checks = [...cited.values()].flatMap((source): readonly DueItem[] => {
+    const { key, title, citedAs, checked } = source;
+    const citing = chapters.filter(({ sources }) => sources.some((other) => other.key === key));
+    const dates = scheduleCheck(source, citing.flatMap(({ published }) => published ?? []).toSorted()[0]);
+    if (dates === undefined) return [];
+    const owners = citing.flatMap(({ owner }) => owner ?? []);
     return [
       {
         kind: "source",
-        due: addDays(checked, sourceCheckDays),
-        since: checked,
-        title: `${citedAs}: ${title}`,
+        ...dates,
+        ...(checked === undefined && { isFirst: true }),
+        title: `${citedAs}: ${title}${formatReading(source)}`,
         id: key,
         url: `/sources/#source-${key}`,
         owners: [...new Set(owners)],
@@ -66,5 +82,7 @@ export function dueItems({ parts, pages = [] }: ChapterList): readonly DueItem[]
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** Returns a sentence such as "Last reviewed on 2026-12-03." */
-export const describeLastCheck = ({ kind, since }: DueItem): string =>
-  `Last ${kind === "review" ? "reviewed" : "checked"} on ${since}.`;
+export function describeLastCheck({ kind, since, isFirst }: DueItem): string {
+  if (isFirst) return kind === "review" ? `Published on ${since}, and not reviewed yet.` : "Not checked yet.";
+  return `Last ${kind === "review" ? "reviewed" : "checked"} on ${since}.`;
+}

@@ -6,12 +6,14 @@ import { getReviewDueDate } from "../parse/front-matter.ts";
 export interface ReviewFacts {
   /** Absent until the chapter has an owner. */
   readonly owner?: string;
-  /** The date of the last review. This and the next three fields are absent until the first review. */
+  /** The date of first publication, if known. */
+  readonly published?: string;
+  /** The date of the last review. This and the next two fields are absent until the first review. */
   readonly reviewed?: string;
   readonly reviewer?: string;
   /** The scope of the review, in the reviewer's words. */
   readonly reviewCovers?: string;
-  /** The last date on which the review is current. */
+  /** The last date on which the review is current, or the first review's due date. */
   readonly due?: string;
   readonly everyDays: number;
   /** Whether a model wrote the text. True for handbook chapters with no owner. */
@@ -22,7 +24,7 @@ export interface ReviewFacts {
 }
 
 export interface ReviewStatus extends ReviewFacts {
-  /** 0 if the review is current or there hasn't been one. */
+  /** 0 unless the due date has passed. */
   readonly overdueDays: number;
 }
 
@@ -33,6 +35,7 @@ export function collectReviewFacts(chapter: Chapter): ReviewFacts {
   const due = getReviewDueDate(chapter);
   return {
     owner,
+    published: chapter.published,
     reviewed: review?.day,
     reviewer: review?.by,
     reviewCovers: review?.checked,

@@ -16,6 +16,8 @@ export interface Lineage {
   readonly origin: string | undefined;
   /** The ID that it got along with its latest name. */
   id: string;
+  /** When it was first committed. */
+  readonly created?: string | undefined;
   /** When its text last changed. */
   changed?: string | undefined;
   /** A similar file that its latest commit deleted, and that may be another page. */
@@ -89,7 +91,7 @@ export class PageHistory {
     for (const { from, to, oldBlob, newBlob } of changes) {
       if (to === undefined) continue;
       const known = this.files.get(to) ?? renamed.get(to) ?? this.#deleted.get(to);
-      const lineage = known ?? { origin: hash && `${hash}:${to}`, id: "" };
+      const lineage = known ?? { origin: hash && `${hash}:${to}`, id: "", created: time };
       // Renaming a page onto a former name is deliberate, as in a swap or a revert.
       const isTaken = (id: string): boolean => this.#ids.has(id) || (!renamed.has(to) && this.isReserved(id));
       if (!this.files.has(to)) lineage.id = toPageId(to, isTaken);

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 import { formatWarning } from "../content-error.ts";
 import { assemble, paths, useEdition, write, writeEdition } from "../editions/edition.fixture.ts";
+import { dueItems } from "../lifecycle/due.ts";
 import { findPageId } from "./page-identity.ts";
 import { assignPageIds, toPageId } from "./page-ids.ts";
 
@@ -213,4 +214,16 @@ it("keeps the URLs of the site that a build replaces, even one from an older rel
   const older = new Map(["pages/c", toPageId(files[0]!, () => true)].map((id) => [id, undefined]));
   for (const published of [new Map([["pages/c", files[1]]]), older])
     expect(assignPageIds(files, [], published).get(files[1]!)).toBe("pages/c");
+});
+
+it("starts an owned page's review clock at its first commit, through edits and renames", () => {
+  const owned = `---\nowner: Ops\n---\n${runbook("Kafka")}`;
+  start({ "pages/a.md": owned, "pages/operate/ours.md": "# Ours\n" }, "pages: [{ add: operate/ours, why: Ours. }]");
+  move("a.md", "b.md", `${owned}\nMore.\n`);
+  commit("09");
+  const items = dueItems(read().book).filter(({ isFirst }) => isFirst);
+  expect(items.filter(({ id }) => id.startsWith("pages/") || id === "operate/ours")).toMatchObject([
+    { id: "operate/ours", since: "2026-03-01" },
+    { id: "pages/b", since: "2026-03-01", due: "2026-08-28", owners: ["Ops"] },
+  ]);
 });

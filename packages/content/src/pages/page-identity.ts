@@ -17,6 +17,8 @@ export interface PageRecord extends Pick<PageFacts, "status" | "date"> {
   readonly hash: string;
   /** The commit and path that created it. */
   readonly origin: string | undefined;
+  /** The time of its first commit, in ISO 8601. */
+  readonly created?: string | undefined;
   /** The time of the last commit that changed its text, in ISO 8601. */
   readonly changed: string | undefined;
   /** Its former IDs, except those that another page has now. */
@@ -90,12 +92,22 @@ export class PageIdentities {
     const formerIds = Map.groupBy(this.#moves.keys(), (id) => this.#moves.get(id));
     return new Map(
       [...this.#pages].map(([id, page]) => {
-        const { origin, changed } = this.#findLineage(page) ?? {};
+        const { origin, created, changed } = this.#findLineage(page) ?? {};
         const { status, date } = page.facts;
         const { dir, source, hash } = page;
         return [
           id,
-          { dir: dir.path, file: source.file, hash, origin, changed, status, date, formerIds: formerIds.get(id) ?? [] },
+          {
+            dir: dir.path,
+            file: source.file,
+            hash,
+            origin,
+            created,
+            changed,
+            status,
+            date,
+            formerIds: formerIds.get(id) ?? [],
+          },
         ];
       }),
     );

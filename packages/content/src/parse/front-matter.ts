@@ -83,13 +83,17 @@ export interface FrontMatter {
   readonly reviewEveryDays: number;
   /** "assess" until the ledger says otherwise. */
   readonly ring: Ring;
+  /** The date of first publication, if known. It isn't written in the page, because editions pin that text. */
+  readonly published?: string;
   /** The latest review, if any. */
   readonly review?: Review;
 }
 
-/** Returns the next review's due date, or `undefined` before the first review. */
-export const getReviewDueDate = ({ review, reviewEveryDays }: FrontMatter): string | undefined =>
-  review === undefined ? undefined : addDays(review.day, reviewEveryDays);
+/** Returns the next review's due date, counting from the last review or else from publication. */
+export function getReviewDueDate({ review, published, reviewEveryDays }: FrontMatter): string | undefined {
+  const since = review?.day ?? published;
+  return since === undefined ? undefined : addDays(since, reviewEveryDays);
+}
 
 /** A chapter's front matter and body, with line numbers preserved. */
 export interface SplitChapter {

@@ -9,6 +9,7 @@ import { describeReview } from "../lifecycle/review-status.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
 import type { TextOptions } from "./markdown-handlers.ts";
 import { describeOverride } from "./render-override.ts";
+import { formatReading } from "../assemble/sources.ts";
 import type { Source } from "../assemble/sources.ts";
 
 const writer = unified().use(remarkGfm).use(remarkStringify, { bullet: "-" }).freeze();
@@ -154,16 +155,16 @@ export function renderChapterMarkdown(
   const list: RootContent = {
     type: "list",
     spread: false,
-    children: chapter.sources.map(({ authors, title, link, container, year }) => ({
+    children: chapter.sources.map((source) => ({
       type: "listItem",
       spread: false,
       children: [
         {
           type: "paragraph",
           children: [
-            textNode(`${authors.join(", ")}: `),
-            { type: "link", url: link, children: [textNode(title)] },
-            textNode(`. ${container}, ${year}`),
+            textNode(`${source.authors.join(", ")}: `),
+            { type: "link", url: source.link, children: [textNode(source.title)] },
+            textNode(`${formatReading(source)}. ${source.container}, ${source.year}`),
           ],
         },
       ],

@@ -1,4 +1,5 @@
 import type { Element, ElementContent, Parent } from "hast";
+import { formatReading } from "../assemble/sources.ts";
 import type { Source } from "../assemble/sources.ts";
 import { element, text } from "./elements.ts";
 
@@ -51,7 +52,7 @@ export class CitationNumbers {
     // The children are "(", the name, the locator if there is one, and ")".
     const locator = children.slice(2, -1);
     if (!isNew && locator.length === 0) return [link];
-    const name = outsideText(`${number} ${source.citedAs}${isNew ? `, ${source.title}` : ""}`);
+    const name = outsideText(`${number} ${source.citedAs}${isNew ? `, ${source.title}${formatReading(source)}` : ""}`);
     return [link, element("small", { className: ["margin-note"] }, [name, ...locator])];
   }
 }

@@ -3,6 +3,7 @@ import rehypeStringify from "rehype-stringify";
 import { unified } from "unified";
 import { sourcesHeading } from "../parse/book-lint.ts";
 import { element, text } from "./elements.ts";
+import { formatReading } from "../assemble/sources.ts";
 import type { Source } from "../assemble/sources.ts";
 
 /** `A, B, and C` */
@@ -11,17 +12,21 @@ const joinNames = (names: readonly string[]): string =>
     ? names.join(", ").replace(/\.$/, "")
     : new Intl.ListFormat("en").format(names);
 
-const renderCheckedDate = ({ checked }: Source): ElementContent[] =>
+const renderCheckedDate = ({ checked, canChange }: Source): ElementContent[] =>
   checked === undefined
     ? [text("Not checked yet.")]
-    : [text("Checked on "), element("time", { dateTime: checked }, [text(checked)]), text(".")];
+    : [
+        text("Checked on "),
+        element("time", { dateTime: checked }, [text(checked)]),
+        text(canChange === true ? "; it may have changed since." : "."),
+      ];
 
 /** Renders a source as a list item: authors, title, publication, date, link, and the date last checked. */
 function renderSource(source: Source, after: ElementContent[] = []): Element {
   return element("li", { id: `source-${source.key}` }, [
     text(`${joinNames(source.authors)}. `),
     element("a", { href: source.link }, [element("cite", {}, [text(source.title)])]),
-    text(`. ${source.container}, ${source.year}. `),
+    text(`${formatReading(source)}. ${source.container}, ${source.year}. `),
     element("span", { className: ["source-checked"] }, renderCheckedDate(source)),
     ...after,
   ]);

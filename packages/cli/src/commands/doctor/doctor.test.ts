@@ -168,3 +168,47 @@ it("queries the server when given a URL", async () => {
     server.close();
   }
 });
+
+describe("fieldbook doctor --due", () => {
+  async function listDue(today: string, ...args: string[]) {
+    const { out } = await runDoctor("--due", "--json", "--today", today, ...args);
+    return (JSON.parse(out) as { due: { kind: string; id: string; title: string }[] }).due;
+  }
+
+  it("eventually lists every chapter, price, and unchecked source, but no checked paper", async () => {
+    const due = await listDue("2999-01-01");
+    const ids = due.map(({ id }) => id);
+    for (const { id, published, sources } of assembleBook(bookDir, claims).parts.flatMap((part) => part.chapters)) {
+      expect(published, `Add ${id} to book/published.yaml`).toBeDefined();
+      expect(ids).toEqual(
+        expect.arrayContaining([id, ...sources.flatMap(({ key, checked }) => (checked === undefined ? key : []))]),
+      );
+    }
+    const titles = due.map(({ title }) => title).join("\n");
+    expect(titles).toContain("Recorded AWS prices");
+    expect(titles).not.toContain("Time, Clocks, and the Ordering of Events");
+  });
+
+  it("stays short and exits with 0 when everything is overdue", async () => {
+    const { code, out } = await runDoctor("--due", "--edition", reviewed, "--today", "2999-01-01");
+    expect(code).toBe(0);
+    expect(out.split("\n").length).toBeLessThan(165);
+    expect(out).toMatch(/Reviews: \d+ overdue, and 0 due[^]*And \d+ more[^]*Answer: .*\? \/.*#/);
+  });
+
+  it("gives 30 days' notice from the last review, for the named chapters only", async () => {
+    const listReviews = async (today: string) =>
+      (await listDue(today, "operate/queues", "--edition", reviewed)).filter(({ kind }) => kind === "review");
+    expect(await listReviews("2027-05-20")).toEqual([]);
+    expect(await listReviews("2027-05-21")).toMatchObject([{ id: "operate/queues", due: "2027-06-20" }]);
+  });
+
+  it("isn't needed to see an overdue first review, which doesn't fail", async () => {
+    const { code, out } = await runDoctor("operate/queues", "--today", "2999-01-01");
+    expect([code, out]).toEqual([0, expect.stringContaining("The first review was due by 2027-05-22.")]);
+  });
+
+  it("rejects a check that it would skip", async () => {
+    expect((await runDoctor("--due", "--ring", "trial")).code).toBe(2);
+  });
+});

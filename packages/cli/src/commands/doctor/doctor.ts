@@ -23,6 +23,7 @@ import type { ExitStatus } from "../../command-line.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { readDisputes } from "./doctor-disputes.ts";
+import { formatDueReport, isDueSoon, listDueTasks } from "./doctor-due.ts";
 import { findUnusedClaims } from "./doctor-claims.ts";
 import type { ChapterProblem } from "./doctor-finding.ts";
 import { checkPlaceholders } from "./doctor-placeholders.ts";
@@ -33,10 +34,9 @@ interface DoctorOptions {
   readonly edition?: string;
   readonly ring?: string;
   readonly today?: string;
+  readonly due?: true;
   readonly json?: true;
 }
-
-const dueWarningDays = 30;
 
 /** `fieldbook doctor`: checks each chapter against its ring's requirements. */
 export function addDoctor(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
@@ -46,17 +46,27 @@ export function addDoctor(program: Command, terminal: Terminal, exitStatus: Exit
     .option("--edition <dir>", "check an edition instead of the handbook (default: FIELDBOOK_EDITION)")
     .option("--ring <ring>", "check the chapters against this ring's requirements instead of their own")
     .option("--disputes <source>", "the server's URL, or a file with its response to /api/v1/disputes")
+    .option("--due", "only list the reviews and source checks that are due within 30 days")
     .option("--today <date>", "override today's date (YYYY-MM-DD)")
     .option("--json", "print the findings as JSON")
     .action(async (names: readonly string[], options: DoctorOptions) => {
       const today = parseDate(options.today);
       const targetRing = parseRing(options.ring);
+      if (options.due === true && (options.ring ?? options.disputes) !== undefined)
+        throw new UserError("--due doesn't check rings or disputes. Run it without --ring and --disputes.");
       const disputed = options.disputes === undefined ? new Set<string>() : await readDisputes(options.disputes);
       const claims = await loadClaims();
       const edition = options.edition ?? process.env["FIELDBOOK_EDITION"];
       const { book, ...evidence } = readBookOrEdition(edition === "" ? undefined : edition, claims);
       const context: CriteriaContext = { today, disputed, ...evidence };
       const chapters = chooseChapters(book, names);
+      if (options.due === true) {
+        const due = listDueTasks(book, claims, today, names.length === 0 ? undefined : chapters);
+        terminal.out(
+          options.json === true ? `${JSON.stringify({ today, due }, null, 2)}\n` : formatDueReport(due, today),
+        );
+        return;
+      }
       const placeholders = checkPlaceholders(
         chapters,
         ({ ring }) => targetRing !== undefined || ring === "ready for production",
@@ -108,16 +118,19 @@ const findUnmetCriteria = (
 ): readonly ChapterProblem[] =>
   chapters.flatMap((chapter) => shortfallsOf(chapter, context, ring).map((unmet) => toProblem(chapter, unmet, true)));
 
-/** Anything that expires is reported in every ring, even if the ring doesn't require it. A pending first review isn't. */
-const listExpiringCriteria = ({
-  review,
-}: Chapter): readonly ("claims-proved" | "review-in-date" | "sources-checked")[] =>
-  review === undefined ? ["claims-proved", "sources-checked"] : ["claims-proved", "review-in-date", "sources-checked"];
+/** Anything that expires is reported in every ring, even if the ring doesn't require it. So is a late first review. */
+const listExpiringCriteria = (
+  chapter: Chapter,
+  today: string,
+): readonly ("claims-proved" | "review-in-date" | "sources-checked")[] =>
+  chapter.review === undefined && reviewStatus(chapter, today).overdueDays === 0
+    ? ["claims-proved", "sources-checked"]
+    : ["claims-proved", "review-in-date", "sources-checked"];
 
 /** Lists every unmet requirement, in book order. */
 const checkChapters = (chapters: readonly Chapter[], context: CriteriaContext): readonly ChapterProblem[] =>
   chapters.flatMap((chapter) => {
-    const expired = listExpiringCriteria(chapter)
+    const expired = listExpiringCriteria(chapter, context.today)
       .filter((criterion) => !entryCriteria[chapter.ring].includes(criterion))
       .flatMap((criterion) => criteria[criterion].find(chapter, context).map((unmet) => ({ ...unmet, criterion })));
     return [...shortfallsOf(chapter, context), ...expired].map((unmet) =>
@@ -285,10 +298,7 @@ function formatReport(
   }
   const dueSoon = chapters
     .map((chapter) => ({ chapter, status: reviewStatus(chapter, today) }))
-    .filter(
-      ({ status: { due, overdueDays } }) =>
-        due !== undefined && overdueDays === 0 && countDaysUntil(today, due) <= dueWarningDays,
-    )
+    .filter(({ status: { due, overdueDays } }) => due !== undefined && overdueDays === 0 && isDueSoon(due, today))
     .map(({ chapter, status }) => `– ${chapter.path}: the next review is due by ${status.due ?? ""}.\n`);
   const ready = chapters.filter(({ ring }) => ring === "ready for production").length;
   const unreviewed = chapters.filter(({ review }) => review === undefined).length;
@@ -300,5 +310,3 @@ function formatReport(
   const reviews = unreviewed === 0 ? "" : `Not reviewed by a person yet: ${unreviewed}.\n`;
   return [...lines, ...dueSoon, summary, reviews, disputes].join("");
 }
-
-const countDaysUntil = (today: string, day: string): number => (Date.parse(day) - Date.parse(today)) / 86_400_000;

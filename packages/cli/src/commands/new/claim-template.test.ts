@@ -88,7 +88,7 @@ describe("a chapter with its own experiment", { timeout: 120_000 }, () => {
         existingClaims: claims,
         read,
       };
-      const { files, claim } = draftChapterFiles("physics/mine", options);
+      const { files, claim } = draftChapterFiles("physics/mine", { ...options, today: "2026-12-30" });
       await writeValidated(files, claim, "2026-11-23", book);
       const index = (await import(pathToFileURL(join(book, "index.ts")).href)) as { readonly claims: typeof claims };
       expect(() => assembleBook(book, index.claims)).not.toThrow();
@@ -105,6 +105,7 @@ describe("a chapter with its own experiment", { timeout: 120_000 }, () => {
     const custom = await readCustomSystem(file);
     expect(() => checkClaim(findTemplate(file, claims, custom))).not.toThrow();
     const { files } = draftChapterFiles("physics/mine", {
+      today: "2026-12-30",
       title: "Mine",
       like: file,
       customSystem: custom,

@@ -19,6 +19,8 @@ export interface ChapterOptions {
   /** The loaded system, if `like` is a file path. */
   readonly customSystem?: CustomSystem;
   readonly existingClaims: readonly Claim[];
+  /** YYYY-MM-DD. */
+  readonly today: string;
   readonly read: ReadBookFile;
 }
 
@@ -45,9 +47,16 @@ export function draftChapterFiles(
     [getNewClaimsPath(id), generateClaimFile(getNewClaimsPath(id), claim, template, experiment)],
     ["parts.yaml", withChapter(options.read("parts.yaml"), part, name)],
     ["course.yaml", withStep(options.read("course.yaml"), part, id)],
+    ["published.yaml", withDate(options.read("published.yaml"), id, options.today)],
     ["index.ts", withImport(options.read("index.ts"), id)],
   ]);
   return { files, claim };
+}
+
+function withDate(text: string, id: string, today: string): string {
+  const document = parseDocument(text);
+  document.set(id, today);
+  return document.toString();
 }
 
 function withChapter(text: string, part: string, name: string): string {

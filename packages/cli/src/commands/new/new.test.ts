@@ -25,7 +25,7 @@ const read = (file: string): string => {
 };
 
 describe("a new chapter", () => {
-  const options = { title: "Caches: a <promise>", existingClaims: claims, read };
+  const options = { title: "Caches: a <promise>", existingClaims: claims, read, today: "2026-12-30" };
   const { files, claim } = draftChapterFiles("operate/caching", { ...options, like: "twenty-hard-dependencies" });
 
   it("passes the whole book's checks", () => {
@@ -35,6 +35,7 @@ describe("a new chapter", () => {
     const { parts } = assembleBook(book, [...claims, { id: claim, sources: ["treynor-2017"] }]);
     const chapter = parts.flatMap((part) => part.chapters).find(({ id }) => id === "operate/caching");
     expect(chapter).toMatchObject({ title: "Caches: a <promise>", ring: "assess", claims: ["caching-first-claim"] });
+    expect(chapter?.published).toBe("2026-12-30");
     expect(chapter?.numbers).toMatchObject([{ text: "20", of: "dependencies" }]);
     expect(parts.find(({ id }) => id === "operate")?.chapters.at(-1)?.id).toBe("operate/caching");
   });
@@ -106,7 +107,7 @@ describe("the generated files", { timeout: 120_000 }, () => {
       ];
       let lastClaim = "";
       for (const { id, ...custom } of chapters) {
-        const { files, claim } = draftChapterFiles(id, { ...options, ...custom });
+        const { files, claim } = draftChapterFiles(id, { ...options, ...custom, today: "2026-12-30" });
         for (const [file, text] of files) drafted.set(file, text);
         lastClaim = claim;
       }
@@ -130,7 +131,13 @@ describe("the generated files", { timeout: 120_000 }, () => {
     ["Caches", " "],
   ])("aren't written for the title %j and the owner %j", (title, owner) =>
     withBookCopy(async (book) => {
-      const { files, claim } = draftChapterFiles("operate/caching", { ...base, read, title, owner });
+      const { files, claim } = draftChapterFiles("operate/caching", {
+        ...base,
+        read,
+        today: "2026-12-30",
+        title,
+        owner,
+      });
       await expect(writeValidated(files, claim, "2026-11-23", book)).rejects.toThrow(
         /^Nothing was written, because the book would no longer pass its checks\. book\/.*: "(title|owner)" is invalid/,
       );
@@ -186,7 +193,13 @@ describe("a new claim", () => {
     const like = "semi-synchronous-loses-the-last-minute";
     const code = draftClaimFiles("our-fleet", { ...options, like }).get("operate/claims/fleet.claims.ts");
     expect(code).toContain('import { lastMinute } from "../../physics/scenarios/replication.scenario.ts";\n');
-    const chapter = draftChapterFiles("physics/standby", { title: "Standby", like, existingClaims: claims, read });
+    const chapter = draftChapterFiles("physics/standby", {
+      title: "Standby",
+      like,
+      existingClaims: claims,
+      read,
+      today: "2026-12-30",
+    });
     const claimsFile = chapter.files.get("physics/claims/standby.claims.ts");
     expect(claimsFile).toContain('import { lastMinute } from "../scenarios/replication.scenario.ts";\n');
     expect(claimsFile).toContain("  experiment: lastMinute,\n");

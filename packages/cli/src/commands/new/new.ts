@@ -41,7 +41,13 @@ export function addNew(program: Command, terminal: Terminal): void {
     .action(async (id: string, options: NewChapterOptions) => {
       const existingClaims = await loadClaims();
       const custom = await readCustomSystem(options.like);
-      const draft = draftChapterFiles(id, { ...options, customSystem: custom, existingClaims, read });
+      const draft = draftChapterFiles(id, {
+        ...options,
+        customSystem: custom,
+        existingClaims,
+        read,
+        today: getToday(),
+      });
       await writeValidated(draft.files, draft.claim, getToday());
       terminal.out(
         `Wrote ${[...draft.files.keys()].map((file) => `book/${file}`).join(", ")}.\n` +
@@ -96,7 +102,10 @@ function addNewSource(newCommand: Command, terminal: Terminal): void {
         sources: read("sources.yaml"),
       });
       await writeValidated(new Map([["sources.yaml", text]]), undefined, getToday());
-      terminal.out(`Added to book/sources.yaml. Cite it: :cite[§3]{key="${key}"}\n`);
+      terminal.out(
+        `Added to book/sources.yaml. Cite it: :cite[§3]{key="${key}"}\n` +
+          "In its entry, set read: to full, part, abstract, or secondhand. For a fixed work, such as a paper, add canChange: false.\n",
+      );
     });
 }
 

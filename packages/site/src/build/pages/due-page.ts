@@ -6,9 +6,14 @@ import type { Page } from "./page.ts";
 import { getRingName } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 
-const renderRow = ({ due, since, title, url, owners }: DueItem): string =>
-  `<tr><td><time datetime="${due}" data-review-due>${due}</time></td><td><a href="${url}">${escapeHtml(title)}</a></td>` +
-  `<td>${escapeHtml(owners.join(", "))}</td><td><time datetime="${since}">${since}</time></td></tr>`;
+function renderLastCheck({ kind, since, isFirst }: DueItem): string {
+  if (!isFirst) return `<time datetime="${since}">${since}</time>`;
+  return kind === "review" ? `Never (published <time datetime="${since}" data-published>${since}</time>)` : "Never";
+}
+
+const renderRow = (item: DueItem): string =>
+  `<tr><td><time datetime="${item.due}" data-review-due>${item.due}</time></td><td><a href="${item.url}">${escapeHtml(item.title)}</a></td>` +
+  `<td>${escapeHtml(item.owners.join(", "))}</td><td>${renderLastCheck(item)}</td></tr>`;
 
 const renderTable = (caption: string, column: string, dateColumn: string, items: readonly DueItem[]): string => `
 <div class="table-frame" tabindex="0" role="region" aria-label="${caption}"><table>
@@ -16,16 +21,16 @@ const renderTable = (caption: string, column: string, dateColumn: string, items:
 <tbody>${items.map(renderRow).join("\n")}</tbody>
 </table></div>`;
 
-/** Lists chapters awaiting their first review. */
+/** Lists chapters awaiting their first review that have no due date. */
 function renderUnreviewedList(book: SiteBook): string {
   const chapters = listChaptersInOrder(book);
-  const unreviewed = chapters.filter(({ review }) => review === undefined);
+  const unreviewed = chapters.filter(({ review, published }) => review === undefined && published === undefined);
   if (unreviewed.length === 0) return "";
   const items = unreviewed.map(
     (chapter) =>
       `<li value="${chapters.indexOf(chapter) + 1}"><a href="${chapterUrl(chapter.id)}">${escapeHtml(chapter.title)}</a></li>`,
   );
-  return `<p>No human has reviewed these chapters yet. To review one, read it, open “Discussion” at the end, and select “Review this chapter”.</p>
+  return `<p>No human has reviewed these chapters yet, and their publication dates aren't known.</p>
 <ol>${items.join("\n")}</ol>`;
 }
 
@@ -45,14 +50,17 @@ export function buildDuePage(book: SiteBook): Page {
   const items = dueItems(book);
   const filterByKind = (kind: DueItem["kind"]): readonly DueItem[] => items.filter((item) => item.kind === kind);
   const html = `
-<p>Advice becomes outdated, and so do sources. Each chapter gets a human review at the interval shown in its header, and each
-source is rechecked every ${sourceCheckDays} days. Subscribe to this as a <a href="/due.ics">calendar</a> or a
+<p>Advice becomes outdated, and so do sources. Each chapter is due for a human review at the interval shown in its header,
+starting when it's published. Subscribe to this as a <a href="/due.ics">calendar</a> or a
 <a href="/due.atom">feed</a>, or read it as <a href="/due.json">data</a>. An overdue review doesn't change a chapter's ring: a person decides
 that, and the <a href="/changes/">ledger</a> records who changed it and why.</p>
 <h2 id="reviews">Reviews</h2>
+<p>To review a chapter, read it, open “Discussion” at the end, and select “Review this chapter”.</p>
 ${filterByKind("review").length === 0 ? "" : renderTable("Reviews", "Chapter", "Last reviewed", filterByKind("review"))}
 ${renderUnreviewedList(book)}
 <h2 id="sources-to-look-up">Sources to check</h2>
+<p>Every source needs one check. A source that can change, such as a price list or a vendor's manual, comes due again within
+${sourceCheckDays} days, but a paper or postmortem doesn't. Many were checked in the same week, so their due dates are spread out.</p>
 ${renderTable("Sources to check", "Source", "Last checked", filterByKind("source"))}
 <h2 id="rings">What each ring requires</h2>
 <p>Checked automatically with <code>fieldbook doctor</code>.</p>

@@ -53,15 +53,17 @@ it("the radar shows each practice in both the chart and the table", () => {
   }
 });
 
-it("the due page lists every chapter and cited source with its date", () => {
+it("the due page lists every chapter and each cited source that needs a check", () => {
   const links = extractLinks(buildDuePage(book).html);
   for (const { id } of chapters) expect(links).toContain(`/${id}/`);
   const cited = new Set(
     chapters.flatMap(({ sources }) =>
-      sources.flatMap(({ key, checked }) => (checked === undefined ? [] : [`/sources/#source-${key}`])),
+      sources.flatMap(({ key, checked, canChange }) =>
+        checked !== undefined && canChange === false ? [] : [`/sources/#source-${key}`],
+      ),
     ),
   );
-  for (const link of cited) expect(links).toContain(link);
+  expect(new Set([...links].filter((link) => link.startsWith("/sources/#")))).toEqual(cited);
 });
 
 it("the changes page has the author and reason for every ledger entry", () => {

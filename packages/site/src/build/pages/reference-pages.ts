@@ -91,7 +91,9 @@ export function buildSourcesPage(book: SiteBook): Page {
     title: "Sources",
     description: "Sources and further reading, by topic and level.",
     html: `<p>Sources and further reading, by topic and level: introduction, practice, and
-research. The date shows when someone last checked the source; some haven't been checked yet. Also available as <a href="/sources.json">CSL-JSON</a>,
+research. The date shows when someone last checked the source; some haven't been checked yet. A note after the title says how much of it
+was read. If there's no note, that wasn't recorded. Sources that can change, such as prices and vendors' defaults,
+<a href="/due/#sources-to-look-up">come due for another check</a>. Also available as <a href="/sources.json">CSL-JSON</a>,
 for your reference manager.</p>\n${sections.join("\n")}`,
     headings: usedTopics.map((topic) => ({ depth: 2, slug: topic, text: capitalize(topic) })),
     hasToc: true,
@@ -100,14 +102,16 @@ for your reference manager.</p>\n${sections.join("\n")}`,
 
 /** Exports all sources as CSL-JSON. */
 export function formatSourcesAsCsl({ sources }: Pick<SiteBook, "sources">): string {
-  const items = [...sources.values()].map(({ key, entry, link }) => {
-    const { checked, short: _, topic, level, ...fields } = entry;
+  const items = [...sources.values()].map(({ key, entry, link, reading }) => {
+    const { checked, short: _, added: _added, read, readNote: _readNote, canChange, topic, level, ...fields } = entry;
     return {
       id: key,
       ...fields,
       URL: link,
       accessed: checked && { "date-parts": [checked.split("-").map(Number)] },
       keyword: `${topic}, ${level}`,
+      note: reading,
+      custom: { read, canChange },
     };
   });
   return `${JSON.stringify(items, null, 2)}\n`;

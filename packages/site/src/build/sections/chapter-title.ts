@@ -21,14 +21,15 @@ export const summarizeReview = ({ reviewed, due = "" }: ReviewFacts): string =>
     : `${uiText.reviewed} ${renderDate(reviewed)}, ${uiText.dueBy} ${renderDate(due, " data-review-due")}`;
 
 function describeReview(review: ReviewFacts, { id, path }: Chapter): string {
-  const { reviewed, reviewer = "", reviewCovers, owner, sources } = review;
+  const { reviewed, reviewer = "", reviewCovers, owner, sources, due } = review;
+  const firstDue = due === undefined ? "" : ` ${uiText.firstReviewDue} ${renderDate(due, " data-review-due")}.`;
   const unreviewed = review.isDraftedByModel ? uiText.notReviewed : uiText.notHumanReviewed;
   const facts = [
     owner === undefined ? uiText.noOwner : uiText.ownedBy(owner),
     uiText.reviewEvery(review.everyDays),
     ...(sources > 0 ? [uiText.sourceCount(sources)] : []),
   ];
-  return `<div data-reviewer>${reviewed === undefined ? unreviewed : `${renderDate(reviewed)} ${escapeHtml(uiText.reviewedBy(reviewer))}.`}
+  return `<div data-reviewer>${reviewed === undefined ? unreviewed + firstDue : `${renderDate(reviewed)} ${escapeHtml(uiText.reviewedBy(reviewer))}.`}
 ${reviewCovers === undefined ? "" : `<p dir="auto">${escapeHtml(reviewCovers)}</p>`}</div>
 <p>${escapeHtml(facts.join(" "))} ${uiText.writtenIn} <code>${escapeHtml(path)}</code>.
 <a href="/due/">${uiText.due}</a> · <a href="/versions/${id}/">${uiText.versions}</a></p>`;

@@ -20,12 +20,12 @@ export function showInHeader({ name, signedAt }: SignedReview): void {
   document.querySelector("[data-reviewer]")?.replaceChildren(makeDate(signedAt), ` ${uiText.reviewedBy(name)}.`);
 }
 
-/** Updates a row of the list, which has a due date and the date of the last review. */
+/** Updates a row of the list, which has a due date and the date of the last review or of publication. */
 export function showInRow(row: HTMLElement, { signedAt }: SignedReview): void {
   const [oldDue, last] = row.querySelectorAll("time");
-  if (last!.dateTime >= formatDate(signedAt)) return;
+  if (!last!.hasAttribute("data-published") && last!.dateTime >= formatDate(signedAt)) return;
   const due = makeDate(signedAt + Date.parse(oldDue!.dateTime) - Date.parse(last!.dateTime));
   oldDue!.parentElement!.replaceChildren(due);
-  last!.replaceWith(makeDate(signedAt));
+  last!.parentElement!.replaceChildren(makeDate(signedAt));
   markIfOverdue(due);
 }

@@ -13,6 +13,7 @@ export const german: UiText = {
   reviewed: "Durchgesehen",
   verified: "Geprüft",
   dueBy: "fällig",
+  firstReviewDue: "Die erste Durchsicht ist fällig bis",
   writtenIn: "Er steht in",
   notYet: "noch nicht",
   notReviewed: "Von einem Sprachmodell entworfen und geprüft; noch hat kein Mensch es durchgesehen.",
