@@ -94,6 +94,22 @@ function findHint(fields: Fields, path: string, value: string, isRead: boolean):
 }
 
 /**
+ * Finds the fields that may separate services in records that name none. A project or a pipeline can be a service, an
+ * environment, or a run, so the user has to say which.
+ */
+function findGroupingFields(rows: readonly Row[]): readonly string[] {
+  const unnamed = rows.filter(({ fields }) => findTextAt(fields, fieldNames.service) === undefined);
+  const paths = new Set(unnamed.flatMap(({ fields }) => Object.keys(fields)));
+  return [...paths].filter((path) => {
+    if (!/^(?:project|pipeline)(?:name)?$/.test(path)) return false;
+    const values = unnamed.flatMap(({ fields }) => findTextAt(fields, [path])?.toLowerCase() ?? []);
+    // Numbered values that never repeat are run IDs.
+    const isId = new Set(values).size === values.length && values.every((value) => /\d/.test(value));
+    return new Set(values).size > 1 && !isId;
+  });
+}
+
+/**
  * Accounts for every column, and reports those with an unread value that could change the metrics.
  *
  * @param counted The rows that count as deployments. Other rows' values can't change anything.
@@ -111,13 +127,16 @@ export function checkColumns(
   const problems = new Map<string, RecordProblem>();
   const byRow = new Map<Row, RecordProblem>();
   const getColumn = (path: string): string => path.split(".")[0]!;
+  const grouping = findGroupingFields([...counted]);
   for (const row of rows) {
     const { location, fields } = row;
     const paths = listReadPaths(fields);
     for (const key of Object.keys(fields)) if (fields[key] !== undefined) columns.add(key);
     for (const path of paths) read.add(getColumn(path));
     for (const [path, value] of counted.has(row) ? listValues(fields) : []) {
-      const hint = findHint(fields, path, value, paths.includes(path) || statusFields.test(path));
+      const hint = grouping.includes(path)
+        ? `if it's the service, name the field "service"`
+        : findHint(fields, path, value, paths.includes(path) || statusFields.test(path));
       if (hint === undefined) continue;
       const problem = {
         location,

@@ -1,8 +1,7 @@
-import { formatAccount } from "@fieldbook/schema/internal";
 import { wrapText, formatCount, formatDate } from "@fieldbook/operate";
 import { formatTable } from "../../table.ts";
 import type { DeliveryReport, ServiceReport } from "./report.ts";
-import { formatProblem } from "./report.ts";
+import { describeInput, formatProblem } from "./report.ts";
 import { buildTables } from "./tables.ts";
 import { describeMetrics } from "./metric-sentences.ts";
 
@@ -46,7 +45,7 @@ export function formatText(report: DeliveryReport): string {
   const notes = "Ranges are 95% confidence intervals. Compare a service with its own history, not with other services.";
   return `${[
     ...report.services.map((service) => formatService(service, report)),
-    ["Input", ...report.input.map(formatAccount).flatMap(formatBullet)].join("\n"),
+    ["Input", ...describeInput(report).flatMap(formatBullet)].join("\n"),
     ...(problems.length === 0 ? [] : [["Records to check", ...problems.flatMap(formatBullet)].join("\n")]),
     wrapText(notes, lineLength).join("\n"),
   ].join("\n\n")}\n`;

@@ -1,8 +1,7 @@
-import { formatAccount } from "@fieldbook/schema/internal";
 import { escapeMarkdown } from "@fieldbook/operate";
 import type { Metrics, WaitingTime } from "@fieldbook/operate";
 import type { DeliveryReport, ServiceReport } from "./report.ts";
-import { listFailedDeployments } from "./report.ts";
+import { describeInput, listFailedDeployments } from "./report.ts";
 import type { Table } from "./tables.ts";
 import { buildTables } from "./tables.ts";
 import { describeMetrics } from "./metric-sentences.ts";
@@ -32,7 +31,7 @@ export function formatMarkdown(report: DeliveryReport): string {
   const problems = formatProblemLines(report);
   return `${[
     ...report.services.flatMap((service) => formatService(service, report)),
-    escapeMarkdown(`Input: ${report.input.map(formatAccount).join(" ")}`),
+    escapeMarkdown(`Input: ${describeInput(report).join(" ")}`),
     ...(problems.length === 0
       ? []
       : ["Records to check:", problems.map((line) => `- ${escapeMarkdown(line)}`).join("\n")]),
@@ -86,6 +85,7 @@ export function formatJson(report: DeliveryReport): string {
     })),
     withinHours,
     input: report.input,
+    tagPatterns: report.tagPatterns,
     neverOut: notDeployed,
     toLookAt: problems.map(({ location, says }) => ({ ...location, says })),
   };

@@ -59,9 +59,9 @@ function formatFailRate({ overall: { failed, frequency }, knownRules, defaultRul
 
 function formatRecoveryTime({ recovery: time }: Metrics): string | undefined {
   if (time === undefined) return undefined;
-  const open = time.open === 0 ? "" : ` ${time.open} of ${time.count} were still ongoing.`;
-  if (!Number.isFinite(time.median))
-    return "Recovery time: unknown. More than half of the failures were still ongoing.";
+  const open =
+    time.open === 0 ? "" : ` No recovery is recorded for ${time.open} of ${time.count} by the end of the period.`;
+  if (!Number.isFinite(time.median)) return `Recovery time: unknown.${open}`;
   return `Recovery time: median ${formatDuration(time.median)} from the failed deployment (${formatRange(time)}).${open}`;
 }
 

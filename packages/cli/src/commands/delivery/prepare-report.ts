@@ -21,7 +21,7 @@ import type { Records } from "./read-records.ts";
 import { readRecords } from "./read-records.ts";
 import type { DeliveryReport, ServiceReport } from "./report.ts";
 import { formatProblem } from "./report.ts";
-import { accountForTagSeries } from "./tag-rows.ts";
+import { chooseTagSeries } from "./tag-series.ts";
 import { assertResolved } from "../../unread-input.ts";
 
 const hour = 3_600_000;
@@ -76,9 +76,11 @@ function findServiceCommits(
   return new Set([...commits].flatMap((commit) => history.indexByHash.get(commit) ?? []));
 }
 
-/** @throws UserError if the repository or the records are unusable. */
-export function prepareReport(options: DeliveryOptions, withinHours: number): DeliveryReport {
-  const repository = openRepository(options.repo, options.branch);
+/** Reads the records, and chooses the period and the tag series. */
+function selectRecords(
+  repository: Repository,
+  options: DeliveryOptions,
+): Pick<DeliveryReport, "period" | "tagPatterns"> & { readonly records: Records } {
   const records = readRecords(repository, options);
   assertResolved(records.input, options, records.blocking.slice(0, 5).map(formatProblem));
   const fromTags = options.deploys === undefined;
@@ -90,10 +92,21 @@ export function prepareReport(options: DeliveryOptions, withinHours: number): De
     requested: readPeriod(options),
   });
   if (period.from >= period.until) throw new UserError("The period ends before it starts. Correct --since or --until.");
-  if (options.tags === undefined) {
-    const hint = 'Choose the series that you deploy, such as --tags "v*".';
-    assertResolved([accountForTagSeries(records.releases, period)], options, [hint]);
-  }
+  if (!fromTags) return { records, period, tagPatterns: undefined };
+  if (options.tags !== undefined) return { records, period, tagPatterns: [options.tags] };
+  const { patterns, excluded } = chooseTagSeries(records.releases, period, options.skipUnread === true);
+  return {
+    records: excluded.size === 0 ? records : readRecords(repository, options, excluded),
+    period,
+    tagPatterns: patterns,
+  };
+}
+
+/** @throws UserError if the repository or the records are unusable. */
+export function prepareReport(options: DeliveryOptions, withinHours: number): DeliveryReport {
+  const repository = openRepository(options.repo, options.branch);
+  const { records, period, tagPatterns } = selectRecords(repository, options);
+  const fromTags = options.deploys === undefined;
   const commits = readCommits(repository, records);
   const origin: Origin = {
     fromTags,
@@ -126,6 +139,7 @@ export function prepareReport(options: DeliveryOptions, withinHours: number): De
   });
   return {
     period,
+    tagPatterns,
     services,
     notDeployed: records.notDeployed,
     withinHours,

@@ -1,4 +1,5 @@
 import type { Account } from "@fieldbook/schema/internal";
+import { formatAccount } from "@fieldbook/schema/internal";
 import type { FileLocation } from "@fieldbook/kernel";
 import { formatMinute } from "@fieldbook/operate";
 import type { Warning, RecordProblem, Measured, Period, Rule } from "@fieldbook/operate";
@@ -12,6 +13,8 @@ export interface ServiceReport {
 
 export interface DeliveryReport {
   readonly input: readonly Account[];
+  /** The patterns of the tags that stand in for deployments. */
+  readonly tagPatterns: readonly string[] | undefined;
   readonly period: Period;
   readonly services: readonly ServiceReport[];
   /** The number of deployments, across all services, that failed, were canceled, or are still running. */
@@ -21,6 +24,13 @@ export interface DeliveryReport {
   /** Records that were skipped or had to be interpreted. */
   readonly problems: readonly RecordProblem[];
 }
+
+export const describeInput = ({ input, tagPatterns }: DeliveryReport): readonly string[] => [
+  ...input.map(formatAccount),
+  ...(tagPatterns === undefined
+    ? []
+    : [`Tag pattern: ${tagPatterns.map((pattern) => `"${pattern}"`).join(", ")}. To change it, use --tags.`]),
+];
 
 const isTag = ({ path }: FileLocation): boolean => path.startsWith("tag ");
 

@@ -1,13 +1,13 @@
-import type { Period, Row } from "@fieldbook/operate";
+import type { Row } from "@fieldbook/operate";
 import type { Account } from "@fieldbook/schema/internal";
-import { accountFor, Ledger, omitted, unresolved, used } from "@fieldbook/schema/internal";
+import { Ledger, omitted, used } from "@fieldbook/schema/internal";
 import { UserError } from "../../terminal.ts";
 import type { Repository, Tag } from "./git.ts";
 import { readTags } from "./git.ts";
 import type { DeliveryOptions } from "./options.ts";
 
 /** Excludes pre-releases, including Python's 1.0a20 and 1.0rc1. */
-const isRelease = (name: string): boolean =>
+export const isRelease = (name: string): boolean =>
   !/\d\.\d+(?:a|b|rc)\d+$/i.test(name) &&
   !/(?:^|[^a-z])(?:alpha|beta|rc|pre|preview|dev|snapshot|nightly|canary|test|next)(?:[^a-z]|$)/i.test(name);
 
@@ -24,7 +24,7 @@ interface TagRows {
 }
 
 /** Converts a repository's release tags to deployment records. */
-export function readTagRows(repository: Repository, options: DeliveryOptions): TagRows {
+export function readTagRows(repository: Repository, options: DeliveryOptions, excluded?: ReadonlySet<string>): TagRows {
   const { tags: pattern } = options;
   const all = readTags(repository, pattern ?? "*");
   const ledger = new Ledger("tag", all);
@@ -35,7 +35,8 @@ export function readTagRows(repository: Repository, options: DeliveryOptions): T
   const isFinal = ({ name }: Tag): boolean => isRelease(name.startsWith(prefix) ? name.slice(prefix.length) : name);
   // If a project only has pre-releases, those are what it deploys.
   const keepsAll = options.preReleases === true || pattern === "*" || !fixed.some(isFinal);
-  const releases = ledger.keep(fixed, (tag) => keepsAll || isFinal(tag), omitted("pre-release"));
+  const finals = ledger.keep(fixed, (tag) => keepsAll || isFinal(tag), omitted("pre-release"));
+  const releases = ledger.keep(finals, ({ name }) => excluded?.has(name) !== true, omitted("in another series"));
   // This has to come last, or a beta would hide the release that it was promoted to.
   const byCommit = Map.groupBy(releases, ({ commit }) => commit);
   const tags = ledger.keep(
@@ -55,36 +56,5 @@ export function readTagRows(repository: Repository, options: DeliveryOptions): T
   const missing = pattern === undefined ? "no version tags" : `no tags matching "${pattern}"`;
   throw new UserError(
     `${repository.dir} has ${missing}, so there are no deployment times. Use --deploys with a file that has a line for each deployment: {"at":"2026-12-03T14:05:00Z","commit":"3f2a91c"}`,
-  );
-}
-
-/** Returns the product that a tag versions, such as "chart" for "chart-v1.2", or "" for the repository as a whole. */
-const getSeries = ({ name }: Tag): string =>
-  (/^(.*?)v?\d+\.\d/.exec(name.toLowerCase())?.[1] ?? "")
-    .split(/[^a-z\d]+/)
-    .filter(
-      (word) =>
-        !/^(?:\d*|v|ver|version|r|rel|releases?|hotfix|fix|patch|rollback|deploy|prod|production|stable)$/.test(word),
-    )
-    .join("-");
-
-/**
- * Accounts for the tag series in a period. If they alternate, as an application's and its chart's do, counting them all
- * would mix several products. A series that replaces another is only a new naming scheme.
- */
-export function accountForTagSeries(releases: readonly Tag[], { from, until }: Period): Account {
-  const tags = releases.filter(({ seconds }) => Number(seconds) * 1_000 >= from && Number(seconds) * 1_000 < until);
-  const positions = new Map([...new Set(tags.map(({ commit }) => commit))].map((commit, index) => [commit, index]));
-  const series = [...Map.groupBy(tags, getSeries).values()];
-  const runs = series.map((list) =>
-    [...new Set(list.map(({ commit }) => positions.get(commit)!))].toSorted((a, b) => a - b),
-  );
-  const isMixed =
-    runs.every(({ length }) => length < positions.size) && runs.some((run) => run.at(-1)! - run[0]! >= run.length);
-  return accountFor(
-    "tag series",
-    series,
-    () => (isMixed ? unresolved("released separately") : used()),
-    (list) => list.at(-1)!.name,
   );
 }

@@ -77,6 +77,15 @@ function copyPlainRepo(): typeof plain {
   return { ...plain, repo };
 }
 
+/** Tags a copy of the plain repository. Spaces separate commits, and commas separate one commit's tags. */
+function createTaggedRepo(tags: string): typeof plain {
+  const tagged = copyPlainRepo();
+  for (const [index, names] of tags.split(" ").entries())
+    for (const name of names.split(","))
+      execFileSync("git", ["-C", tagged.repo, "update-ref", `refs/tags/${name}`, tagged.hashes[index]!]);
+  return tagged;
+}
+
 const deployed = (day: number): object => ({ at: at(day, "15:00") });
 
 describe("lead time", () => {
@@ -168,6 +177,8 @@ describe("the input summary", () => {
 
   it.each([
     ["Phase", "Success", "Failure", '"phase"'],
+    ["project", "web", "api", '"project"'],
+    ["Pipeline", "web", "api", '"pipeline"'],
     ["exit_code", "0", "1", '"exitcode"'],
     ["status,state", "completed,ok", "completed,failed", '"state"'],
     ["status,status", "done,ok", "done,failed", '"statuscolumn2"'],
@@ -227,17 +238,39 @@ describe("the input summary", () => {
 
   it.each([
     [2, "v1.0 chart-0.1 v1.1 chart-0.2"],
+    [2, "merge-1 merge-2,v1.1.0 merge-3 merge-4,v1.2.0"],
+    [2, "v1.0.0 v1.1.0 v1.2.0 shop-chart-0.4.0"],
+    [2, "v1.0.0 v1.1.0 shop-chart-1.2.5"],
+    [2, "v1.0.0 v1.1.0 3.4.0-chart"],
+    [2, "v1.0.0 0.4.0 v1.1.0"],
+    [2, "v1.0.0 v20260902 v1.1.0"],
+    [2, "v1.0 v1.1,deploy-7 v1.2"],
+    [2, "vk8s-api-1.0 vk8s-web-1.0"],
+    [0, "via-a3f29c1 via-3f2a91c via-fe12345"],
+    [0, "v1.0 v1.0-hotfix 1.4 v1.5-a3f29c1"],
+    [0, "shop-2026-09-01 shop-2026-09-02 v0.20260903.0"],
+    [2, "v0.20260901.0 shop-2026-09-02 v0.20260903.0"],
     [0, "shop-1.0 shop-1.1 v1.2 v1.3"],
     [0, "v1.0 hotfix-1.0.1 1.1 v1.2"],
     [0, "v1.0,chart-0.1 v1.1 v1.2,chart-0.2"],
   ])("exits %i for the tags %s", async (code, tags) => {
-    const tagged = copyPlainRepo();
-    for (const [index, names] of tags.split(" ").entries())
-      for (const name of names.split(","))
-        execFileSync("git", ["-C", tagged.repo, "update-ref", `refs/tags/${name}`, tagged.hashes[index]!]);
+    const tagged = createTaggedRepo(tags);
     const result = await runFieldbook("delivery", "--repo", tagged.repo);
     expect([result.code, result.err.includes("--tags")]).toEqual([code, code === 2]);
     expect((await runFieldbook("delivery", "--repo", tagged.repo, "--tags", "v*")).code).toBe(0);
+  });
+
+  it("prints each series' pattern, and leaves out other series before the period", async () => {
+    const args = ["delivery", "--repo", createTaggedRepo("v1.0 vault-0.1 vault-0.2 v1.1").repo];
+    expect((await runFieldbook(...args)).err).toContain('--tags "v[0-9]*": 2 tags, such as v1.1');
+    const { out } = await runFieldbook(...args, "--since", "2026-09-04");
+    expect(out).toMatch(/3 changes.*2 in another series.*Tag pattern: "v\[0-9\]\*"/s);
+    expect((await runFieldbook(...args, "--since", "2026-09-02", "--until", "2026-09-03")).code).toBe(2);
+    expect((await runFieldbook(...args, "--skip-unread")).out).toContain("4 tags: 4 deployed");
+  });
+
+  it("accepts a single project, and a pipeline's run IDs", async () => {
+    expect((await run("project,pipeline", (day) => `shop,run-${day}`)).code).toBe(0);
   });
 
   it("counts a release that was promoted from a beta", async () => {
