@@ -1,5 +1,5 @@
 import type { Labels, Rule, RuleGroup } from "@fieldbook/slo";
-import { readDocuments } from "../input/yaml-documents.ts";
+import { asData, asList, readDocuments } from "../input/yaml-documents.ts";
 import { Entry } from "./entry.ts";
 import type { TextFile } from "../input/text-file.ts";
 
@@ -24,33 +24,56 @@ function readRule(rule: Entry, groupLabels: Labels): Rule {
   };
 }
 
-const readGroup = (group: Entry): RuleGroup => ({
-  name: group.at("name").text() ?? "",
-  interval: readDurationMs(group.at("interval")) || minute,
-  rules: group
-    .at("rules")
-    .list()
-    .map((rule) => readRule(rule, group.at("labels").labels())),
-});
-
-/** Finds the rule groups in a Prometheus rule file, a `PrometheusRule`, or a `ConfigMap`. */
-function findGroups(document: Entry, path: string): readonly Entry[] {
-  const kind = document.at("kind").text();
-  if (kind === "PrometheusRule" || kind === "VMRule") return document.at("spec", "groups").list();
-  if (kind === undefined) return Array.isArray(document.at("groups").value) ? document.at("groups").list() : [];
-  const data = document.at("data").value;
-  if (kind !== "ConfigMap" || typeof data !== "object" || data === null) return [];
-  return Object.entries(data).flatMap(([name, text]) => {
-    if (typeof text !== "string" || !/^groups\s*:/m.test(text)) return [];
-    // The embedded file starts on the line after its key.
-    const { line } = document.at("data", name).location;
-    return readDocuments("\n".repeat(line) + text, path).flatMap((embedded) =>
-      new Entry(embedded, ["groups"], embedded.data["groups"]).list(),
-    );
-  });
+function isRule(value: unknown): boolean {
+  const { alert, record, expr } = asData(value);
+  return expr !== undefined && (alert ?? record) !== undefined;
 }
 
-export const hasAlertRules = (document: Entry): boolean => findGroups(document, document.location.path).length > 0;
+/** Reads a group, or rules that have none. */
+function readGroup(group: Entry): RuleGroup {
+  if (isRule(group.value)) return { name: "", interval: minute, rules: [readRule(group, {})] };
+  if (Array.isArray(group.value))
+    return { name: "", interval: minute, rules: group.list().map((rule) => readRule(rule, {})) };
+  return {
+    name: group.at("name").text() ?? "",
+    interval: readDurationMs(group.at("interval")) || minute,
+    rules: group
+      .at("rules")
+      .list()
+      .map((rule) => readRule(rule, group.at("labels").labels())),
+  };
+}
+
+/** Finds the groups in a string that holds a rule file, as in a `ConfigMap`. */
+function findEmbeddedGroups(text: string, entry: Entry): readonly Entry[] {
+  const hasKey = (key: string): boolean => new RegExp(`(?:^|[{,])[ \\t-]*["']?(?:${key})["']? *:`, "m").test(text);
+  if (!/^groups\s*:/m.test(text) && !(hasKey("expr") && hasKey("alert|record"))) return [];
+  // The embedded file starts on the line after its key.
+  const { path, line } = entry.location;
+  return readDocuments("\n".repeat(line) + text, path).flatMap((document) =>
+    findGroups(new Entry(document, [], document.data)),
+  );
+}
+
+/** Finds rules by their structure, at any depth. One valid rule marks its whole list, so a broken one is rejected. */
+function findNestedGroups(entry: Entry): readonly Entry[] {
+  const { value } = entry;
+  const isGroup = (item: unknown): boolean => asList(asData(item)["rules"]).some(isRule);
+  if (typeof value === "string") return findEmbeddedGroups(value, entry);
+  if (isRule(value) || isGroup(value) || asList(value).some(isRule)) return [entry];
+  if (Array.isArray(value)) return value.some(isGroup) ? entry.list() : entry.list().flatMap(findNestedGroups);
+  // kubectl keeps a copy of the whole object in an annotation.
+  return Object.keys(asData(value)).flatMap((key) => (key === "metadata" ? [] : findNestedGroups(entry.at(key))));
+}
+
+/** Finds a document's rule groups. In a format that's only for rules, every group counts, however broken. */
+function findGroups(document: Entry): readonly Entry[] {
+  const { kind, groups } = asData(document.value);
+  if (kind === "PrometheusRule" || kind === "VMRule") return document.at("spec", "groups").list();
+  return kind === undefined && Array.isArray(groups) ? document.at("groups").list() : findNestedGroups(document);
+}
+
+export const hasAlertRules = (document: Entry): boolean => findGroups(document).length > 0;
 
 /**
  * Reads Prometheus alerting and recording rules.
@@ -63,7 +86,7 @@ export const readAlertRules = (
 ): readonly RuleGroup[] =>
   files.flatMap(({ path, text }) =>
     readDocuments(text, path)
-      .flatMap((document) => findGroups(new Entry(document, [], document.data), path))
+      .flatMap((document) => findGroups(new Entry(document, [], document.data)))
       .map((entry) => {
         const group = readGroup(entry);
         entry.warnAboutUnreadKeys(/^partial_response_strategy$/);

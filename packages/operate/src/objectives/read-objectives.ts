@@ -89,5 +89,7 @@ export function readObjectives(
   if (objectives.length > 0 || isOptional) return objectives;
   for (const document of documents) rejectApiVersion(document);
   const formats = "an OpenSLO SLO, a Sloth prometheus/v1 file, or a Pyrra ServiceLevelObjective";
-  throw new FileError({ path: files[0]?.path ?? "", line: 1 }, "No SLO was found.", `Use ${formats}.`);
+  const kinds = [...new Set(documents.flatMap((document) => document.at("kind").text() ?? []))];
+  const seen = kinds.length === 0 ? "" : ` The input has kind: ${kinds.slice(0, 5).join(", ")}.`;
+  throw new FileError({ path: files[0]?.path ?? "", line: 1 }, `No SLO was found.${seen}`, `Use ${formats}.`);
 }

@@ -13,6 +13,7 @@ import { findDetection, isFullyCovered, overlaps } from "@fieldbook/slo/internal
 import { createServiceMatcher } from "../input/service-labels.ts";
 import type { ServiceNames } from "../input/service-names.ts";
 import type { ListedIncident } from "./known-incidents.ts";
+import { createEmptinessProver } from "./never-fires.ts";
 
 /** A period in which an alert fired for any series, and the incident at that time. */
 export interface AlertPage extends Firing {
@@ -141,6 +142,24 @@ function judgeIncident(incident: ListedIncident, relevant: readonly AlertResult[
   return { incident, first, reasons, isBound };
 }
 
+function markDeadAlerts(
+  runs: readonly AlertRun[],
+  groups: readonly RuleGroup[],
+): readonly (AlertRun & Pick<AlertResult, "neverFires">)[] {
+  const rules = groups.flatMap((group) => group.rules);
+  const records = new Map(rules.map(({ kind, name, query }) => [kind === "record" ? name : "", query]));
+  const proveEmpty = createEmptinessProver(rules);
+  return runs.map((run) => {
+    const { canFire, above = 1 } = ruleLimit(run.alert.query, records);
+    if (!canFire)
+      return { ...run, neverFires: `it requires more than ${Number((above * 100).toPrecision(3))}% bad events` };
+    // An alert that did fire breaks one of the proof's premises, such as with a rate of a negative gauge.
+    const neverFires = run.instances.length > 0 ? undefined : proveEmpty(run.alert.query);
+    // No export could change a proof, so there's nothing to ask for.
+    return { ...run, neverFires, unknown: neverFires === undefined ? run.unknown : undefined };
+  });
+}
+
 /** Runs alerting rules on a history and compares the alerts that fired with the known incidents. */
 export function replayRules(
   groups: readonly RuleGroup[],
@@ -150,11 +169,8 @@ export function replayRules(
   const grid = buildGrid(series);
   const to = series.reduce((last, { times }) => Math.max(last, times.at(-1)!), -Infinity);
   const history = { from: grid.start, to, gaps: findGaps(series, grid) };
-  const records = new Map(
-    groups.flatMap(({ rules }) => rules.map(({ kind, name, query }) => [kind === "record" ? name : "", query])),
-  );
   const covered = (incidents ?? []).filter((incident) => incident.from <= to && (incident.to ?? to) >= history.from);
-  const runs = runRules(groups, series, release, skipped, goodValues);
+  const runs = markDeadAlerts(runRules(groups, series, release, skipped, goodValues), groups);
   const matchers = runs.map(({ alert }) => createServiceMatcher(alert.labels, alert.query));
   // If no alert names an incident's service, any alert may be about it.
   const appliesTo = (index: number, { service }: ListedIncident): boolean => {
@@ -162,7 +178,7 @@ export function replayRules(
     return key === undefined || matchers[index]!(key) || !matchers.some((test) => test(key));
   };
   const alerts = runs.map((run, index): AlertResult => {
-    const { name, query, labels } = run.alert;
+    const { name, labels } = run.alert;
     const relevant = covered.filter((incident) => appliesTo(index, incident));
     const pages = mergeFirings(run).map((firing): AlertPage => {
       return {
@@ -171,16 +187,11 @@ export function replayRules(
         incident: relevant.find((candidate) => overlaps(firing, candidate, gracePeriod))?.name,
       };
     });
-    const { canFire, above } = ruleLimit(query, records);
-    const neverFires = canFire
-      ? undefined
-      : `it requires more than ${Number(((above ?? 1) * 100).toPrecision(3))}% bad events`;
     return {
       ...run,
       warnings: collectWarnings(run, history),
       isPage: getUrgency(labels) !== "ticket",
       pages,
-      neverFires,
     };
   });
   const outcomes = covered.map((incident) =>
