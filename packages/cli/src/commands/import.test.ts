@@ -39,7 +39,10 @@ describe("fieldbook import", () => {
     ]);
     const near = (time: number, tolerance: number): unknown =>
       expect.toSatisfy((measured: number) => Math.abs(measured / time - 1) <= tolerance);
-    expect(index!.steps).toMatchObject([{ time: { median: near(20_000, 0.1), p99: near(100_000, 0.2) } }]);
+    const [step] = index!.steps;
+    const values = step?.kind === "work" && step.time.kind === "empirical" ? step.time.values : [];
+    const percentiles = [0.5, 0.99].map((rank) => values[Math.floor(rank * values.length)]);
+    expect(percentiles).toEqual([near(20_000, 0.1), near(100_000, 0.2)]);
   });
 
   it("writes a file that runs, reports its guesses, and doesn't overwrite", async () => {

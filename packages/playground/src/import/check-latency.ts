@@ -4,6 +4,7 @@ import { simulateGraph } from "@fieldbook/load";
 import { sum } from "../numbers.ts";
 import type { ImportNotes, SourceLatency, TracedSource } from "./draft.ts";
 import { formatNote } from "./draft.ts";
+import { minSamples, quantile } from "./fit-work.ts";
 
 /** The model agrees with the traces if its mean is within this fraction of theirs, or within `minDifferenceMs`. */
 const tolerance = 0.2;
@@ -20,8 +21,37 @@ const duration = 365 * 86_400 * microsecondsPerSecond;
 const isWithin = (fraction: number, { tracesMs, modelMs }: SourceLatency): boolean =>
   Math.abs(modelMs - tracesMs) <= Math.max(minDifferenceMs, fraction * tracesMs);
 
+/** A percentile may differ from the traces' by this factor, beyond their sampling error. */
+const maxPercentileRatio = 1.5;
+const percentiles = [
+  ["p50", 0.5],
+  ["p99", 0.99],
+] as const;
+
+interface Measurement {
+  readonly means: SourceLatency;
+  readonly wrongPercentiles: readonly string[];
+}
+
+/** The model draws each time independently, so it can have the right mean although slow calls come together. */
+function comparePercentiles(
+  { source, durations }: TracedSource,
+  model: Readonly<Record<"p50" | "p99", number>>,
+): string[] {
+  if (durations.length < minSamples) return [];
+  return percentiles.flatMap(([name, rank]) => {
+    const error = 2 * Math.sqrt((rank * (1 - rank)) / durations.length);
+    const low = quantile(durations, rank - error) / maxPercentileRatio - 1_000 * minDifferenceMs;
+    const high = quantile(durations, Math.min(1, rank + error)) * maxPercentileRatio + 1_000 * minDifferenceMs;
+    if (model[name] >= low && model[name] <= high) return [];
+    return [
+      `${source} (${name} ${formatMs(model[name] / 1_000)} instead of ${formatMs(quantile(durations, rank) / 1_000)})`,
+    ];
+  });
+}
+
 /** Sends each source's requests one at a time, with enough workers that nothing queues. */
-function measureUnloaded(graph: ServiceGraph, traced: readonly TracedSource[], maxRequests: number): SourceLatency[] {
+function measureUnloaded(graph: ServiceGraph, traced: readonly TracedSource[], maxRequests: number): Measurement[] {
   if (traced.length === 0) return [];
   const sources = traced.map(({ source, requests: samples, visitsPerRequest }): [string, Source] => {
     const requests = Math.min(
@@ -36,12 +66,14 @@ function measureUnloaded(graph: ServiceGraph, traced: readonly TracedSource[], m
   );
   const unloaded = { ...graph, duration, sources: Object.fromEntries(sources), services: Object.fromEntries(services) };
   const run = simulateGraph(unloaded, 1, { slice: duration });
-  return traced.map(({ source, requests, tracesMs }) => ({
-    source,
-    requests,
-    tracesMs,
-    modelMs: run.sources[source]!.totals.latency.mean / 1_000,
-  }));
+  return traced.map((item) => {
+    const { source, requests, tracesMs } = item;
+    const { latency } = run.sources[source]!.totals;
+    return {
+      means: { source, requests, tracesMs, modelMs: latency.mean / 1_000 },
+      wrongPercentiles: comparePercentiles(item, latency),
+    };
+  });
 }
 
 const formatMs = (ms: number): string =>
@@ -51,9 +83,12 @@ const formatMs = (ms: number): string =>
 export function checkLatency(graph: ServiceGraph, traced: readonly TracedSource[], notes: ImportNotes): ImportNotes {
   const quick = measureUnloaded(graph, traced, quickRequests);
   // A difference in a short run may only be sampling noise.
-  const doubtful = traced.filter((_, index) => !isWithin(tolerance / 2, quick[index]!));
+  const doubtful = traced.filter(
+    (_, index) => !isWithin(tolerance / 2, quick[index]!.means) || quick[index]!.wrongPercentiles.length > 0,
+  );
   const results = [...quick, ...measureUnloaded(graph, doubtful, thoroughRequests)];
-  const latency = [...new Map(results.map((result) => [result.source, result])).values()];
+  const final = [...new Map(results.map((result) => [result.means.source, result])).values()];
+  const latency = final.map(({ means }) => means);
   const formatMean = (key: "tracesMs" | "modelMs"): string =>
     formatMs(sum(latency.map((item) => item[key] * item.requests)) / sum(latency.map(({ requests }) => requests)));
   const mismatches = latency
@@ -67,6 +102,10 @@ export function checkLatency(graph: ServiceGraph, traced: readonly TracedSource[
       ...formatNote(
         "Latency and capacity, because the model doesn't reproduce the traces. Compare these sources' steps with a trace",
         mismatches,
+      ),
+      ...formatNote(
+        "Latency percentiles, because the model only reproduces the mean for these sources",
+        final.flatMap(({ means, wrongPercentiles }) => (isWithin(tolerance, means) ? wrongPercentiles : [])),
       ),
       ...(notes.unknown ?? []),
     ],

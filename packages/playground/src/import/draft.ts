@@ -1,5 +1,6 @@
 import type { Account } from "@fieldbook/schema/internal";
 import { UserError } from "@fieldbook/kernel";
+import type { Call } from "@fieldbook/load";
 import type { Scalar } from "yaml";
 import { guess } from "../document/guesses.ts";
 import { baseRate } from "../document/size-guesses.ts";
@@ -22,6 +23,12 @@ export interface SourceLatency {
 /** The measurements that a source's model has to reproduce. */
 export interface TracedSource extends Omit<SourceLatency, "modelMs"> {
   readonly visitsPerRequest: number;
+  /** Each request's latency in µs. */
+  readonly durations: readonly number[];
+  /** The call that starts its requests. */
+  readonly entry: Pick<Call, "to" | "request">;
+  /** The services that each request reaches. */
+  readonly reached: readonly ReadonlySet<string>[];
 }
 
 /** A human-readable summary of an import. */

@@ -7,7 +7,8 @@ export const minSamples = 20;
 
 /** How far a log-normal's mean may be from the measured mean, which determines a service's capacity. */
 const tolerance = 0.1;
-const maxValues = 50;
+/** The lengths to try for a list of times. */
+const listLengths = [50, 200, 1_000];
 const minTime = 10;
 
 export function quantile(values: readonly number[], fraction: number): number {
@@ -17,7 +18,7 @@ export function quantile(values: readonly number[], fraction: number): number {
 const round = (time: number): number => Number(time.toPrecision(2));
 
 /** Returns the means of equally large slices of the sorted times, which together keep the overall mean. */
-function summarize(times: readonly number[]): number[] {
+function summarize(times: readonly number[], maxValues: number): number[] {
   const sorted = times.toSorted((a, b) => a - b);
   if (sorted.length <= maxValues) return sorted;
   const width = sorted.length / maxValues;
@@ -31,16 +32,25 @@ function summarize(times: readonly number[]): number[] {
   });
 }
 
-/** Writes times in µs as a log-normal distribution if one fits, and otherwise as a list of values. */
+/** Returns the shortest summary that doesn't average away rare slow times. */
+function summarizeWithTail(times: readonly number[]): number[] {
+  const [p99, p999] = [quantile(times, 0.99), quantile(times, 0.999)];
+  const summaries = listLengths.map((length) => summarize(times, length));
+  const keepsTail = (values: readonly number[]): boolean =>
+    Math.abs(quantile(values, 0.99) / p99 - 1) <= 0.2 && values.at(-1)! >= p999 / 2;
+  return summaries.find(keepsTail) ?? summaries.at(-1)!;
+}
+
+/** Writes times in µs as a list of values. A few similar times get a guessed tail instead. */
 export function fitWork(measured: readonly number[]): string {
   const times = measured.map((time) => Math.max(minTime, time));
   const median = round(quantile(times, 0.5));
-  const p99 = round(Math.max(quantile(times, 0.99), times.length < minSamples ? 2 * median : 0));
-  if (Math.abs(meanDuration({ kind: "log-normal", median, p99 }) / mean(times) - 1) > tolerance) {
-    const values = summarize(times).map((time) => formatExactDuration(round(time)));
-    return `empirical ${values.join(", ")}`;
-  }
-  return median === p99
-    ? formatExactDuration(median)
-    : `log-normal median ${formatExactDuration(median)} p99 ${formatExactDuration(p99)}`;
+  const p99 = round(2 * median);
+  const fitsGuess =
+    times.length < minSamples &&
+    times.every((time) => time >= median / 2 && time <= p99) &&
+    Math.abs(meanDuration({ kind: "log-normal", median, p99 }) / mean(times) - 1) <= tolerance;
+  if (fitsGuess) return `log-normal median ${formatExactDuration(median)} p99 ${formatExactDuration(p99)}`;
+  const values = summarizeWithTail(times).map((time) => formatExactDuration(round(time)));
+  return new Set(values).size === 1 ? values[0]! : `empirical ${values.join(", ")}`;
 }

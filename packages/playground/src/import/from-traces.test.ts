@@ -183,3 +183,45 @@ it("accounts for every span, however the trace is damaged", () => {
     expect(entries.reduce((sum, { count }) => sum + count, 0)).toBe(31);
   }
 });
+
+describe("the model's fidelity", () => {
+  const request = (...callees: string[]): Tree =>
+    span("api", 0, 50, ...callees.map((name, index) => span(name, 5 * index, 5 * index + 4)));
+  const listUnknown = (trees: readonly Tree[]): string => load(trees).unknown!.join("\n");
+
+  it("is unknown for a store that each request reaches through one of four calls", () => {
+    const carts = [0, 10, 20].map((from) => span("cart", from, from + 9));
+    const order = span("api", 0, 50, ...carts, span("cart", 30, 39, span("store", 31, 33)));
+    expect(listUnknown(repeat(20, order))).toContain("store (68% of requests from users instead of 100%)");
+  });
+
+  it.each([
+    [["db", "db"], "db (100% of requests from users instead of 50%)"],
+    [["db", "index"], "db or index (75% of requests from users instead of 50%)"],
+  ])("is unknown if %j are only called together", (callees, note) => {
+    expect(listUnknown([...repeat(10, request()), ...repeat(10, request(...callees))])).toContain(note);
+  });
+
+  it("isn't in doubt for independent calls or alternatives", () => {
+    const alternatives = [request(), request("a"), request("b")];
+    for (const trees of [alternatives, [...alternatives, request("a", "b")]])
+      expect(listUnknown(trees.flatMap((tree) => repeat(20, tree)))).toBe("");
+  });
+
+  it("is unknown if services are slow together", () => {
+    const chain = (ms: number): Tree =>
+      span("api", 0, 6 * ms, ...[0, 1, 2, 3, 4, 5].map((step) => span(`s${step}`, step * ms, (step + 1) * ms)));
+    expect(listUnknown([...repeat(32, chain(1)), ...repeat(8, chain(100))])).toMatch(/p50 .* instead of 6 ms/);
+  });
+
+  it.each([
+    [18, 2],
+    [9, 1],
+    [398, 2],
+  ])("includes the measured times of %i fast and %i slow requests", (fast, slow) => {
+    const { graph } = load([...repeat(fast, span("api", 0, 1)), ...repeat(slow, span("api", 0, 2_000))]);
+    expect(graph.services["api"]!.steps).toMatchObject([
+      { time: { kind: "empirical", values: expect.arrayContaining([1_000, 2_000_000]) as unknown } },
+    ]);
+  });
+});

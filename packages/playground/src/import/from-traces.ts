@@ -66,11 +66,14 @@ function buildDraft({ entries, traces, omitted, unknown, input }: Visits, splits
       { arrivals: guessArrivals(length / entries.length), calls: { ...buildCall(type), retry: createDefaultRetry() } },
     ] as const;
   });
-  const traced = entryTypes.map(([, visits], index) => ({
+  const traced = entryTypes.map(([type, visits], index) => ({
     source: sources[index]![0],
     requests: visits.length,
     tracesMs: mean(visits.map(({ duration }) => duration)) / 1_000,
     visitsPerRequest: flattenVisits(visits).length / visits.length,
+    durations: visits.map(({ duration }) => duration),
+    entry: { to: getName(type.service), request: type.name },
+    reached: visits.map((visit) => new Set(flattenVisits([visit]).map(({ service }) => getName(service)))),
   }));
   const rare = services
     .flatMap(({ types }) => types)

@@ -5,6 +5,7 @@ import { readServiceGraph } from "@fieldbook/load";
 import { DeclarationError } from "@fieldbook/load/declare";
 import { Document } from "yaml";
 import { checkLatency } from "./check-latency.ts";
+import { checkReach } from "./check-reach.ts";
 import type { ComposeOptions } from "./compose-calls.ts";
 import type { Draft, Fields, ImportNotes } from "./draft.ts";
 import { asFields, ImportError } from "./draft.ts";
@@ -48,7 +49,8 @@ function write(
 ): ImportedGraph {
   const document = new Document(fields, { aliasDuplicateObjects: false });
   const graph = readGraph(document);
-  const checked = draft.traced === undefined ? draft : checkLatency(graph, draft.traced, draft);
+  const checked =
+    draft.traced === undefined ? draft : checkLatency(graph, draft.traced, checkReach(graph, draft.traced, draft));
   const { summary, guessed, omitted, unknown = [], input = [], latency } = checked;
   const notes = {
     summary,
