@@ -10,6 +10,8 @@ export interface Facts {
   readonly responseMs?: number | undefined;
   readonly attempts?: number;
   readonly pausesMs?: readonly number[];
+  /** The longest stall during the experiment. `timeoutMs` and `pausesMs` can be off by this much. */
+  readonly noiseMs?: number;
   readonly key?: "none" | "same" | "different";
   readonly callsPerRequest?: number;
   readonly recoveredAfterMs?: number | undefined;

@@ -54,6 +54,12 @@ describe("a hung call", () => {
     expect(checkHang(retried, createConditions({ stall: 150 }))[0]!.summary).toContain("500 ms ± 150 ms");
   });
 
+  it("doesn't state a timeout that's shorter than a stall", () => {
+    const [verdict] = checkHang(retried, createConditions({ stall: 1100 }));
+    expect(verdict!.summary).toContain("timeout not measurable");
+    expect(verdict!.facts?.noiseMs).toBe(1100);
+  });
+
   it("only checks for duplicates once the service has given up", () => {
     expect(indexResultsByCheck(checkHang(endless, createConditions({ writes: true })))).toEqual({ timeout: "failed" });
     expect(indexResultsByCheck(checkHang(retried, createConditions({ writes: true })))["late-reply"]).toBe("failed");

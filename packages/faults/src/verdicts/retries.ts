@@ -39,7 +39,7 @@ export interface RetriesObservation {
 function checkAttempts({ request, calls }: Exchange, diverted: number, conditions: Conditions): Verdict {
   const check = "retries";
   const pausesMs = computeBackoffs(calls).slice(0, 20);
-  const facts = { attempts: calls.length, pausesMs };
+  const facts = { attempts: calls.length, pausesMs, noiseMs: conditions.stall };
   if (calls.length > maxAttempts) {
     return { check, result: "failed", summary: `A 503 is retried at least ${maxAttempts} times.`, facts };
   }

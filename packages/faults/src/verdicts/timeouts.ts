@@ -45,6 +45,11 @@ function adviseOnAttempts(
   };
 }
 
+function formatTimeout(timeout: number, stall: number): string {
+  if (timeout < stall) return `not measurable during a stall of ${formatTime(stall)}`;
+  return `${formatTime(timeout)}${stall > Math.max(100, timeout / 20) ? ` ± ${formatTime(stall)}` : ""}`;
+}
+
 function checkLimit(
   check: "timeout" | "slow-body",
   when: string,
@@ -58,10 +63,15 @@ function checkLimit(
   const timeoutMs = measureTimeout(request, attempts);
   const advice = adviseOnAttempts(request, attempts, deadline);
   const responseMs = request.outcome === "timeout" ? undefined : getLatency(request);
-  const facts = { timeoutMs, responseMs, attempts: attempts.length, pausesMs: computeBackoffs(attempts) };
-  const margin = stall > Math.max(100, (timeoutMs ?? 0) / 20) ? ` ± ${formatTime(stall)}` : "";
+  const facts = {
+    timeoutMs,
+    responseMs,
+    attempts: attempts.length,
+    pausesMs: computeBackoffs(attempts),
+    noiseMs: stall,
+  };
   const attemptsText = attempts.length > 1 ? `, ${pluralize(attempts.length, "attempt")}` : "";
-  const policy = timeoutMs === undefined ? "" : ` (timeout ${formatTime(timeoutMs)}${margin}${attemptsText})`;
+  const policy = timeoutMs === undefined ? "" : ` (timeout ${formatTimeout(timeoutMs, stall)}${attemptsText})`;
   const summary = `${when}: ${formatOutcome(request)}${policy}.`;
   if (responseMs === undefined) {
     const cause = timeoutMs === undefined ? " The timeout is missing or longer than that." : "";
@@ -92,7 +102,12 @@ function checkBackgroundCall({ calls }: Exchange, conditions: Conditions): Verdi
   const [check, intro] = ["timeout", "The request doesn't wait for a hung call"] as const;
   if (end !== undefined) {
     const summary = `${intro}, and the call ends after ${formatTime(end - start)}.`;
-    return { check, result: "passed", summary, facts: { timeoutMs: end - start, attempts: calls.length } };
+    return {
+      check,
+      result: "passed",
+      summary,
+      facts: { timeoutMs: end - start, attempts: calls.length, noiseMs: conditions.stall },
+    };
   }
   const summary = `${intro}, but its connection is still open after ${formatTime(conditions.wait)}.`;
   // Many TCP clients time out a command and keep the connection.
