@@ -1,7 +1,7 @@
 import type { FileLocation } from "@fieldbook/kernel";
 import type { Service } from "./declaration.ts";
 import type { Fact } from "./fact.ts";
-import { distances } from "./fact.ts";
+import { distances, mayShareNamespace } from "./fact.ts";
 import { normalizeOwner } from "./facts.ts";
 import type { FactKind } from "./item.ts";
 import type { ItemResult, Result } from "./item-result.ts";
@@ -102,10 +102,12 @@ function checkRules(
   });
 }
 
+const noManifest = "no manifest was found in the listed files";
+
 const missingReasons: Partial<Record<FactKind, string>> = {
-  probe: "no manifest was found",
-  limit: "no manifest was found",
-  copies: "no manifest was found",
+  probe: noManifest,
+  limit: noManifest,
+  copies: noManifest,
   tests: "no test pipeline was found",
   backup: "no backup was found",
 };
@@ -130,11 +132,30 @@ function checkRunbook(matching: readonly Fact[], { facts: serviceFacts }: Servic
   );
 }
 
+/** Describes the first patch that may change a fact. */
+function describePatch(fact: Fact, patches: readonly Fact[]): string | undefined {
+  const patch = patches.find((candidate) => {
+    if (!mayShareNamespace(candidate, fact)) return false;
+    if (fact.isMet === false) return candidate.containers === undefined;
+    return (
+      candidate.mayRemove === true &&
+      (candidate.containers?.some((name) => fact.containers?.includes(name) !== true) ?? true)
+    );
+  });
+  return patch && `${patch.value} (${formatLocation(patch.location)})`;
+}
+
+/** Passes a setting only if nothing may remove it from any of the manifests. */
+function checkMet({ value, location: place }: Fact, met: readonly Fact[], patches: readonly Fact[]): CheckResult {
+  const [caveat] = met.flatMap((fact) => describePatch(fact, patches) ?? []);
+  return caveat === undefined
+    ? toResult("passed", value, { place })
+    : toResult("unknown", `${value}, but ${caveat}`, { place });
+}
+
 /** Fails a missing setting only if it's missing from production config that was read in full. */
 function checkUnmet(unmet: readonly Fact[], patches: readonly Fact[]): CheckResult {
-  const [patch] = patches;
-  const findCaveat = (fact: Fact): string | undefined =>
-    fact.caveat ?? (patch && `${patch.value} (${formatLocation(patch.location)})`);
+  const findCaveat = (fact: Fact): string | undefined => fact.caveat ?? describePatch(fact, patches);
   const certain = unmet.find((fact) => findCaveat(fact) === undefined);
   if (certain !== undefined) return toResult("failed", certain.value, { place: certain.location });
   const first = unmet[0]!;
@@ -160,7 +181,8 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
   );
   const doubt = matching.find(({ mayBeUnmet }) => mayBeUnmet === true);
   if (doubt !== undefined && allMet.length > 0) return toResult("unknown", doubt.value, { place: doubt.location });
-  if (decisive !== undefined) return toResult("passed", decisive.value, { place: decisive.location });
+  const patches = facts.filter(({ isPatch }) => isPatch === true);
+  if (decisive !== undefined) return checkMet(decisive, allMet, patches);
   const [met] = allMet;
   const [unmet] = allUnmet;
   if (met !== undefined && unmet !== undefined) {
@@ -169,9 +191,13 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
       `its manifests differ: ${met.value} (${formatLocation(met.location)}), ${unmet.value} (${formatLocation(unmet.location)}); list only the production one, or list each workload as a service`,
     );
   }
-  const patches = facts.filter(({ isPatch }) => isPatch === true);
   if (unmet !== undefined) return checkUnmet(allUnmet, patches);
   const [undecided] = matching;
+  const partial = patches.find(({ service }) => service !== "");
+  if (undecided === undefined && partial !== undefined)
+    return toResult("unknown", "no complete manifest was found; list the output of kustomize build or helm template", {
+      place: partial.location,
+    });
   return toResult("unknown", undecided?.value ?? missingReasons[kind] ?? "no file covers this", {
     place: undecided?.location,
   });

@@ -28,8 +28,14 @@ export interface Fact {
   readonly caveat?: string;
   /** Whether a workload may lack the setting. Another workload that shares its label can't pass in its place. */
   readonly mayBeUnmet?: boolean;
-  /** Whether it's from a patch that may change the setting. */
+  /** Whether it's from a patch or another object that may change the setting. The setting can't fail then. */
   readonly isPatch?: boolean;
+  /** Whether that change may remove the setting, so that it can't pass either. */
+  readonly mayRemove?: boolean;
+  /** A workload's containers. For a patch, those with no memory limit, which only matter if they're new. */
+  readonly containers?: readonly string[];
+  /** The Kubernetes namespace, if the object names one. */
+  readonly namespace?: string;
   /** The closest manifest wins. The others are only used if it doesn't have the setting. */
   readonly distance?: Distance;
   /**
@@ -60,6 +66,14 @@ export interface Fact {
   /** Whether it's example or test data. */
   readonly generated?: boolean;
 }
+
+/** The kinds of facts that come from a workload's manifest. */
+export const settingKinds = ["probe", "limit", "copies"] as const;
+
+export const isSetting = (fact: Fact): boolean => settingKinds.some((kind) => kind === fact.kind);
+
+export const mayShareNamespace = (a: Fact, b: Fact): boolean =>
+  a.namespace === undefined || b.namespace === undefined || a.namespace === b.namespace;
 
 /** The facts in a document, and the kinds of facts it could have contained. */
 export interface DocumentFacts {

@@ -4,7 +4,7 @@ import { extractAlertFacts } from "./alert-facts.ts";
 import type { Fact, DocumentFacts, SkippedPath } from "./fact.ts";
 import { extractPipelineFacts } from "./pipeline-facts.ts";
 import { createServiceMatcher } from "../input/service-labels.ts";
-import { extractWorkloadFacts } from "./workload-facts.ts";
+import { extractObjectFacts } from "./object-facts.ts";
 import { asData, asList, asText, readDocuments } from "../input/yaml-documents.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 
@@ -102,7 +102,7 @@ function extractFacts(data: Data, locate: Locate, path: string): DocumentFacts {
     };
   }
   return (
-    extractAlertFacts(data, locate) ?? extractPipelineFacts(data, locate, path) ?? extractWorkloadFacts(data, locate)
+    extractAlertFacts(data, locate) ?? extractPipelineFacts(data, locate, path) ?? extractObjectFacts(data, locate)
   );
 }
 

@@ -1,46 +1,70 @@
-import type { Data, Locate } from "../input/yaml-documents.ts";
+/** Finds the settings that a patch may add or remove, without applying it. */
+import type { Data } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
 import type { Fact } from "./fact.ts";
+import { precedences, settingKinds } from "./fact.ts";
 
-/** The manifest fields that a patch has to mention to change each setting. */
-const settingFields = [
-  ["probe", /readinessProbe/],
-  ["limit", /resources/],
-  ["copies", /replicas/i],
-] as const;
+export const kustomizeHint = "list the output of kustomize build instead";
 
-/**
- * Lists the settings that a patch may change. Patches aren't applied, so those settings can't fail.
- *
- * @param text The patch, or undefined if it wasn't read.
- * @param service The workload that it patches, or an empty string if it could be any.
- */
-export const listPatchFacts = (
-  text: string | undefined,
+/** A possible change to a setting. */
+export type Change = Pick<Fact, "kind" | "mayRemove" | "containers" | "precedence">;
+
+export const anyChange: readonly Change[] = settingKinds.map((kind) => ({ kind, mayRemove: true }));
+
+/** @param service The workload that may change, or an empty string if it could be any. */
+export const toPatchFacts = (
+  changes: readonly Change[],
   service: string,
   location: Fact["location"],
+  value = `a patch may change that; ${kustomizeHint}`,
 ): readonly Fact[] =>
-  settingFields
-    .filter(([, field]) => text === undefined || field.test(text))
-    .map(([kind]) => ({
-      kind,
-      service,
-      ...(service === "" ? { appliesTo: () => true } : {}),
-      value: "a patch may change that; list the output of kustomize build instead",
-      location,
-      isPatch: true,
-    }));
+  changes.map((change) => ({
+    ...change,
+    service,
+    ...(service === "" && { appliesTo: () => true }),
+    value,
+    location,
+    isPatch: true,
+  }));
 
-/** Reads a Kustomization's patches. A patch file with no target is a partial manifest, which is read by itself. */
-export const extractKustomizePatches = (data: Data, locate: Locate): readonly Fact[] =>
-  ["patches", "patchesJson6902"].flatMap((key) =>
-    asList(data[key]).flatMap((entry, index) => {
-      const { patch, target } = asData(entry);
-      const { kind, name } = asData(target);
-      if (patch === undefined && target === undefined) return [];
-      if (!/^$|Deployment|StatefulSet|DaemonSet|Rollout|Autoscaler/.test(asText(kind))) return [];
-      // A target's name can be a regular expression.
-      const service = /^[\w-]+$/.test(asText(name)) ? asText(name) : "";
-      return listPatchFacts(typeof patch === "string" ? patch : undefined, service, locate([key, index]));
-    }),
-  );
+const container = ["spec", "template", "spec", "containers", "*"];
+const settingPaths: readonly (Change & { readonly path: readonly string[] })[] = [
+  { kind: "probe", path: [...container, "readinessProbe"] },
+  { kind: "limit", path: [...container, "resources", "limits", "memory"] },
+  { kind: "copies", path: ["spec", "replicas"], precedence: precedences.patch },
+  { kind: "copies", path: ["spec", "minReplicas"] },
+  { kind: "copies", path: ["spec", "scaleTargetRef", "name"] },
+];
+
+/** Lists the values that a patch writes at a path, with null for a deletion. A replacement deletes what it omits. */
+function listWrites(value: unknown, [key, ...rest]: readonly string[], replaces: boolean): readonly unknown[] {
+  const directive = asData(value)["$patch"];
+  if (value === undefined) return replaces ? [null] : [];
+  if (value === null || directive === "delete") return [null];
+  if (key === undefined) return [value];
+  const children = key === "*" ? asList(value) : [asData(value)[key]];
+  return children.flatMap((child) => listWrites(child, rest, replaces || directive === "replace"));
+}
+
+/** Lists the changes from one JSON Patch operation or one strategic merge patch. */
+export function listChanges(patch: Data): readonly Change[] {
+  if (patch["op"] === "test") return [];
+  if (patch["op"] === "move") return [patch["from"], patch["path"]].flatMap((path) => listChanges({ path }));
+  const isOperation = typeof patch["path"] === "string";
+  const keys = asText(patch["path"]).split("/").filter(Boolean);
+  const changes = settingPaths.flatMap(({ path, ...change }): readonly Change[] => {
+    if (!keys.every((key, index) => path[index] === key || path[index] === "*")) return [];
+    // Appending a container leaves the others' probes alone, and a merge patch often restates its autoscaler's target.
+    if ((change.kind === "probe" && keys.includes("-")) || (!isOperation && path.includes("scaleTargetRef"))) return [];
+    const writes = listWrites(isOperation ? patch["value"] : patch, path.slice(keys.length), isOperation);
+    const isUnmet = (value: unknown): boolean => (change.kind === "copies" ? !(Number(value) > 1) : value === null);
+    return writes.length === 0 ? [] : [{ ...change, mayRemove: writes.some(isUnmet) }];
+  });
+  const containers = listWrites(patch, container, false)
+    .map(asData)
+    .filter(
+      (item) => item["image"] !== undefined && listWrites(item, ["resources", "limits", "memory"], false).length === 0,
+    )
+    .map(({ name }) => asText(name));
+  return containers.length === 0 ? changes : [...changes, { kind: "limit", mayRemove: true, containers }];
+}

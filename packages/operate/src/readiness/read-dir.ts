@@ -5,9 +5,12 @@ import type { FileLocation } from "@fieldbook/kernel";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { globSync } from "tinyglobby";
+import { describeValuesFile } from "./charts/other-values.ts";
 import { isChart, readChart } from "./charts/read-chart.ts";
 import type { Declaration } from "./declaration.ts";
 import { readDeclaration } from "./declaration.ts";
+import { listDeployedFacts } from "./deployed-facts.ts";
+import { isKustomization } from "./kustomize/builds.ts";
 import type { Fact, SkippedPath } from "./fact.ts";
 import { listKnownServices, readCertificates, readFacts } from "./facts.ts";
 import type { Item } from "./item.ts";
@@ -44,8 +47,8 @@ function readText(path: string, location: FileLocation): string {
   }
 }
 
-function classifyFile({ facts, coveredKinds, skipped }: ReturnType<typeof readFacts>) {
-  if (facts.length + coveredKinds.size === 0) return omitted("with no usable evidence");
+function classifyFile({ facts, coveredKinds, skipped }: ReturnType<typeof readFacts>, isReferenced: boolean) {
+  if (facts.length + coveredKinds.size === 0 && !isReferenced) return omitted("with no usable evidence");
   return used(skipped.length === 0 ? "read" : "partly read");
 }
 
@@ -59,6 +62,22 @@ function expandPattern(dir: string, pattern: string, location: FileLocation): re
     location,
     `There's no file ${pattern}.`,
     "Paths are relative to the directory with fieldbook.yaml.",
+  );
+}
+
+function readListedFiles(dir: string, declaration: Declaration, onProblem: OnProblem | undefined) {
+  const listed = declaration.files.flatMap(({ pattern, location }) =>
+    readOr(onProblem, [], () => expandPattern(dir, pattern, location)).map((file) => ({ file, location })),
+  );
+  const plain = listed.map(({ file, location }) =>
+    isChart(file) ? undefined : readOr(onProblem, [], () => [{ file, ...readFacts(readText(file, location), file) }]),
+  );
+  const values = plain
+    .flatMap((read) => read ?? [])
+    .filter(({ facts }) => facts.length === 0)
+    .map(({ file }) => describeValuesFile(file, file));
+  return listed.flatMap(
+    ({ file }, index) => plain[index] ?? readOr(onProblem, [], () => [{ file, ...readChart(file, file, values) }]),
   );
 }
 
@@ -79,13 +98,7 @@ export function readReadinessDir(
   const path = join(dir, declarationFile);
   const declaration = readDeclaration(readText(path, { path, line: 1 }), path, items, handbook);
   const services = declaration.services.map(({ name }) => name);
-  const files = declaration.files.flatMap(({ pattern, location }) =>
-    readOr(onProblem, [], () => expandPattern(dir, pattern, location)).flatMap((file) =>
-      readOr(onProblem, [], () => [
-        { file, ...(isChart(file) ? readChart(file, file) : readFacts(readText(file, location), file)) },
-      ]),
-    ),
-  );
+  const files = readListedFiles(dir, declaration, onProblem);
   const certificates = declaration.services.flatMap((service) =>
     service.certificates.flatMap((file) =>
       readOr(onProblem, [], () =>
@@ -104,11 +117,15 @@ export function readReadinessDir(
         readRecords(readText(file, { path: file, line: 1 }), file, { services, items: [...itemIds], today }, onProblem),
       ),
     );
-  const facts = [...files.flatMap((file) => file.facts), ...certificates];
+  const facts = [...listDeployedFacts(files), ...certificates];
   const listed = new Set(services.map((name) => name.toLowerCase()));
   const unlisted = listKnownServices(facts).filter(({ service }) => !listed.has(service.toLowerCase()));
+  // A patch or values file has no facts by itself.
+  const cited = new Set(facts.map(({ location }) => location.path));
+  const isReferenced = (file: string): boolean => isKustomization(file) || cited.has(file);
   const unrecognized = files.filter(
-    ({ facts: fileFacts, coveredKinds, skipped }) => fileFacts.length + coveredKinds.size + skipped.length === 0,
+    ({ file, facts: fileFacts, coveredKinds, skipped }) =>
+      !isReferenced(file) && fileFacts.length + coveredKinds.size + skipped.length === 0,
   );
   const otherRecords = readdirSync(dir).filter((file) => /\.(?:json|ndjson|tsv|xlsx?)$/i.test(file));
   const skipped = [
@@ -122,7 +139,10 @@ export function readReadinessDir(
       .filter((other) => !files.some(({ file }) => file === other.path)),
   ];
   return {
-    input: [accountFor("listed file", files, classifyFile), accountFor("record", records, () => used("read"))],
+    input: [
+      accountFor("listed file", files, (item) => classifyFile(item, isReferenced(item.file))),
+      accountFor("record", records, () => used("read")),
+    ],
     skipped,
     declaration,
     evidence: { facts, coveredKinds: new Set(files.flatMap(({ coveredKinds }) => [...coveredKinds])), records },

@@ -4,8 +4,15 @@ import { FileError, UserError } from "@fieldbook/kernel";
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
+import { parseAllDocuments } from "yaml";
+import type { ValuesFile } from "./charts/other-values.ts";
+import { describeValuesFile } from "./charts/other-values.ts";
 import { isChart, isTemplate, readChart } from "./charts/read-chart.ts";
 import type { Fact, SkippedPath } from "./fact.ts";
+import { isSetting } from "./fact.ts";
+import { otherEnvironment } from "./environments.ts";
+import { chooseBuilds } from "./kustomize/choose-builds.ts";
+import { isKustomization } from "./kustomize/builds.ts";
 import type { FileFacts } from "./facts.ts";
 import { readFacts } from "./facts.ts";
 import { isPipeline } from "./pipeline-facts.ts";
@@ -100,19 +107,16 @@ const isExample = (path: string): boolean =>
 const isDevEnvironment = ({ path, facts }: { readonly path: string; readonly facts: readonly Fact[] }): boolean =>
   isHidden(path) && facts.some(({ kind, value }) => kind === "component" && value === "Compose");
 
-const otherEnvironment = /(?:^|[/._-])(?:dev|development|local|staging|stage|qa|preview|pre-?prod)[/._-]/i;
-const settingKinds = new Set<Fact["kind"]>(["probe", "limit", "copies"]);
-
 /** Guesses which manifests to comment out in the draft. Verdicts only depend on the files that the user then lists. */
 const mayBeOutsideProduction = (path: string, facts: readonly Fact[]): boolean =>
-  facts.some(({ kind }) => settingKinds.has(kind)) &&
+  facts.some(isSetting) &&
   // A service can be named "preview."
   facts.every(({ service }) => otherEnvironment.test(path.split("/").slice(-2).join("/").replaceAll(service, "")));
 
-function readFile(root: string, path: string): FileFacts {
+function readFile(root: string, path: string, values: readonly ValuesFile[]): FileFacts {
   const empty = { facts: [], coveredKinds: new Set<never>(), skipped: [] };
   try {
-    if (isChart(path)) return readChart(join(root, path), path);
+    if (isChart(path)) return readChart(join(root, path), path, values);
     const text = decodeInput(readFileSync(join(root, path)), path);
     if (/^\s*ALERT \w/m.test(text) && path.endsWith(".rules")) {
       return { ...empty, skipped: [{ path, reason: "has alerting rules in the Prometheus 1 format" }] };
@@ -134,31 +138,77 @@ function readFile(root: string, path: string): FileFacts {
   }
 }
 
+const isValidYaml = (path: string): boolean =>
+  parseAllDocuments(readFileSync(path, "utf8"), { logLevel: "error" }).every(({ errors }) => errors.length === 0);
+
+function readFiles(root: string, paths: readonly string[]) {
+  const values = (paths.some(isChart) ? paths : [])
+    .filter((path) => !isExample(path) && !otherEnvironment.test(path))
+    .map((path) => describeValuesFile(join(root, path), path));
+  const parsed = paths.map((path) => ({ path, ...readFile(root, path, values) }));
+  // A values file that changes a chart's result has to be listed with the chart.
+  const changes = parsed.flatMap(({ path, facts }) =>
+    isChart(path)
+      ? facts.filter(({ location }) => posix.relative(posix.dirname(path), location.path).startsWith("../"))
+      : [],
+  );
+  return parsed.map((file) => ({
+    ...file,
+    hasValues: changes.some(({ location }) => location.path === file.path) && isValidYaml(join(root, file.path)),
+  }));
+}
+
+const describeContents = (kinds: FileFacts["coveredKinds"]): string =>
+  kinds.has("alert") ? "alerting rules" : kinds.has("objective") ? "SLOs" : "manifests";
+
+const unusedReason = "isn't part of a listed Kustomization (list it if it's for production)";
+
+/** Identifies facts across files. A workload that comes with an autoscaler doesn't duplicate one that doesn't. */
+const listKeys = (facts: readonly Fact[]): readonly string[] =>
+  facts.map(({ kind, service, value, location, precedence, isMet, caveat, mayRemove, namespace }) => {
+    const isScaled =
+      kind === "copies" && facts.some((other) => other.service === service && other.precedence !== undefined);
+    return JSON.stringify([
+      kind,
+      service,
+      value,
+      precedence,
+      isMet === false && caveat,
+      kind === "tests" && location,
+      isScaled,
+      mayRemove,
+      namespace,
+    ]);
+  });
+
 /** Reads every file that could describe a service. Examples are only used if nothing else describes one. */
 export function readRepository(root: string, yamlFiles: readonly string[]): RepositoryFacts {
   const charts = new Set(yamlFiles.filter(isChart).map((path) => posix.dirname(path)));
   const isInChart = (path: string): boolean =>
     isTemplate(path) && charts.has(path.replace(/\/?templates\/.*$/, "") || ".");
-  const parsed = yamlFiles.filter((path) => !isInChart(path)).map((path) => ({ path, ...readFile(root, path) }));
+  const parsed = readFiles(
+    root,
+    yamlFiles.filter((path) => !isInChart(path)),
+  );
   const hasServices = parsed.some(
     ({ path, facts }) =>
       !isExample(path) && !isDevEnvironment({ path, facts }) && facts.some(({ kind }) => kind === "component"),
   );
   const result = { facts: [] as Fact[], files: [] as string[], skipped: [] as SkippedPath[] };
   const seen = new Set<string>();
-  for (const { path, facts, coveredKinds, skipped } of parsed) {
+  const builds = chooseBuilds(
+    root,
+    yamlFiles,
+    (path, facts) => (hasServices && isExample(path)) || mayBeOutsideProduction(path, facts),
+  );
+  for (const { path, facts, coveredKinds, skipped, hasValues } of parsed) {
     if (isDevEnvironment({ path, facts })) {
       result.skipped.push({ path, reason: "is a Compose file in a hidden directory, such as a dev container's" });
       continue;
     }
     if (hasServices && isExample(path)) {
-      const contents = coveredKinds.has("alert")
-        ? "alerting rules"
-        : coveredKinds.has("objective")
-          ? "SLOs"
-          : "manifests";
       if (facts.length + skipped.length > 0)
-        result.skipped.push({ path, reason: `has ${contents}, but looks like an example` });
+        result.skipped.push({ path, reason: `has ${describeContents(coveredKinds)}, but looks like an example` });
       continue;
     }
     if (mayBeOutsideProduction(path, facts)) {
@@ -167,13 +217,22 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
       result.facts.push(...facts);
       continue;
     }
-    const keys = facts.map(({ kind, service, value, location, precedence, isMet, caveat }) =>
-      JSON.stringify([kind, service, value, precedence, isMet === false && caveat, kind === "tests" && location]),
-    );
-    if (keys.some((key) => !seen.has(key)) || (isChart(path) && coveredKinds.size > 0)) result.files.push(path);
+    if (builds.isUnused(path, facts)) {
+      if (facts.length > 0 || isKustomization(path)) result.skipped.push({ path, reason: unusedReason });
+      result.facts.push(...facts.filter(({ kind }) => kind !== "component" || !builds.isPatch(path)));
+      continue;
+    }
+    const keys = listKeys(facts);
+    if (
+      keys.some((key) => !seen.has(key)) ||
+      (isChart(path) && coveredKinds.size > 0) ||
+      builds.isRoot(path) ||
+      hasValues
+    )
+      result.files.push(path);
     else if (facts.length > 0) result.skipped.push({ path, reason: "only duplicates other files" });
     for (const key of keys) seen.add(key);
-    result.facts.push(...facts);
+    result.facts.push(...facts.filter(({ kind }) => kind !== "component" || !builds.isPatch(path)));
     result.skipped.push(...skipped);
   }
   const listed = new Set(result.files);

@@ -54,7 +54,7 @@ spec: { minReplicas: 2, scaleTargetRef: { name: shop } }`;
     expect(check("copies", "shop", { ...bare, "b.yaml": scaler })).toBe("passed: it runs 2 replicas");
     const patch = "kind: Deployment\nmetadata: { name: shop }\nspec: { replicas: 2 }";
     expect(check("copies", "shop", { ...bare, "b.yaml": patch })).toBe("passed: it runs 2 replicas");
-    expect(check("limit", "shop", { "b.yaml": patch })).toBe("unknown: no manifest was found");
+    expect(check("limit", "shop", { "b.yaml": patch })).toBe("unknown: no manifest was found in the listed files");
   });
 
   it("doesn't depend on the paths of the listed manifests", () => {

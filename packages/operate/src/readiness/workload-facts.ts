@@ -2,7 +2,7 @@ import { runsScript } from "@fieldbook/schema/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
-import { extractKustomizePatches, listPatchFacts } from "./patch-facts.ts";
+import { listChanges, toPatchFacts } from "./patch-facts.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
@@ -20,12 +20,12 @@ function listNames(metadata: Data, selector: Data = {}): readonly string[] {
 
 type FactSubject = Pick<
   Fact,
-  "kind" | "isMet" | "value" | "image" | "mentions" | "mayBeTask" | "mayBeUnmet" | "isScript"
+  "kind" | "isMet" | "value" | "image" | "mentions" | "mayBeTask" | "mayBeUnmet" | "isScript" | "containers"
 >;
 
 const describeReplicas = (count: number): string => `it runs ${count === 1 ? "a single replica" : `${count} replicas`}`;
 
-const createReplicasFact = (count: number): FactSubject => ({
+export const createReplicasFact = (count: number): FactSubject => ({
   kind: "copies",
   isMet: count > 1,
   value: describeReplicas(count),
@@ -66,6 +66,7 @@ function extractPodFacts(spec: Data): readonly FactSubject[] {
         },
     {
       kind: "limit",
+      containers: containers.map(({ name }) => asText(name)),
       isMet: unlimited === undefined,
       value:
         unlimited === undefined
@@ -76,7 +77,7 @@ function extractPodFacts(spec: Data): readonly FactSubject[] {
 }
 
 /** Reads workloads, autoscalers, disruption budgets, ingresses, and backup jobs. */
-function extractClusterFacts(kind: string, data: Data, locate: Locate): readonly Fact[] {
+function extractClusterFacts(kind: string, data: Data, locate: Locate, isResource: boolean): readonly Fact[] {
   const metadata = asData(data["metadata"]);
   const spec = asData(data["spec"]);
   const location = locate(["metadata", "name"]);
@@ -126,7 +127,7 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate): readonly
   const service = names[0] ?? "";
   const component: Fact = { kind: "component", service, value: "cluster", location };
   const { replicas } = spec;
-  const isComplete = isFullManifest(data);
+  const isComplete = isResource || isFullManifest(data);
   const replicaCount = typeof replicas === "number" ? replicas : isComplete && replicas === undefined ? 1 : undefined;
   const precedence = isComplete ? undefined : precedences.patch;
   const replicaFacts =
@@ -138,7 +139,7 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate): readonly
     component,
     ...(storesData(kind, service, spec) ? [createTraitFact(service, "data", location)] : []),
     ...allFacts,
-    ...(isComplete ? [] : listPatchFacts(JSON.stringify(spec["template"] ?? {}), resourceName, location)),
+    ...(isComplete ? [] : toPatchFacts(listChanges(data), resourceName, location)),
   ];
 }
 
@@ -222,40 +223,25 @@ const isCompose = (services: unknown): boolean =>
 const knownKinds =
   /^(?:Deployment|StatefulSet|DaemonSet|Rollout|Ingress|HorizontalPodAutoscaler|PodDisruptionBudget|CronJob|ScheduledBackup|Schedule|ReplicationSource|Service|ServiceAccount|Secret|Namespace|NetworkPolicy|Job|PersistentVolumeClaim|CustomResourceDefinition|ServiceMonitor|PodMonitor|(?:Cluster)?Role(?:Binding)?)$/;
 
-/** Reads the replica counts that a Kustomize overlay sets. */
-function extractKustomizeFacts(data: Data, locate: Locate): DocumentFacts {
-  const facts = asList(data["replicas"]).flatMap((entry, index): readonly Fact[] => {
-    const { name, count } = asData(entry);
-    if (typeof count !== "number" || count === 0) return [];
-    return [
-      {
-        ...createReplicasFact(count),
-        service: asText(name),
-        location: locate(["replicas", index]),
-        precedence: precedences.patch,
-        distance: distances.name,
-      },
-    ];
-  });
-  const isApplied = ["patches", "patchesJson6902", "helmCharts"].every((key) => data[key] === undefined);
-  return {
-    facts: [...facts, ...extractKustomizePatches(data, locate)],
-    coveredKinds: [],
-    skipped: isApplied ? undefined : "has Kustomize patches or charts, which aren't applied",
-  };
-}
-
 /** Reads Kubernetes manifests and Compose files. */
-export function extractWorkloadFacts(data: Data, locate: Locate): DocumentFacts {
+export function extractWorkloadFacts(data: Data, locate: Locate, isResource: boolean): DocumentFacts {
   const kind = asText(data["kind"]);
   if (kind === "" && isCompose(data["services"])) {
     return { facts: extractComposeFacts(asData(data["services"]), locate), coveredKinds: [] };
   }
-  if (kind === "Kustomization") return extractKustomizeFacts(data, locate);
+  if ((kind === "Kustomization" || kind === "Component") && data["spec"] === undefined) {
+    // `readBuild` follows its references.
+    const isApplied = ["patches", "patchesJson6902", "helmCharts"].every((key) => data[key] === undefined);
+    return {
+      facts: [],
+      coveredKinds: [],
+      skipped: isApplied ? undefined : "has Kustomize patches or charts, which aren't applied",
+    };
+  }
   const isKnative = asText(data["apiVersion"]).startsWith("serving.knative.dev/");
   const isIgnored = kind !== "" && (isKnative || !knownKinds.test(kind));
   return {
-    facts: extractClusterFacts(kind, data, locate),
+    facts: extractClusterFacts(kind, data, locate, isResource),
     coveredKinds: workloads.has(kind) ? ["component"] : [],
     skipped: isIgnored ? `has ${isKnative ? "Knative " : ""}${kind} objects, which aren't read` : undefined,
   };

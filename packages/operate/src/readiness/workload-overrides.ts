@@ -16,8 +16,9 @@ export function applyOverrides(fact: Fact, byName: ReadonlyMap<string, readonly 
   const overrides = counts
     .filter(({ precedence = 0 }) => precedence > (fact.precedence ?? 0))
     .map((override) => ({ ...override, distance: distances.label, precedence: undefined }));
+  const manifests = counts.filter(({ precedence }) => precedence === undefined);
   // If several manifests have this name, the override may be for another one.
-  const isUnique = counts.filter(({ precedence }) => precedence === undefined).length === 1;
+  const isUnique = new Set(manifests.map(({ location }) => `${location.path}:${location.line}`)).size === 1;
   const isReplaced = !fact.isMet && isUnique && overrides.length > 0;
   return [...(isReplaced ? [] : [fact]), ...overrides, ...patches];
 }

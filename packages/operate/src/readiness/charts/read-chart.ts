@@ -8,6 +8,8 @@ import type { FileFacts } from "../facts.ts";
 import { readFacts } from "../facts.ts";
 import type { Data } from "../../input/yaml-documents.ts";
 import { asData, asList, asText, readDocuments } from "../../input/yaml-documents.ts";
+import type { ValuesFile } from "./other-values.ts";
+import { compareValues } from "./other-values.ts";
 import { Templates } from "./render-template.ts";
 import { templateFunctions } from "./template-functions.ts";
 import { withUnrendered } from "./unrendered.ts";
@@ -87,9 +89,10 @@ function buildContext(values: unknown, { name, version, appVersion }: Data): unk
  * Renders a Helm chart with its own values and reads the result.
  *
  * @param label The chart's path as it should appear in locations.
+ * @param otherFiles Files outside the chart that may hold values for it.
  * @throws FileError if `Chart.yaml` or the values aren't valid YAML.
  */
-export function readChart(path: string, label: string): FileFacts {
+export function readChart(path: string, label: string, otherFiles: readonly ValuesFile[] = []): FileFacts {
   const dir = dirname(path);
   const metadata = readData(path);
   if (metadata["type"] === "library") return { facts: [], coveredKinds: new Set(), skipped: [] };
@@ -100,6 +103,16 @@ export function readChart(path: string, label: string): FileFacts {
     const reason = error instanceof Error ? error.message : String(error);
     throw new FileError({ path: label, line: 1 }, `This chart's values aren't valid YAML: ${reason}.`, "Fix them.");
   }
+  const rendered = renderChart(dir, label, metadata, values);
+  const render = (overrides: Data): readonly Fact[] =>
+    renderChart(dir, label, metadata, templateFunctions["merge"]!(overrides, readValues(dir))).facts;
+  const chart = { name: asText(metadata["name"]), dir, label, defaults: asData(values), facts: rendered.facts, render };
+  // Without readable production values, any other values file may be the one that's deployed.
+  const doubts = findCaveat(dir) === undefined ? [] : compareValues(chart, otherFiles);
+  return { ...rendered, facts: [...rendered.facts, ...doubts] };
+}
+
+function renderChart(dir: string, label: string, metadata: Data, values: unknown): FileFacts {
   const templates = new Templates(buildContext(values, metadata));
   const files = listTemplates(join(dir, "templates")).map((file) => ({ file, text: readFileSync(file, "utf8") }));
   const facts: Fact[] = [];

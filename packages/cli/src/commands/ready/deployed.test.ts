@@ -1,0 +1,181 @@
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
+
+const { dir, writeTempFile } = useTempDir();
+let repositories = 0;
+type Files = Readonly<Record<string, string>>;
+
+/** Returns the results for the probe, the limit, and the replicas, from a draft or from the listed files. */
+async function check(files: Files, listed?: string): Promise<string> {
+  repositories += 1;
+  const name = `repo${repositories}`;
+  for (const [path, text] of Object.entries(files)) writeTempFile(join(name, path), text);
+  if (listed === undefined) await runFieldbook("ready", "init", join(dir, name));
+  else writeTempFile(join(name, "fieldbook/fieldbook.yaml"), `title: A\nservices:\n  web:\nfiles: ["../${listed}"]`);
+  const { out } = await runFieldbook("ready", "web", "--folder", join(dir, name, "fieldbook"), "--json");
+  const { services } = JSON.parse(out) as { services: { results: { item: string; result: string }[] }[] };
+  return ["says-when-it-is-ready", "memory-is-limited", "one-copy-can-go"]
+    .map((id) => services[0]!.results.find(({ item }) => item === id)!.result)
+    .join(" ");
+}
+
+const object = (kind: string, spec: string, name = "web"): string =>
+  `apiVersion: v1\nkind: ${kind}\nmetadata: { name: ${name} }\nspec: { ${spec} }\n`;
+const pod = (container: string): string => `template: { spec: { containers: [{ ${container} }] } }`;
+const main = "name: main, image: web, ports: [{}]";
+const bare = object("Deployment", `selector: {}, ${pod(main)}`);
+const good = object(
+  "Deployment",
+  `replicas: 2, selector: {}, ${pod(`${main}, readinessProbe: {}, resources: { limits: { memory: 1Gi } }`)}`,
+);
+const three = object("Deployment", "replicas: 3");
+const autoscaler = object("HorizontalPodAutoscaler", "minReplicas: 3, scaleTargetRef: { name: web }", "scaler");
+const limitRange = object("LimitRange", "limits: [{ type: Container, default: { memory: 1Gi } }]");
+const inNamespace = (namespace: string, text: string): string =>
+  text.replace("metadata: {", `metadata: { namespace: ${namespace},`);
+
+const base = (manifest: string): Files => ({
+  "base/web.yaml": manifest,
+  "base/kustomization.yaml": "resources: [web.yaml]",
+});
+const overlay = (name: string, text = ""): Files => ({
+  [`${name}/kustomization.yaml`]: `resources: [../base]\n${text}`,
+});
+const patched = (name: string, patch: string, target = ""): Files => ({
+  ...overlay(name, `patches: [{ path: patches/a.yaml, ${target} }]`),
+  [`${name}/patches/a.yaml`]: patch,
+});
+const component = { "ha/kustomization.yaml": "kind: Component\npatches: [{ path: a.yaml }]", "ha/a.yaml": three };
+const anyDeployment = "target: { kind: Deployment }";
+
+describe("a workload with none of the settings", () => {
+  it.each([
+    ["an unused component", { ...overlay("eu"), ...component }, "failed failed failed"],
+    ["a used component", { ...overlay("eu", "components: [../ha]"), ...component }, "failed failed passed"],
+    ["a patch in one of two overlays", { ...overlay("eu"), ...patched("us", three) }, "failed failed unknown"],
+    ["a patch in both overlays", { ...patched("eu", three), ...patched("us", three) }, "failed failed passed"],
+    ["a patch for staging", { ...overlay("eu"), ...patched("staging", three) }, "failed failed failed"],
+    ["a stray patch", { "base/a.yaml": three }, "failed failed unknown"],
+    ["a stray autoscaler", { "base/a.yaml": autoscaler }, "failed failed unknown"],
+    ["a selector from Kustomize", base(bare.replace("selector: {}, ", "")), "failed failed failed"],
+    ["a remote resource", { "eu/kustomization.yaml": "resources: [../base, git.example/a]" }, "failed unknown unknown"],
+    ["a LimitRange", { "a.yaml": limitRange }, "failed unknown failed"],
+    [
+      "another namespace's LimitRange",
+      { ...base(inNamespace("a", bare)), "a.yaml": inNamespace("b", limitRange) },
+      "failed failed failed",
+    ],
+    [
+      "a mutating policy",
+      { "a.yaml": object("Policy", "rules: [{ mutate: { limits: {} } }]") },
+      "failed unknown failed",
+    ],
+    ["an unrelated object", { "a.yaml": object("Database", "replicas: 3, limits: {}") }, "failed failed failed"],
+  ])("and %s", async (_, files, results) => {
+    expect(await check({ ...base(bare), ...files })).toBe(results);
+  });
+
+  it("doesn't pass on an unused component that's listed", async () => {
+    expect(await check({ ...base(bare), ...component }, "{base/web,ha/a}.yaml")).toBe("failed failed unknown");
+  });
+
+  it.each([
+    ["in another namespace", { "a.yaml": inNamespace("a", bare), "b.yaml": inNamespace("b", autoscaler) }],
+    ["in one of two variants", { "a.yaml": `${bare}---\n${autoscaler}`, "b.yaml": bare }],
+  ])("doesn't pass on an autoscaler %s", async (_, files) => {
+    expect(await check(files)).toBe("failed failed unknown");
+  });
+
+  it("is judged on rendered output alone, even next to a Kustomization", async () => {
+    expect(await check({ ...base(good), ...patched("eu", three), "eu/out.yaml": bare }, "eu/out.yaml")).toBe(
+      "failed failed failed",
+    );
+  });
+});
+
+describe("a workload with all the settings", () => {
+  const removal = (path: string): string => `[{ op: remove, path: ${path} }]`;
+  const scaled = base(`${good}---\n${autoscaler}`);
+
+  it.each([
+    ["a new image", patched("eu", object("Deployment", pod(main))), "passed passed passed"],
+    ["a new sidecar", patched("eu", object("Deployment", pod("name: proxy, image: a"))), "passed unknown passed"],
+    [
+      "a deleted probe",
+      patched("eu", object("Deployment", pod("name: main, readinessProbe: null"))),
+      "unknown passed passed",
+    ],
+    [
+      "deleted resources",
+      patched("eu", removal("/spec/template/spec/containers/0/resources"), anyDeployment),
+      "passed unknown passed",
+    ],
+    ["a deleted count", patched("eu", removal("/spec/replicas"), anyDeployment), "passed passed unknown"],
+    [
+      "a count left to its autoscaler",
+      { ...scaled, ...patched("eu", removal("/spec/replicas"), anyDeployment) },
+      "passed passed passed",
+    ],
+    [
+      "a patched autoscaler",
+      { ...scaled, ...patched("eu", object("HorizontalPodAutoscaler", "minReplicas: 1", "scaler")) },
+      "passed passed unknown",
+    ],
+    ["no replicas", overlay("eu", "replicas: [{ name: web, count: 0 }]"), "passed passed unknown"],
+    ["a count for its prefixed name", overlay("eu", "replicas: [{ name: eu-web, count: 1 }]"), "passed passed unknown"],
+    [
+      "a replacement",
+      overlay("eu", "replacements: [{ targets: [{ fieldPaths: [spec.replicas] }] }]"),
+      "passed passed unknown",
+    ],
+    [
+      "another build's remote base",
+      { "mail/kustomization.yaml": "resources: [git.example/a]" },
+      "passed passed passed",
+    ],
+    ["a remote component", overlay("eu", "components: [git.example/a]"), "unknown unknown unknown"],
+    [
+      "another build's plugin",
+      {
+        "mail/kustomization.yaml": "resources: [a.yaml]\ntransformers: [b]",
+        "mail/a.yaml": bare.replace("web", "mail"),
+      },
+      "passed passed passed",
+    ],
+    [
+      "another kind of autoscaler",
+      { "a.yaml": object("ScaledObject", "scaleTargetRef: { name: web }") },
+      "passed passed unknown",
+    ],
+    [
+      "a deployer's count",
+      { "a.yaml": object("Application", "source: { kustomize: { replicas: [{ name: web, count: 1 }] } }") },
+      "passed passed unknown",
+    ],
+  ])("and %s", async (_, files, results) => {
+    expect(await check({ ...base(good), ...files })).toBe(results);
+  });
+
+  it.each([
+    ["chart/regions/eu.yaml", "count: 1", "passed passed unknown"],
+    ["chart/regions/eu.yaml", "count: 4", "passed passed passed"],
+    ["deploy/eu.yaml", "count: 1", "passed passed unknown"],
+    ["deploy/all.yaml", "web: { count: 1 }", "passed passed unknown"],
+    ["deploy/other.yaml", "count: 1\ncolor: red\nsize: 2", "passed passed passed"],
+    ["chart/values-dev.yaml", "count: 1", "passed passed passed"],
+    ["chart/values-prod.yaml", "sops: {}", "unknown unknown unknown"],
+    [
+      "release.yaml",
+      object("HelmRelease", "chart: { spec: { chart: web } }, values: { count: 1 }"),
+      "unknown unknown unknown",
+    ],
+  ])("in a chart's defaults, and %s with %j", async (path, text, results) => {
+    const chart = {
+      "chart/Chart.yaml": "apiVersion: v2\nname: web",
+      "chart/values.yaml": "count: 2",
+      "chart/templates/web.yaml": good.replace("replicas: 2", "replicas: {{ .Values.count }}"),
+    };
+    expect(await check({ ...chart, [path]: text })).toBe(results);
+  });
+});

@@ -1,0 +1,86 @@
+/** Checks whether a chart's defaults hold with the other values files that it may be deployed with. */
+import { plainDataOf } from "@fieldbook/schema";
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join, resolve, sep } from "node:path";
+import { globSync } from "tinyglobby";
+import { parseDocument } from "yaml";
+import type { Data } from "../../input/yaml-documents.ts";
+import { asData } from "../../input/yaml-documents.ts";
+import { otherEnvironment } from "../environments.ts";
+import type { Fact } from "../fact.ts";
+import { isSetting } from "../fact.ts";
+import { toPatchFacts } from "../patch-facts.ts";
+
+/** A file that may hold a chart's values. */
+export interface ValuesFile {
+  readonly path: string;
+  readonly label: string;
+  /** Its top-level keys. */
+  readonly keys: readonly string[];
+}
+
+interface Chart {
+  readonly name: string;
+  readonly dir: string;
+  readonly label: string;
+  readonly defaults: Data;
+  readonly facts: readonly Fact[];
+  readonly render: (overrides: Data) => readonly Fact[];
+}
+
+export const describeValuesFile = (path: string, label: string): ValuesFile => ({
+  path,
+  label,
+  keys: readFileSync(path, "utf8").match(/(?<=^\uFEFF?)[\w-]+(?=:)/gm) ?? [],
+});
+
+/** The paths that Helm and its test tools reserve. */
+const reserved = ["{Chart,chart,values,requirements}.y*ml", "{templates,charts,crds,ci,tests}/**"];
+
+/** Lists the chart's own extra files, and outside files that mostly have its keys or, like a parent chart, its name. */
+function listValuesFiles({ name, dir, label, defaults }: Chart, outside: readonly ValuesFile[]): readonly ValuesFile[] {
+  const own = globSync("**/*.{yaml,yml}", { cwd: dir, ignore: reserved, deep: 3 })
+    .filter((file) => !otherEnvironment.test(file))
+    .toSorted()
+    .map((file) => describeValuesFile(join(dir, file), join(dirname(label), file)));
+  const fits = ({ path, keys }: ValuesFile): boolean => {
+    if (resolve(path).startsWith(resolve(dir) + sep)) return false;
+    if (keys.includes(name)) return true;
+    const isOtherChart = existsSync(join(dirname(path), "Chart.yaml"));
+    return !isOtherChart && keys.filter((key) => Object.hasOwn(defaults, key)).length > keys.length / 2;
+  };
+  return [...own, ...outside.filter(fits)].filter(({ keys }) => !keys.includes("apiVersion"));
+}
+
+/** Returns undefined for an encrypted or templated file. */
+function readOverrides({ path, label }: ValuesFile, { name, defaults }: Chart): Data | undefined {
+  const document = parseDocument(readFileSync(path, "utf8"), { uniqueKeys: false, logLevel: "error" });
+  if (document.errors.length > 0 || document.has("sops")) return undefined;
+  const data = plainDataOf(document, () => ({ path: label, line: 1 }));
+  if (typeof data === "string") return undefined;
+  return asData(Object.hasOwn(defaults, name) ? data : (asData(data)[name] ?? data));
+}
+
+function isKept({ kind, service }: Fact, facts: readonly Fact[]): boolean {
+  const same = facts.filter((fact) => fact.kind === kind && fact.service === service && fact.workload === undefined);
+  if (same.some(({ mayRemove }) => mayRemove === true)) return false;
+  const decided = same.filter(({ isMet }) => isMet !== undefined);
+  const top = Math.max(...decided.map(({ precedence = 0 }) => precedence));
+  return decided.length > 0 && decided.every(({ isMet, precedence = 0 }) => isMet === true || precedence < top);
+}
+
+/** Returns the facts that keep a setting from passing if another values file may remove it. */
+export function compareValues(chart: Chart, outside: readonly ValuesFile[]): readonly Fact[] {
+  const met = chart.facts.filter((fact) => isSetting(fact) && fact.isMet === true && fact.workload === undefined);
+  if (met.length === 0) return [];
+  const reason = "other values may change that; list the output of helm template instead";
+  return listValuesFiles(chart, outside).flatMap((file) => {
+    const overrides = readOverrides(file, chart);
+    const facts = overrides === undefined ? [] : chart.render(overrides);
+    return met
+      .filter((fact) => !isKept(fact, facts))
+      .flatMap(({ kind, service }) =>
+        toPatchFacts([{ kind, mayRemove: true }], service, { path: file.label, line: 1 }, reason),
+      );
+  });
+}

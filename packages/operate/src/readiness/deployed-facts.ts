@@ -1,0 +1,98 @@
+/** Decides which facts are known to be deployed. The others can only make a result unknown. */
+import { dirname, join, resolve } from "node:path";
+import type { Fact } from "./fact.ts";
+import { isSetting, mayShareNamespace, precedences } from "./fact.ts";
+import type { Build } from "./kustomize/builds.ts";
+import { createBuildReader, findKustomization, isOverride, listTopBuilds } from "./kustomize/builds.ts";
+import { kustomizeHint, toPatchFacts } from "./patch-facts.ts";
+
+interface ListedFile {
+  readonly file: string;
+  readonly facts: readonly Fact[];
+}
+
+/** Facts that are deployed together: a Kustomize build, a chart, or a file. */
+interface Unit {
+  readonly facts: readonly Fact[];
+  readonly isBuild: boolean;
+}
+
+/** Finds the closest Kustomization above a file, if it includes the file. */
+function findOwner(file: string, read: (path: string) => Build): Build | undefined {
+  for (let dir = dirname(file); ; dir = join(dir, "..")) {
+    const path = findKustomization(dir);
+    if (path !== undefined) return read(path).files.has(resolve(file)) ? read(path) : undefined;
+    if (resolve(dir) === resolve(dir, "..")) return undefined;
+  }
+}
+
+function toUncertain(fact: Fact): readonly Fact[] {
+  if (fact.isMet === undefined) return [fact];
+  const hint = "list only the production output of kustomize build or helm template";
+  return isOverride(fact)
+    ? toPatchFacts(
+        [{ kind: fact.kind, mayRemove: !fact.isMet }],
+        fact.service,
+        fact.location,
+        `an override that may not be deployed changes that; ${hint}`,
+      )
+    : [{ ...fact, isMet: undefined, value: `no listed Kustomization uses its component; ${kustomizeHint}` }];
+}
+
+/** Checks that every way of deploying a workload overrides its replica count to the same effect. */
+function isAlwaysApplied(override: Fact, units: readonly Unit[]): boolean {
+  const related = units.map(({ facts, isBuild }) => {
+    const counts = facts.filter(
+      ({ kind, service, workload, isMet }) =>
+        kind === "copies" && service === override.service && workload === undefined && isMet !== undefined,
+    );
+    return {
+      isBuild,
+      manifests: counts.filter((fact) => !isOverride(fact)),
+      // Only a Kustomization applies a patch.
+      overrides: counts.filter(
+        (fact) =>
+          fact.isMet === override.isMet && (isBuild ? isOverride(fact) : fact.precedence === precedences.autoscaler),
+      ),
+    };
+  });
+  const standalone = related.flatMap(({ isBuild, manifests, overrides }) =>
+    isBuild || manifests.length > 0 ? [] : overrides,
+  );
+  return (
+    related.some(({ overrides }) => overrides.includes(override)) &&
+    related.every(({ isBuild, manifests, overrides }) =>
+      manifests.every((manifest) =>
+        [...overrides, ...(isBuild ? [] : standalone)].some((fact) => mayShareNamespace(fact, manifest)),
+      ),
+    )
+  );
+}
+
+/** Combines the listed files' facts with those of the Kustomizations that include them. */
+export function listDeployedFacts(files: readonly ListedFile[]): readonly Fact[] {
+  const read = createBuildReader();
+  const builds = listTopBuilds(files.flatMap(({ file }) => findOwner(file, read) ?? []));
+  const listed = new Set(files.map(({ file }) => resolve(file)));
+  const units: Unit[] = [];
+  const others: Fact[] = [];
+  for (const { path, isComponent, facts } of builds) {
+    // Listing one manifest doesn't list its neighbors, but their overrides still apply to it.
+    const relevant = facts.filter(
+      (fact) => listed.has(path) || isOverride(fact) || listed.has(resolve(fact.location.path)),
+    );
+    if (isComponent) others.push(...relevant.flatMap(toUncertain));
+    else units.push({ facts: relevant, isBuild: true });
+  }
+  for (const { file, facts } of files) {
+    const owners = builds.filter((build) => build.files.has(resolve(file)));
+    const rest = facts.filter((fact) => !isSetting(fact));
+    if (owners.length === 0) units.push({ facts: facts.filter(isSetting), isBuild: false });
+    const isUnused = owners.length > 0 && owners.every(({ isComponent }) => isComponent);
+    others.push(...rest.flatMap((fact) => (isUnused && fact.kind === "backup" ? toUncertain(fact) : [fact])));
+  }
+  const settings = units
+    .flatMap(({ facts }) => facts)
+    .flatMap((fact) => (fact.precedence === undefined || isAlwaysApplied(fact, units) ? [fact] : toUncertain(fact)));
+  return [...new Set(settings), ...others];
+}

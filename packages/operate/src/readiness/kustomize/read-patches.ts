@@ -1,0 +1,97 @@
+import { FileError } from "@fieldbook/kernel";
+import type { Data, Locate, YamlDocument } from "../../input/yaml-documents.ts";
+import { asData, asList, asText, readDocuments } from "../../input/yaml-documents.ts";
+import type { Fact } from "../fact.ts";
+import { distances, precedences } from "../fact.ts";
+import type { Change } from "../patch-facts.ts";
+import { anyChange, listChanges, toPatchFacts } from "../patch-facts.ts";
+import { createReplicasFact, workloads } from "../workload-facts.ts";
+
+/** Reads a file that a Kustomization refers to. Returns undefined if that's not possible. */
+type LoadFile = (path: string) => readonly YamlDocument[] | undefined;
+type Location = Fact["location"];
+
+function readInline(text: string, location: Location): readonly YamlDocument[] | undefined {
+  try {
+    return readDocuments(text, location.path).map(({ data }) => ({ data, locate: () => location }));
+  } catch (error) {
+    if (error instanceof FileError) return undefined;
+    throw error;
+  }
+}
+
+/** Assigns changes to their target, whose kind and name can be regular expressions. */
+function assignChanges(changes: readonly Change[], target: Data, location: Location): readonly Fact[] {
+  const [kind = "", name = ""] = [target["kind"], target["name"]].map((text) => /^[\w-]+$/.exec(asText(text))?.[0]);
+  if (kind === "" || workloads.has(kind)) return toPatchFacts(changes, name, location);
+  const scales = kind === "HorizontalPodAutoscaler";
+  return toPatchFacts(
+    changes.filter((change) => scales && change.kind === "copies"),
+    "",
+    location,
+  );
+}
+
+function readCount(count: unknown, service: string, location: Location): readonly Fact[] {
+  const precedence = precedences.patch;
+  return typeof count === "number" && count > 0
+    ? [{ ...createReplicasFact(count), service, location, precedence, distance: distances.name }]
+    : toPatchFacts([{ kind: "copies", mayRemove: true }], service, location);
+}
+
+function readPatch({ data, locate }: YamlDocument, target: unknown): readonly Fact[] {
+  const location = locate(["metadata", "name"]);
+  const name = asText(asData(data["metadata"])["name"]);
+  const selector = asData(target ?? { kind: data["kind"], name });
+  const facts = assignChanges(listChanges(data), selector, location);
+  const { replicas } = asData(data["spec"]);
+  const isExact = selector["name"] === name && !Object.keys(selector).some((key) => key.endsWith("Selector"));
+  if (!isExact || !workloads.has(asText(data["kind"])) || typeof replicas !== "number") return facts;
+  return [...facts.filter(({ kind }) => kind !== "copies"), ...readCount(replicas, name, location)];
+}
+
+const readReplacement = ({ data, locate }: YamlDocument): readonly Fact[] =>
+  asList(data["targets"])
+    .map(asData)
+    .flatMap(({ select, fieldPaths }) => {
+      const changes = asList(fieldPaths).flatMap((path) => listChanges({ path: asText(path).replaceAll(".", "/") }));
+      return assignChanges(changes, asData(select), locate([]));
+    });
+
+/** A plugin can change anything. Most built-in transformers only change names, labels, and images. */
+function readTransformer({ data, locate }: YamlDocument): readonly Fact[] {
+  const isHarmless = data["apiVersion"] === "builtin" && !/^(?:Patch|Replica|Replacement)/.test(asText(data["kind"]));
+  return isHarmless ? [] : assignChanges(anyChange, asData(data["target"]), locate([]));
+}
+
+const readers = Object.entries({
+  patches: readPatch,
+  patchesJson6902: readPatch,
+  patchesStrategicMerge: readPatch,
+  replacements: readReplacement,
+  transformers: readTransformer,
+});
+
+/** Reads the replica counts that a Kustomization sets, and the other changes that it may make. */
+export function readPatches(data: Data, locate: Locate, load: LoadFile): readonly Fact[] {
+  const counts = asList(data["replicas"])
+    .map(asData)
+    .flatMap(({ name, count }, index) => readCount(count, asText(name), locate(["replicas", index])));
+  const readEntry = (entry: unknown, location: Location): ReturnType<LoadFile> => {
+    if (typeof entry === "string") return entry.includes(": ") ? readInline(entry, location) : load(entry);
+    const { path, patch } = asData(entry);
+    if (patch !== undefined) return readInline(typeof patch === "string" ? patch : JSON.stringify(patch), location);
+    return typeof path === "string" ? load(path) : [{ data: asData(entry), locate: () => location }];
+  };
+  const changes = readers.flatMap(([key, read]) =>
+    asList(data[key]).flatMap((entry, index) => {
+      const location = locate([key, index]);
+      const { target } = asData(entry);
+      return (
+        readEntry(entry, location)?.flatMap((document) => read(document, target)) ??
+        assignChanges(anyChange, asData(target), location)
+      );
+    }),
+  );
+  return [...counts, ...changes];
+}
