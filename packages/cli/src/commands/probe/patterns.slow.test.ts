@@ -84,7 +84,7 @@ describe("verdicts (needs postgres and redis-server)", { skip, timeout: 290_000 
 
   it("fails a unique value that an earlier request also got", async () => {
     const declared = `# @unique $.item\n${order()}`;
-    const { report, stdout } = await probe("rate-limiter", declared + declared, {}, "--quick");
+    const { report, stdout } = await probe("rate-limiter", declared + declared, {}, "--case", "2.9002");
     const causes = report.findings.flatMap((finding) => finding.causes.map(({ when }) => when));
     expect(causes, stdout).toContain("it follows the earlier requests");
   });
