@@ -36,4 +36,7 @@ it("doesn't take a lack of retries for a measured budget", () => {
   expect(format({ pausesMs: [100] }, budget)).toContain("budget: 1% # guessed");
   const single = createFinding("retries", "noted", { facts: { attempts: 1 } });
   expect(format({ pausesMs: [100] }, budget, single)).not.toContain("budget:");
+  expect(format({ pausesMs: [100] }, { ...budget, facts: { callsPerRequest: 1.1 } }, single)).toContain(
+    "budget: 10%\n",
+  );
 });

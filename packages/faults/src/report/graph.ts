@@ -85,10 +85,11 @@ function inferTimeout(find: Find, callerTimeout: number): string | Scalar | unde
 
 function inferBudget(find: Find): string | Scalar | undefined {
   const budget = find("budget");
-  // The check sends 503s, so it says nothing about a service that only retries timeouts.
-  if (budget?.result !== "passed" || find("retries")?.facts?.attempts === 1) return undefined;
+  if (budget?.result !== "passed") return undefined;
   const percent = Math.round(((budget.facts?.callsPerRequest ?? 1) - 1) * 100);
-  return percent < 1 ? guess("1%", "too few retries to measure") : `${percent}%`;
+  if (percent >= 1) return `${percent}%`;
+  // The check sends 503s, so it says nothing about a service that only retries timeouts.
+  return find("retries")?.facts?.attempts === 1 ? undefined : guess("1%", "too few retries to measure");
 }
 
 function inferPolicy(find: Find, callerTimeout: number): Record<string, unknown> {
