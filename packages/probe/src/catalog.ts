@@ -44,7 +44,9 @@ function follow({ decoded }: Call, catalog: readonly CatalogEntry[]): { names: S
     return { names, code };
   };
   const direct = visit(catalog.filter(({ isCascade }) => !isCascade));
-  const mayDelete = direct.code.some((sql) => /\b(delete|truncate|replace)\b(?!\s*\()/i.test(blankQuoted(sql)));
+  // The code in a DO block is quoted.
+  const unquoted = direct.code.map((sql) => (/^\s*do\b/i.test(sql) ? sql : blankQuoted(sql)));
+  const mayDelete = unquoted.some((sql) => /\b(delete|truncate|replace)\b(?!\s*\()/i.test(sql));
   return mayDelete ? visit(catalog) : direct;
 }
 

@@ -15,7 +15,6 @@ export const listChangedTables = ({ normalizer }: References, once: CleanRun): s
 function checkEffect(step: Step, references: References, once: CleanRun, { unknown }: Remarks): void {
   if (step.role === "write" && listChangedTables(references, once).length === 0)
     unknown.push('it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it.');
-  unknown.push(...listUncomparedWrites(references, once));
 }
 
 /** Returns `undefined` if the request has no clean run to compare with. */
@@ -34,6 +33,6 @@ export async function prepareSubject(
     (step.role === "write" && references.listOwnCalls(once).some(({ isWrite }) => isWrite));
   const twice = canRace ? await runTwice().catch(record(remarks, "races: ")) : undefined;
   const subject = { step, once, twice, references };
-  remarks.unknown.push(...listUnmatched(subject));
+  remarks.unknown.push(...listUncomparedWrites(references, once, twice), ...listUnmatched(subject));
   return subject;
 }

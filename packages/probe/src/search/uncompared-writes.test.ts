@@ -2,6 +2,7 @@ import { buildFrame, decodeCall } from "@fieldbook/harness/traffic";
 import { expect, it } from "vitest";
 import { CallLog } from "../calls.ts";
 import { add, both, createNormalizer, createQuery, createRun, update } from "../checks/runs.fixture.ts";
+import type { CleanRun } from "../checks/runs.ts";
 import { Normalizer } from "../data/normalizer.ts";
 import { listJobColumns } from "./job-columns.ts";
 import { listUncomparedWrites } from "./uncompared-writes.ts";
@@ -20,6 +21,7 @@ it.each([
   ["update split set n = 1", "wallets", 1],
   ["update split set n = 1", "another_partition", 0],
   ["delete from users", "wallets", 1],
+  ["do $$ begin delete from users; end $$", "wallets", 1],
   ["update users set name = 'delete'", "wallets", 0],
   ["select run()", "wallets", 1],
   ["insert into temporary_table select md5(n) from wallets", "wallets", 0],
@@ -35,11 +37,23 @@ it.each([
     normalizer,
     backgroundTables: new Set(["wallets"]),
     jobColumns: new Map<string, string[]>(),
+    polls: [],
     listOwnCalls: () => calls,
   };
   const once = { ...createRun(update(changed, { n: 0 }, { n: 1 }), 200), calls, foregroundCalls: 1 };
   expect(listUncomparedWrites(references, once)).toHaveLength(count);
 });
+
+const tick = update("wallets", { id: 1, n: 5, ticks: 0 }, { ticks: 1 });
+const run = (sql: string, effect = tick): CleanRun => ({ ...createRun(effect, 200), calls: [createQuery(sql)] });
+const job = "update wallets set ticks = ticks + 1";
+const withJob = {
+  polls: [createQuery(job)],
+  normalizer: new Normalizer([], { ...createNormalizer().hints, catalog }),
+  backgroundTables: new Set<string>(),
+  jobColumns: new Map([["wallets", ["ticks"]]]),
+  listOwnCalls: ({ calls }: CleanRun) => [...calls],
+};
 
 it.each([
   ["update split set n = 1", 0],
@@ -52,16 +66,23 @@ it.each([
   ["insert into wallets (select 1, 2)", 1],
   ["select run()", 1],
 ])("with a job on wallets.ticks, %s gives %i reasons for no verdict", (sql, count) => {
-  const references = {
-    normalizer: new Normalizer([], { ...createNormalizer().hints, catalog }),
-    backgroundTables: new Set<string>(),
-    jobColumns: new Map([["wallets", ["ticks"]]]),
-    listOwnCalls: () => [createQuery(sql)],
-  };
-  expect(listUncomparedWrites(references, createRun(add(), 200))).toHaveLength(count);
+  expect(listUncomparedWrites(withJob, run(sql))).toHaveLength(count);
 });
 
-const tick = update("wallets", { id: 1, n: 5, ticks: 0 }, { ticks: 1 });
+it("has no verdict if only the second of two copies writes a job's column", () => {
+  const [once, twice] = [run("update wallets set n = 1"), run("update wallets set ticks = 2")];
+  expect(listUncomparedWrites(withJob, once, run(job))).toEqual([]);
+  expect(listUncomparedWrites(withJob, once, twice)).toEqual([expect.stringContaining("--ignore wallets.ticks")]);
+});
+
+it("has no verdict if a new row gets a default in a job's column", () => {
+  const once = run("insert into wallets (id) values (2)", both(tick, add(["wallets", { id: 2, ticks: 1 }])));
+  expect(listUncomparedWrites(withJob, once)).toHaveLength(1);
+});
+
+it("has a verdict if a write could have reached a job's table, but didn't change it", () => {
+  expect(listUncomparedWrites(withJob, run("select run()", add(["others", { id: 1 }])))).toEqual([]);
+});
 
 it.each([
   ["updates one", both(tick, add(["others", { id: 2 }])), ["id"], ["ticks"]],

@@ -1,34 +1,46 @@
 // A write to data that's left out of the comparison could hide any bug, so it blocks a pass.
 import { listWrittenKeys, writesTo } from "../calls.ts";
+import type { Call } from "../calls.ts";
 import { mayReach, maySet } from "../catalog.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { listTouchedRows, tableOfKey } from "../data/effects.ts";
+import type { Row } from "../data/effects.ts";
 import { hasWorkerName } from "../servers/redis-rows.ts";
 import type { References } from "./references.ts";
 
 /** Returns a reason for no verdict for each such table, column, or key. */
 export function listUncomparedWrites(
-  references: Pick<References, "normalizer" | "backgroundTables" | "jobColumns" | "listOwnCalls">,
+  references: Pick<References, "normalizer" | "backgroundTables" | "jobColumns" | "polls" | "listOwnCalls">,
   once: CleanRun,
+  twice = once,
 ): string[] {
   const { hints, ignored } = references.normalizer;
   const { catalog = [] } = hints;
-  const calls = references.listOwnCalls(once);
+  const listWrites = (run: CleanRun, table: string): Call[] => {
+    // The catalog only says what may happen, such as a write to any partition, so the table has to have changed too.
+    const hasChanged =
+      !table.startsWith("redis:") &&
+      !hints.outsideHosts.has(table) &&
+      listTouchedRows(run.effect).some(([name]) => name === table);
+    return references
+      .listOwnCalls(run)
+      .filter((call) => writesTo(call, table) || (hasChanged && mayReach(call, table, catalog)));
+  };
+  const tables = [...references.backgroundTables].filter((table) => listWrites(once, table).length > 0);
+  const columns = [...references.jobColumns].flatMap(([table, names]) => {
+    // A second copy may take another branch. The job also runs between the two.
+    const later = listWrites(twice, table).filter(
+      ({ label }) => !references.polls.some((poll) => poll.label === label),
+    );
+    const writes = [...listWrites(once, table), ...later];
+    // A new row sets every column, if only to its default.
+    const count = (list: readonly Row[]): number => list.filter(([name]) => name === table).length;
+    const inserts = count(once.effect.added) > count(once.effect.removed);
+    return names
+      .filter((name) => inserts || writes.some((call) => maySet(call, name, catalog)))
+      .map((name) => `${table}.${name}`);
+  });
   const rows = listTouchedRows(once.effect);
-  // The catalog only says what may happen, such as a write to any partition, so the table has to have changed too.
-  const isReached = (table: string): boolean =>
-    !table.startsWith("redis:") &&
-    !hints.outsideHosts.has(table) &&
-    rows.some(([name]) => name === table) &&
-    calls.some((call) => mayReach(call, table, catalog));
-  const tables = [...references.backgroundTables].filter(
-    (table) => calls.some((call) => writesTo(call, table)) || isReached(table),
-  );
-  const columns = [...references.jobColumns].flatMap(([table, names]) =>
-    names
-      .filter((name) => calls.some((call) => mayReach(call, table, catalog) && maySet(call, name, catalog)))
-      .map((name) => `${table}.${name}`),
-  );
   const foreground = once.calls.slice(0, once.foregroundCalls).filter(({ isFromWorker }) => !isFromWorker);
   const keys = listWrittenKeys(foreground).filter(
     (key) => hasWorkerName(key) && !ignored.has(tableOfKey(key)) && !rows.some(([, row]) => row["key"] === key),
