@@ -1,8 +1,7 @@
 // Groups findings by cause. This only affects how they're shown: each one is accepted, or not, before it's grouped.
 import type { Finding } from "../types.ts";
-import { covers, parseKey } from "./keys.ts";
+import { covers, isResponse, parseKey } from "./keys.ts";
 
-const isResponse = (item: string): boolean => item.startsWith("responses:");
 const countColumns = ({ key }: Finding): number => parseKey(key).items.filter((item) => !isResponse(item)).length;
 
 /** A quick run only has these races, so they lead their groups in a full run too. */

@@ -151,3 +151,11 @@ it("matches an old key, and warns if it covers several findings", () => {
   expect(formatText(build(findings, oldKey), false)).toContain("! Passed, but needs review");
   expect(formatText(build(findings, oldKey), false)).toMatch(/Warning: .* accepts 2 findings.*\n.*views\)\n.*cents\)/);
 });
+
+it("doesn't let an old key reach other data through a response that's wrong in several overlaps", () => {
+  const data = find(view, set({ cents: 1 }));
+  const responsesKey = "race POST /rpc with itself (responses)";
+  const error = { ...data, key: `${parseKey(data.key).head} (responses:error)`, formerKeys: [oldKey, responsesKey] };
+  expect(listOpen([data, error], responsesKey)).toEqual([data.key]);
+  expect(listOpen([data, error], oldKey)).toEqual([]);
+});

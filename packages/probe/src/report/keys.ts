@@ -18,6 +18,8 @@ export function parseKey(key: string): { head: string; items: string[]; isForRev
   return { head: text.slice(0, at), items: text.slice(at + 2, -1).split(", "), isForReview };
 }
 
+export const isResponse = (item: string): boolean => item.startsWith("responses:");
+
 /** Whether a key names everything that another does. A key for review never covers a failure. */
 export function covers(key: string, other: string): boolean {
   const [whole, part] = [parseKey(key), parseKey(other)];
