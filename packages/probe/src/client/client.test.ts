@@ -68,3 +68,9 @@ it("counts an aborted request as hung", async () => {
   const { client, step } = await signIn("curl localhost/hang");
   expect((await client.send(step, { signal: AbortSignal.timeout(5) })).status).toBe("hung");
 });
+
+it("lists a request's first response, because a repeated sign-in gets rolled back", () => {
+  const [client, [step]] = [new Client({ port: 0 }), parseRequests("POST /enter", "a.http")];
+  for (const id of [1, 2]) client.remember(step!, { status: 200, body: { id } });
+  expect(client.listResponses([step!])).toEqual([{ status: 200, body: { id: 1 } }]);
+});

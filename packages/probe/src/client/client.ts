@@ -88,7 +88,8 @@ export class Client {
 
   /** Stores a response's cookies, and its values for later requests. */
   remember(step: Step, response: Response, page = response): void {
-    this.#sent.set(step, response);
+    // A repeated sign-in gets rolled back, and then its IDs are issued again.
+    if (!this.#sent.has(step)) this.#sent.set(step, response);
     const cookies = this.#storeCookies(step, page);
     if (step.name !== undefined) this.#visits.set(step.name, { response, page, cookies });
   }
