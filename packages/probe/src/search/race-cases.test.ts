@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Script, Tools } from "../backend.ts";
+import type { Script, Target, Tools } from "../backend.ts";
 import { raise } from "../checks/alarm.ts";
 import { flip } from "../checks/races.ts";
 import type { Race } from "../checks/races.ts";
@@ -15,7 +15,7 @@ import {
 } from "../checks/runs.fixture.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import type { Row } from "../data/effects.ts";
-import { listOverlaps } from "./race-cases.ts";
+import { listOverlaps, listRaceCases } from "./race-cases.ts";
 import type { References } from "./references.ts";
 import { checkWithoutRival } from "./without-rival.ts";
 
@@ -82,4 +82,34 @@ it.each([
   const alarm = raise("race", "races with itself", references.normalizer.apply(order));
   const trap = { action: "hold", call: createQuery("commit") } as const;
   expect(summarize(await checkWithoutRival(references, race, trap, [alarm]))).toEqual([key]);
+});
+
+it.each([
+  ["the same data", "copy", ["a", "a"], 1],
+  ["their own names", "copy", ["a", "b"], 3],
+  ["the same data for different requests", "other", ["a", "a"], 3],
+] as const)("confirms a race between instances that store %s", async (_name, kind, names, restarts) => {
+  const store = (instance = 0) => update("pages", { editor: null }, { editor: names[instance] });
+  const ok = (count: number) => ({ status: 200, body: { count } });
+  let freshRuns = 0;
+  const references = {
+    normalizer: createNormalizer(),
+    listOwnCalls: () => [],
+    repeat: async (_targets: unknown, run: CleanRun) => run,
+    async run(targets: Target[], isFresh = false) {
+      if (isFresh) freshRuns++;
+      return createRun(store(targets.at(-1)!.instance), ...targets.map((_target, index) => ok(index + 1)));
+    },
+  } as unknown as References;
+  const tools = {
+    overlap: async () => createRun(add(), ok(3), ok(1)),
+    settle: async () => store(0),
+    countHeld: async () => 0,
+  } as unknown as Tools;
+  const [once, alone] = [createRun(store(0), ok(1)), createRun(store(1), ok(1))];
+  const rival = { target: { ...step, instance: 1 }, kind, name: "a copy", alone, isOptional: false };
+  const [item] = await listRaceCases({ references, step, once, twice: once }, rival);
+  const judge = await item!.script(tools);
+  expect(await judge(false)).toMatchObject([{ topic: "body.count", needsReview: true }]);
+  expect(freshRuns).toBe(restarts);
 });

@@ -9,7 +9,7 @@ import { checkRace, flip, sortByRoute } from "../checks/races.ts";
 import type { Overlap, Race } from "../checks/races.ts";
 import type { CleanRun, Run } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
-import { listTables, readChange } from "../data/effects.ts";
+import { differ, listTables, readChange } from "../data/effects.ts";
 import { isDenied, isSuccess } from "../responses.ts";
 import { lazy } from "./lazy.ts";
 import { quote, sendCopies } from "./case.ts";
@@ -46,6 +46,12 @@ export const obstacles = {
 
 const isSameRequest = ({ step }: Subject, { target }: Rival): boolean => target === step;
 
+/** Whether the data and statuses are the same, whichever request goes first. */
+function isSymmetric({ references }: Subject, { orders }: Race): boolean {
+  const read = (run: Run) => [listStatuses(run), ...references.normalizer.apply(run.effect, "with-expiring")];
+  return differ(read(orders[0]), read(flip(orders[1]))).length === 0;
+}
+
 async function prepare(subject: Subject, rival: Rival): Promise<Stages> {
   const { references, step, once, twice } = subject;
   const { target, kind } = rival;
@@ -61,9 +67,13 @@ async function prepare(subject: Subject, rival: Rival): Promise<Stages> {
     build(async (targets, run) => (run!.varied ? run! : references.repeat(targets, run!)), first),
   );
   const refresh: Maker = async (targets, run) => ({ ...(await references.run(targets, true)), varied: run!.varied });
-  // Two real instances that have just started are interchangeable, so an exact copy needs no restarts for the other order.
-  const isSymmetric = isSameRequest(subject, rival) || (kind === "copy" && !references.hasVirtualTime);
-  return { first, learned, fresh: lazy(async () => build(refresh, await learned(), isSymmetric)) };
+  const fresh = lazy(async () => {
+    const race = await learned();
+    // Restarts are slow in real time, so an exact copy skips the other order if it made no difference.
+    const canSkip = kind === "copy" && !references.hasVirtualTime && isSymmetric(subject, race);
+    return build(refresh, race, isSameRequest(subject, rival) || canSkip);
+  });
+  return { first, learned, fresh };
 }
 
 const reverse = ({ pair, kind, alone, orders }: Race): Race => ({
