@@ -43,12 +43,13 @@ const createFinding = (route: string, id: string): Finding => ({
 interface Scenario extends Partial<SearchPlan> {
   readonly jobs?: number;
   readonly seed?: number;
+  readonly startupMs?: number;
   readonly isQuiet?: boolean;
   readonly change?: (lane: Recruit, index: number) => Partial<Recruit>;
 }
 
 /** Runs a search on lanes that take random times. A lane that skipped a wait that it needed finds nonsense. */
-async function search({ jobs = 1, seed = 0, isQuiet = true, change, ...given }: Scenario = {}) {
+async function search({ jobs = 1, seed = 0, isQuiet = true, startupMs, change, ...given }: Scenario = {}) {
   const [random, ran, open] = [keyedRandom(seed), [] as string[], new Set<number>()];
   let [draws, count, live] = [0, 0, ""];
   const recruit = (): Recruit => {
@@ -96,7 +97,7 @@ async function search({ jobs = 1, seed = 0, isQuiet = true, change, ...given }: 
   };
   const plan = { steps, ignore: [], workers: [], only: undefined, budgetMs: Infinity, schemaHint: "", ...given };
   const announce = createAnnouncer();
-  const crew = new Crew(plan, { jobs, maxStarting: 2, recruit }, (_text, partial) => {
+  const crew = new Crew(plan, { jobs, maxStarting: 2, startupMs, recruit }, (_text, partial) => {
     live += announce(buildReport(partial!, ["crash POST /c"], []));
   });
   const result = await crew.run();
@@ -241,6 +242,14 @@ it.each([
   const { result } = await search({ jobs: 2, budgetMs: 60_000, change });
   expect(result.unknown).toEqual([expect.stringContaining("the budget ran out for the whole run after 180 s")]);
   expect(result.findings).toHaveLength(findings);
+});
+
+it.each([{ startupMs: 60_000 }, { only: "1.1" }])("lets a slow start outlast the budgets with %j", async (given) => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const start = () => setImmediate().then(() => void vi.advanceTimersByTime(200_000));
+  const { result } = await search({ ...given, budgetMs: 60_000, change: () => ({ start }) });
+  expect(result.unknown).toEqual([]);
 });
 
 it("has no verdict if every case ran, but a lane had no time to check the service afterward", async () => {

@@ -34,6 +34,8 @@ export interface CrewOptions {
   readonly jobs: number;
   /** The number of lanes that may be starting at once. Startup is CPU-bound, so more would only delay the first case. */
   readonly maxStarting: number;
+  /** The time that the whole run gets on top of its requests' budgets. */
+  readonly startupMs?: number;
   recruit(onProgress?: ProgressListener): Recruit;
 }
 
@@ -80,7 +82,7 @@ export class Crew {
   /** Startup and the survey belong to no one request, so the whole run is limited to the sum of the budgets. */
   async #awaitDeadline(): Promise<Result> {
     const untouched = new Agenda(this.#plan, false);
-    const totalMs = this.#plan.budgetMs * Math.max(1, untouched.requests.length);
+    const totalMs = this.#plan.budgetMs * Math.max(1, untouched.requests.length) + (this.#options.startupMs ?? 0);
     await new Promise((resolve) => {
       if (this.#plan.only === undefined) this.#deadline = setTimeout(resolve, Math.min(totalMs, maxTimerMs));
     });

@@ -19,7 +19,6 @@ interface ProbeOptions extends RunOptions, AcceptedOptions {
   readonly worker?: string[];
   readonly fake?: string[];
   readonly ignore?: string[];
-  readonly budget?: string;
   readonly quick?: true;
   readonly strict?: true;
   readonly json?: true | string;
