@@ -229,6 +229,12 @@ describe("a request that fails halfway", () => {
     expect(alarms).toMatchObject([{ check: "partial", needsReview: !fails }]);
   });
 
+  it("doesn't fail a missing wallet if the service recorded that it's pending", () => {
+    const [expected, left] = [both(user, wallet), add(["users", { id: 7, state: "pending" }])];
+    const alarms = judge(expected, left, { ...retried(left, 409), twice: expected, secondStatus: 409 });
+    expect(alarms).toMatchObject([{ check: "partial", needsReview: true }]);
+  });
+
   it.each([
     [credit, "review partial (entries)"],
     [deposit, "review partial (entries)"],

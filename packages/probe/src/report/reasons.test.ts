@@ -24,3 +24,9 @@ it("hides the service's settings, even if they're cut off, and leaves advice alo
     createResult(`$KEY $KEY... ${advice}`),
   );
 });
+
+it("hides a setting that's escaped for JSON or a URL", () => {
+  const env = { KEY: 'open "sesame" now' };
+  const result = createResult(`${JSON.stringify(env.KEY)} ${encodeURIComponent(env.KEY)}`);
+  expect(redactReasons(result, [], env)).toEqual(createResult('"$KEY" $KEY'));
+});

@@ -4,6 +4,7 @@ import { add, both, createNormalizer, createRun, createStep, summarize, update }
 import type { CleanRun } from "../checks/runs.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Response, Step } from "../types.ts";
+import { listBatches } from "./batches.ts";
 import type { Subject } from "./case.ts";
 import { listDeclaredCases, listUniqueCases, listUnmatched } from "./declared-cases.ts";
 import { judgeKill } from "./fault-cases.ts";
@@ -99,6 +100,17 @@ it.each([
   const tools = { listResponses: () => [ok(number)], send: async () => ok(1), settle: async () => order };
   const judge = await item?.script(tools as unknown as Tools);
   expect(summarize((await judge?.(false)) ?? [])).toEqual(statuses.map((status) => `${status} duplicate (responses)`));
+});
+
+it("checks a value that only an earlier request declares, and has no verdict without a response", async () => {
+  const once = createRun(order, ok(1));
+  const subject = { ...createSubject(once, once), twice: once };
+  const steps = [{ ...subject.step, unique }, subject.step];
+  const turn = { steps, index: 1, subject, remarks: { unknown: [], skipped: [] } };
+  const [item] = await listBatches(steps, 1).at(-1)!.list(turn);
+  const tools = { listResponses: () => [ok(1)], send: async () => ({ status: 429 }), settle: async () => add() };
+  const judge = await item!.script(tools as unknown as Tools);
+  await expect(judge(false)).rejects.toThrow("it got 429");
 });
 
 it("doesn't pass a kill that loses a write to a table that a restart also changes", async () => {

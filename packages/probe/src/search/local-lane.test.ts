@@ -18,5 +18,6 @@ it("reports a missing last check if its budget runs out during the cases", async
   expect((await lane.leave(0)).isUnchecked).toBeFalsy();
   await lane.list({ ...order, leftMs: Infinity });
   await lane.run({ ...order, position: 0, id: "1.1", known: [] });
+  await lane.list({ ...order, batch: 1 });
   expect((await lane.leave(0)).isUnchecked).toBe(true);
 });

@@ -88,6 +88,7 @@ it.each([
   ["updates one", both(tick, add(["others", { id: 2 }])), ["id"], ["ticks"]],
   ["also adds a row", both(tick, add(["wallets", { id: 2 }])), ["id"], []],
   ["replaces a row", update("wallets", { id: 1 }, { id: 2 }), ["id"], []],
+  ["swaps two rows' values", both(tick, update("wallets", { id: 2, ticks: 1 }, { ticks: 0 })), ["id"], ["ticks"]],
   ["has no key to go by", tick, [], []],
 ])("lists a job's columns if it %s", (_name, effect, keys, columns) => {
   expect(listJobColumns(effect, "wallets", keys)).toEqual(columns);
