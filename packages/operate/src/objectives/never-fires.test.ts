@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { createEmptinessProver } from "./never-fires.ts";
 
-const record = (name: string, query: string) => ({ kind: "record", name, query, labels: { team: "a" } }) as const;
+const record = (name: string, query: string, labels = {}) => ({ kind: "record", name, query, labels }) as const;
 const prove = createEmptinessProver([
   record("pods", "count(x)"),
+  record("backlog", "vector(0)", { team: "a" }),
   record("both", "count(x)"),
   record("both", "sum(y)"),
   record("loop", "loop + 1"),
@@ -17,7 +18,8 @@ it.each([
   "count(x) * 2 - 1 < 1",
   "absent(x) == 0",
   "absent(x or vector(0))",
-  "rate(x[5m]) < 0",
+  "changes(x[5m]) < 0",
+  'backlog{team="a"} > 5',
   "(x > bool 1) > 1",
   "clamp_max(x, 5) > 5",
   "avg(up) > 1",
@@ -57,7 +59,9 @@ it.each([
   "absent(count(x) == 0)",
   "vector(scalar(count(x) == 0))",
   "both == 0",
-  'pods{team="b"} == 0',
+  'backlog{team="b"} > 5',
+  "backlog > 5",
+  "rate(x[5m]) < 0",
   "loop == 0",
   'x{a!~".+"}',
   'x{a="1",b="2"}',

@@ -13,9 +13,9 @@ type Analyze = (expression: Expression) => Outcome;
 const anything: Range = [-Infinity, Infinity];
 const nonNegative: Range = [0, Infinity];
 
-/** The ranges that PromQL defines. Rates are only defined for counters. */
+/** The ranges that PromQL defines. A rate has none, because it can be negative if its samples are. */
 const functionRanges = new Map<string, Range>([
-  ...["abs", "sqrt", "rate", "irate", "increase", "changes", "resets"].map((name) => [name, nonNegative] as const),
+  ...["abs", "sqrt", "changes", "resets"].map((name) => [name, nonNegative] as const),
   ["count_over_time", [1, Infinity]],
   ["present_over_time", [1, 1]],
   ["minute", [0, 59]],
@@ -44,6 +44,9 @@ const isContradictory = ({ matchers }: Selector): boolean =>
     const isRequired = onLabel.some((other) => other.operator === "=~" && other.value === value);
     return operator === "!~" && (isRequired || /^\^?(?:\.\*|\(\.\*\))\$?$/.test(value));
   });
+
+const requiresLabels = ({ matchers }: Selector, { labels }: Rule): boolean =>
+  Object.keys(labels).every((name) => matchers.some(({ label, operator }) => label === name && operator === "="));
 
 function isAlwaysPresent(expression: Expression): boolean {
   if (expression.kind === "call") return expression.name === "vector";
@@ -166,11 +169,12 @@ export function createEmptinessProver(rules: readonly Rule[]): (query: string) =
   const analyzeSelector = (selector: Selector): Outcome => {
     if (isContradictory(selector)) return `no series can match ${formatSelector(selector)}`;
     const name = getMetricName(selector) ?? "";
-    // Another file may record the same name with other labels.
     const sources = (records.get(name) ?? []).filter(({ labels }) =>
       matcherOf(selector.matchers.filter(({ label }) => Object.hasOwn(labels, label)))(labels),
     );
-    if (sources.length > 0) return sources.map(({ query }) => analyzeQuery(query)).reduce(unite);
+    // Another file or a target may write the same name with other labels.
+    if (sources.some((rule) => requiresLabels(selector, rule)))
+      return sources.map(({ query }) => analyzeQuery(query)).reduce(unite);
     // Prometheus itself writes `up`.
     return name === "up" ? [0, 1] : anything;
   };

@@ -4,6 +4,7 @@ import type {
   Firing,
   Labels,
   PrometheusRelease,
+  Rule,
   RuleGroup,
   SkippedSeries,
   TimeSeries,
@@ -30,6 +31,8 @@ export interface AlertResult extends AlertRun {
   readonly pages: readonly AlertPage[];
   /** The reason it can never fire. */
   readonly neverFires: string | undefined;
+  /** The alert that makes the same check for every series, so that it's harmless that this one can't fire. */
+  readonly coveredBy?: string | undefined;
 }
 
 /** The backtest results for a set of rule files. */
@@ -90,12 +93,17 @@ interface Coverage extends Firing {
   readonly gaps: readonly Firing[];
 }
 
-function collectWarnings(run: AlertRun, { gaps }: Coverage): readonly string[] {
+function collectWarnings(run: AlertRun & Pick<AlertResult, "coveredBy">, { gaps }: Coverage): readonly string[] {
   const startsInGap = run.instances.some(({ fired }) =>
     fired.some(({ from }) => gaps.some((gap) => from > gap.from && from < gap.to)),
   );
   return [
     ...run.warnings,
+    ...(run.coveredBy === undefined
+      ? []
+      : [
+          `It can never fire, because !~".*" matches nothing. The rule ${run.coveredBy} with =~".*" covers every series.`,
+        ]),
     ...(startsInGap ? ["It fired during a gap in the history. Check that this period was exported."] : []),
     ...(getUrgency(run.alert.labels) === "unclear"
       ? [
@@ -142,10 +150,17 @@ function judgeIncident(incident: ListedIncident, relevant: readonly AlertResult[
   return { incident, first, reasons, isBound };
 }
 
+/** Generators split series between two alerts with `=~` and `!~`. With the pattern ".*", one alert gets them all. */
+function findCoveringAlert({ query }: Rule, rules: readonly Rule[]): Rule | undefined {
+  const opposite = query.replaceAll(/!~(?=\s*(["'`])\.\*\1)/g, "=~");
+  if (opposite === query) return undefined;
+  return rules.find((rule) => rule.kind === "alert" && rule.query.trim() === opposite.trim());
+}
+
 function markDeadAlerts(
   runs: readonly AlertRun[],
   groups: readonly RuleGroup[],
-): readonly (AlertRun & Pick<AlertResult, "neverFires">)[] {
+): readonly (AlertRun & Pick<AlertResult, "neverFires" | "coveredBy">)[] {
   const rules = groups.flatMap((group) => group.rules);
   const records = new Map(rules.map(({ kind, name, query }) => [kind === "record" ? name : "", query]));
   const proveEmpty = createEmptinessProver(rules);
@@ -153,10 +168,11 @@ function markDeadAlerts(
     const { canFire, above = 1 } = ruleLimit(run.alert.query, records);
     if (!canFire)
       return { ...run, neverFires: `it requires more than ${Number((above * 100).toPrecision(3))}% bad events` };
-    // An alert that did fire breaks one of the proof's premises, such as with a rate of a negative gauge.
+    // An alert that did fire breaks one of the proof's premises, such as that only these rules write a metric.
     const neverFires = run.instances.length > 0 ? undefined : proveEmpty(run.alert.query);
+    if (neverFires === undefined) return { ...run, neverFires };
     // No export could change a proof, so there's nothing to ask for.
-    return { ...run, neverFires, unknown: neverFires === undefined ? run.unknown : undefined };
+    return { ...run, neverFires, unknown: undefined, coveredBy: findCoveringAlert(run.alert, rules)?.name };
   });
 }
 

@@ -8,6 +8,10 @@ describe("an alerting rule's threshold", () => {
     ['sum(rate(http_total{code=~"5.."}[5m])) / sum(rate(http_total[5m])) > 0.05', true, 0.05, "5m"],
     ['100 * sum(rate(http_total{code=~"5.."}[5m])) / sum(rate(http_total[5m])) > 5', true, 0.05, "5m"],
     ['sum(rate(http_total{code=~"5.."}[5m])) / sum(rate(http_total[5m])) > 5', false, 5, "5m"],
+    ['sum(rate(http_total{code="500"}[5m]) * 100) / sum(rate(http_total[5m])) > 5', true, 0.05, "5m"],
+    ['rate(http_total{code="500"}[5m]) / (rate(http_total[5m]) / 100) > 5', true, 0.05, "5m"],
+    ['(sum(rate(a{code="500"}[5m])) or vector(0)) / (sum(rate(a[5m])) > 0) > 5', false, 5, "5m"],
+    ['(sum(rate(a[5m])) - sum(rate(a{code="200"}[5m]))) / clamp_min(sum(rate(a[5m])), 1) > 5', false, 5, "5m"],
     ["(a:errors:ratio5m > 2 and a:errors:ratio1h > 2) or a:errors:ratio6h > 0.5", true, 0.5, "6h"],
     [
       "max(slo:sli_error:ratio_rate5m > (14.4 * 0.07)) without (w) and max(slo:sli_error:ratio_rate1h > (14.4 * 0.07)) without (w)",
@@ -22,6 +26,13 @@ describe("an alerting rule's threshold", () => {
 
   it.each([
     "up == 0",
+    "rate(http_total[5m]) / rate(http_total[5m] offset 1w) > 2",
+    "max_over_time(lag[5m]) / min_over_time(lag[5m]) > 2",
+    "sum_over_time(lag[5m]) / count_over_time(lag[5m]) > 2",
+    "lag / avg_over_time(lag[1h:]) > 2",
+    "sum(lag) / on () group_right () lag > 2",
+    'sum(a{code="500"}) / (sum(a) - sum(a{code="500"})) > 2',
+    "a:errors:ratio5m > bool 2",
     "slo:current_burn_rate:ratio > 14.4",
     "rate(latency_sum[5m]) / rate(latency_count[5m]) > 2",
     "histogram_quantile(0.99, sum by (le) (rate(x_bucket[5m]))) > 2",

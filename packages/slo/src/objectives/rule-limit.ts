@@ -34,7 +34,7 @@ function findWindow(expression: Expression): number {
 
 function findLimit(expression: Expression, records: RecordingRules): RuleLimit {
   if (expression.kind === "aggregation") return findLimit(expression.of, records);
-  if (expression.kind !== "binary") return noLimit;
+  if (expression.kind !== "binary" || expression.isBool) return noLimit;
   const { operator, left, right } = expression;
   if (operator === "and" || operator === "or")
     return combineLimits(operator, findLimit(left, records), findLimit(right, records));

@@ -1,6 +1,6 @@
 import type { Binary, Expression, Selector } from "../promql/expression.ts";
 import { parseQuery } from "../promql/parse-query.ts";
-import { getMetricName, getChildren, collectSelectors } from "../promql/selectors.ts";
+import { getMetricName, getChildren, collectRangeCalls, collectSelectors } from "../promql/selectors.ts";
 
 /** Matches the conventional names of recorded error ratios. Percentages are excluded, because they can exceed 1. */
 const isRatioName = (name: string): boolean =>
@@ -31,7 +31,13 @@ function isSubsetOf(part: Selector, total: Selector): boolean {
         (matcher) => matcher.label === label && matcher.operator === operator && matcher.value === value,
       ),
   );
-  return namesMatch && isWithin && part.range === total.range;
+  return (
+    namesMatch &&
+    isWithin &&
+    part.range === total.range &&
+    part.offset === total.offset &&
+    part.pinnedAt === total.pinnedAt
+  );
 }
 
 const collectAggregations = (expression: Expression): readonly string[] => [
@@ -46,14 +52,41 @@ function isRatio(left: Expression, right: Expression): boolean {
   if (parts.length === 0 || totals.length === 0) return false;
   // Only sums count events. A count or average of series doesn't.
   if (![left, right].flatMap(collectAggregations).every((operation) => operation === "sum")) return false;
+  // Both sides have to measure the same thing, unlike a maximum and a minimum.
+  if (new Set([left, right].flatMap(collectRangeCalls).map(({ name }) => name)).size > 1) return false;
   return parts.every((part) => totals.some((total) => isSubsetOf(part, total)));
 }
 
-/** Returns the constant factor on one side of a ratio, as in `100 * errors / requests`. */
-function getScale(expression: Expression): number {
+type Side = "part" | "total";
+
+const isConstant = (expression: Expression): boolean => collectSelectors(expression).length === 0;
+
+/**
+ * Returns the constant factor on one side of a ratio, as in `100 * errors / requests`. Returns NaN if anything else
+ * could raise the part or lower the total.
+ */
+function getScale(expression: Expression, side: Side): number {
   if (expression.kind === "number") return expression.value;
-  if (expression.kind !== "binary" || expression.operator !== "*") return 1;
-  return getScale(expression.left) * getScale(expression.right);
+  if (expression.kind === "selector") return 1;
+  if (expression.kind === "aggregation") return getScale(expression.of, side);
+  if (expression.kind === "binary") return getBinaryScale(expression, side);
+  if (expression.kind !== "call") return NaN;
+  const keepsScale =
+    /^(?:i?rate|increase|\w+_over_time|vector|scalar|label_\w+)$/.test(expression.name) ||
+    (expression.name === "clamp_min" && side === "total");
+  return keepsScale ? getScale(expression.args[0]!, side) : NaN;
+}
+
+function getBinaryScale({ operator, left, right, isBool }: Binary, side: Side): number {
+  const [a, b] = [getScale(left, side), getScale(right, side)];
+  if (operator === "*") return isConstant(left) || isConstant(right) ? a * b : NaN;
+  if (operator === "/") return isConstant(right) ? a / b : NaN;
+  if (isConstant(left) || isBool) return NaN;
+  if (operator === "-") return side === "part" && b >= 0 ? a : NaN;
+  if (operator === "+" || operator === "or")
+    return b === 0 || (isConstant(right) ? side === "total" : a === b) ? a : NaN;
+  // Everything else only filters series.
+  return ["^", "%", "atan2"].includes(operator) ? NaN : a;
 }
 
 const boundPreservingFunctions = new Set(["avg_over_time", "max_over_time", "min_over_time", "last_over_time"]);
@@ -91,17 +124,19 @@ export function findUpperBound(expression: Expression, records: ReadonlyMap<stri
 }
 
 function findBinaryUpperBound(
-  { operator, left, right }: Binary,
+  { operator, left, right, matching }: Binary,
   records: ReadonlyMap<string, string>,
 ): number | undefined {
   const leftBound = findUpperBound(left, records);
   const rightBound = findUpperBound(right, records);
-  const bothConstant = collectSelectors(left).length === 0 && collectSelectors(right).length === 0;
+  const bothConstant = isConstant(left) && isConstant(right);
   if (operator === "*") return leftBound === undefined || rightBound === undefined ? undefined : leftBound * rightBound;
   if (operator === "-" && leftBound !== undefined && rightBound !== undefined)
     return bothConstant ? leftBound - rightBound : leftBound;
   if (operator === "+" && bothConstant) return leftBound! + rightBound!;
   if (operator !== "/") return undefined;
   if (bothConstant) return leftBound! / rightBound!;
-  return isRatio(left, right) ? getScale(left) / getScale(right) : undefined;
+  const scale = getScale(left, "part") / getScale(right, "total");
+  // With `group_right`, the left side can cover more series than the right.
+  return scale > 0 && matching.many !== "right" && isRatio(left, right) ? scale : undefined;
 }

@@ -123,7 +123,8 @@ function formatResults(
 function getRulesExitCode(rules: RuleReplay): ExitCode {
   if (findRuleProblems(rules).length > 0) return 1;
   const isIncomplete = rules.alerts.some(({ unknown }) => unknown?.isExported === true);
-  return isIncomplete || rules.unknown.length > 0 || rules.alerts.every(({ unknown }) => unknown !== undefined) ? 2 : 0;
+  const hasResult = rules.alerts.some(({ unknown, coveredBy }) => unknown === undefined && coveredBy === undefined);
+  return isIncomplete || rules.unknown.length > 0 || !hasResult ? 2 : 0;
 }
 
 /** Returns 1 for a problem, and 2 if an SLO is unknown although some of its metrics were exported. */

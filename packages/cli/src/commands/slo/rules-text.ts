@@ -90,8 +90,8 @@ function formatWarnings(alerts: readonly Alert[]): readonly string[] {
 
 /** Lists alerts that can't fire, blind alerts, and missed incidents. */
 export function findRuleProblems({ alerts, missed }: RuleReplay): readonly string[] {
-  const dead = alerts.flatMap(({ alert, neverFires }) =>
-    neverFires === undefined ? [] : [`✕ ${alert.name} can never fire: ${neverFires}.`],
+  const dead = alerts.flatMap(({ alert, neverFires, coveredBy }) =>
+    neverFires === undefined || coveredBy !== undefined ? [] : [`✕ ${alert.name} can never fire: ${neverFires}.`],
   );
   const blind = alerts.flatMap(({ alert, unknown }) =>
     unknown?.isBlind === true ? [`✕ ${alert.name} is blind. ${unknown.says}`, `  ${unknown.mend}`] : [],
@@ -103,7 +103,7 @@ export function findRuleProblems({ alerts, missed }: RuleReplay): readonly strin
 /** Formats alerting rule results for a terminal. */
 export function formatRulesText(replay: RuleReplay): string {
   const { from, to, alerts } = replay;
-  const evaluated = alerts.filter(({ unknown }) => unknown === undefined);
+  const evaluated = alerts.filter(({ unknown, coveredBy }) => unknown === undefined && coveredBy === undefined);
   const fired = evaluated.filter(({ pages }) => pages.length > 0);
   const problems = findRuleProblems(replay);
   const quiet = evaluated.length - fired.length;

@@ -44,3 +44,14 @@ it("rejects a broken rule next to a wrapped one", async () => {
 it("names the kind of a file with other rules", async () => {
   expect((await backtest({ kind: "Role", rules: [{ verbs: ["get"] }] })).err).toContain("kind: Role");
 });
+
+it.each([
+  ["healthy", 0],
+  ["not_exported", 2],
+])("only warns about the empty half of a pair of alerts on %s", async (metric, expected) => {
+  const { code, out } = await backtest([
+    { alert: "Main", expr: `${metric}{job=~".*"} == 0` },
+    { alert: "Other", expr: `${metric}{job!~".*"} == 0` },
+  ]);
+  expect([code, out]).toEqual([expected, expect.stringContaining("Warning: Other: It can never fire")]);
+});
