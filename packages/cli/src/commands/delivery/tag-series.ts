@@ -39,15 +39,33 @@ const isPlainVersion = (tag: SeriesTag): boolean => tag.version.length > 0 && ge
 const findDate = ({ name }: Tag): number =>
   Number(/(?<!\d)(20\d\d)[-.]?([01]\d)[-.]?([0-3]\d)(?!\d)/.exec(name)?.slice(1).join(""));
 
-/** Checks for the very next version, as in "shop-1.1" and "v1.2". If only a "v" differs, any later minor version will do. */
-function continues(previous: SeriesTag, tag: SeriesTag): boolean {
-  // Releases that are numbered by date can drop their prefix.
-  if (isPlainVersion(tag) && findDate(tag) > findDate(previous)) return true;
+/** Checks that a series starts after the last tag of another. */
+const startsAfter = (tag: SeriesTag, other: SeriesTag, all: readonly SeriesTag[]): boolean =>
+  all.findIndex(({ series }) => series === tag.series) > all.findLastIndex(({ series }) => series === other.series);
+
+/** Checks for the very next version, such as 1.2.1, 1.3, or 2.0 after 1.2. */
+function isNext(previous: SeriesTag, tag: SeriesTag, maySkipMinor = false): boolean {
   const index = tag.version.findIndex((part, position) => part !== (previous.version[position] ?? 0));
   if (index === -1 || previous.version.length === 0) return false;
   const step = tag.version[index]! - (previous.version[index] ?? 0);
-  if (index > 0 && getProduct(previous) === getProduct(tag)) return step > 0;
+  if (index > 0 && maySkipMinor) return step > 0;
   return step === 1 && tag.version.slice(index + 1).every((part) => part === 0);
+}
+
+/** Checks whether a tag has the one version that's missing from the series around it. */
+function fillsGap(tag: SeriesTag, all: readonly SeriesTag[]): boolean {
+  const [before, after] = [all[all.indexOf(tag) - 1], all[all.indexOf(tag) + 1]];
+  if (before === undefined || after?.series !== before.series || tag.series === before.series) return false;
+  return isNext(before, tag) && isNext(tag, after) && !isNext(before, after);
+}
+
+/** Checks for the same product's next release. Two products' numbers can line up by chance, so that isn't enough. */
+function continues(previous: SeriesTag, tag: SeriesTag, all: readonly SeriesTag[]): boolean {
+  const isSameProduct = getProduct(previous) === getProduct(tag);
+  const isNameDropped = isPlainVersion(tag) && startsAfter(tag, previous, all);
+  if (isNameDropped && findDate(tag) > findDate(previous)) return true;
+  const isInserted = [previous, tag].some((item) => /^hot-?fix.?$/.test(getProduct(item)) || fillsGap(item, all));
+  return (isSameProduct || isNameDropped || isInserted) && isNext(previous, tag, isSameProduct);
 }
 
 /** Returns the simplest `--tags` pattern that matches a tag's series and, if possible, no other. */
@@ -70,7 +88,7 @@ const groupBySeries = (tags: readonly SeriesTag[]): SeriesTag[][] => [
 const countCommits = (tags: readonly Tag[]): number => new Set(tags.map(({ commit }) => commit)).size;
 
 /** Returns the tags that mark one product's releases, or undefined if the user has to choose. */
-function findReleases(tags: readonly SeriesTag[]): readonly SeriesTag[] | undefined {
+function findReleases(tags: readonly SeriesTag[], all: readonly SeriesTag[]): readonly SeriesTag[] | undefined {
   const groups = groupBySeries(tags);
   const complete = groups.filter((group) => countCommits(group) === countCommits(tags));
   if (complete.length === groups.length) return tags;
@@ -85,7 +103,7 @@ function findReleases(tags: readonly SeriesTag[]): readonly SeriesTag[] | undefi
       tag.version.length > 0 &&
       previous.version.join() === tag.version.join() &&
       getProduct(previous) === getProduct(tag);
-    return previous.series === tag.series || isAlias || continues(previous, tag);
+    return previous.series === tag.series || isAlias || continues(previous, tag, all);
   });
   return isSequence ? tags : undefined;
 }
@@ -126,16 +144,18 @@ export function chooseTagSeries(releases: readonly Tag[], { from, until }: Perio
   ];
   const inPeriod = all.filter(({ seconds }) => Number(seconds) * 1_000 >= from && Number(seconds) * 1_000 < until);
   if (countsAll || inPeriod.length === 0) return { patterns: listPatterns(all), excluded: new Set() };
-  const chosen = findReleases(inPeriod) ?? rejectChoice(inPeriod, all);
+  const chosen = findReleases(inPeriod, all) ?? rejectChoice(inPeriod, all);
   const series = new Set(chosen.map((tag) => tag.series));
   const others: SeriesTag[] = [];
   let previous: SeriesTag | undefined;
   for (const tag of all) {
-    if (series.has(tag.series) || (previous !== undefined && continues(previous, tag))) previous = tag;
+    if (series.has(tag.series) || (previous !== undefined && continues(previous, tag, all))) previous = tag;
     else if (previous !== undefined) others.push(tag);
   }
   // A period in which only the chart was released says nothing about the application.
-  const rivals = chosen.some(isPlainVersion) ? [] : others.filter(isPlainVersion);
+  const rivals = chosen.some(isPlainVersion)
+    ? []
+    : others.filter((tag) => isPlainVersion(tag) && !startsAfter(tag, chosen[0]!, all));
   if (rivals.length > 0) rejectChoice([...chosen, ...rivals], all);
   return { patterns: listPatterns(chosen), excluded: new Set(others.map(({ name }) => name)) };
 }

@@ -242,6 +242,11 @@ describe("the input summary", () => {
     [2, "v1.0.0 v1.1.0 v1.2.0 shop-chart-0.4.0"],
     [2, "v1.0.0 v1.1.0 shop-chart-1.2.5"],
     [2, "v1.0.0 v1.1.0 3.4.0-chart"],
+    [2, "v0.7.1 v0.7.2 chart-1.0.0"],
+    [2, "v0.1.0 chart-0.1.1 v0.2.0 chart-0.2.1"],
+    [2, "vault-1.0 web-1.1"],
+    [2, "v0.1.0 chart-0.1.1 v0.2.0"],
+    [2, "chart-0.1.0 v0.4.0"],
     [2, "v1.0.0 0.4.0 v1.1.0"],
     [2, "v1.0.0 v20260902 v1.1.0"],
     [2, "v1.0 v1.1,deploy-7 v1.2"],
@@ -267,6 +272,14 @@ describe("the input summary", () => {
     expect(out).toMatch(/3 changes.*2 in another series.*Tag pattern: "v\[0-9\]\*"/s);
     expect((await runFieldbook(...args, "--since", "2026-09-02", "--until", "2026-09-03")).code).toBe(2);
     expect((await runFieldbook(...args, "--skip-unread")).out).toContain("4 tags: 4 deployed");
+  });
+
+  it.each([
+    [0, "shop-1.0 shop-1.1 v5.0 v5.1"],
+    [2, "chart-0.1 v0.2 v0.3 chart-0.2"],
+  ])("exits %i for the first two of the tags %s", async (code, tags) => {
+    const result = await runFieldbook("delivery", "--repo", createTaggedRepo(tags).repo, "--until", "2026-09-02");
+    expect(result.code).toBe(code);
   });
 
   it("accepts a single project, and a pipeline's run IDs", async () => {
