@@ -1,6 +1,8 @@
+import type { Rule } from "@fieldbook/slo";
 import { ruleLimit } from "@fieldbook/slo";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { createServiceMatcher } from "../input/service-labels.ts";
+import { createEmptinessProver } from "../objectives/never-fires.ts";
 import type { Data, Keys, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText, readDocuments } from "../input/yaml-documents.ts";
 
@@ -21,6 +23,9 @@ function extractEmbeddedRules(files: Data, locate: Locate): DocumentFacts {
   };
 }
 
+/** Keeps line breaks, because they end comments. */
+const getExpression = ({ expr }: Data): string => (typeof expr === "string" ? expr : "");
+
 /** A Prometheus rule has one query. A Grafana rule has several steps, some of which are queries. */
 const getQuery = (rule: Data): string =>
   asText(rule["expr"]) ||
@@ -36,14 +41,24 @@ function findRecordingRules(query: string, records: ReadonlyMap<string, string>,
   return used.flatMap((recorded) => [recorded, ...findRecordingRules(recorded, records, depth - 1)]);
 }
 
+function toRecordingRule(rule: Data, group: Data): Rule {
+  const entries = Object.entries({ ...asData(group["labels"]), ...asData(rule["labels"]) });
+  const labels = Object.fromEntries(entries.map(([name, value]) => [name, asText(value)]));
+  return { kind: "record", name: asText(rule["record"]), query: getExpression(rule), labels };
+}
+
 function extractRuleGroupFacts(groups: unknown, keys: Keys, locate: Locate): DocumentFacts {
   const rules = asList(groups).flatMap((group, groupIndex) =>
     asList(asData(group)["rules"]).map((rule, index) => ({
       rule: asData(rule),
+      group: asData(group),
       at: [...keys, groupIndex, "rules", index],
     })),
   );
-  const records = new Map(rules.map(({ rule }) => [asText(rule["record"]), asText(rule["expr"])]));
+  const records = new Map(rules.map(({ rule }) => [asText(rule["record"]), getExpression(rule)]));
+  const proveEmpty = createEmptinessProver(
+    rules.filter(({ rule }) => rule["record"] !== undefined).map(({ rule, group }) => toRecordingRule(rule, group)),
+  );
   const facts = rules.flatMap(({ rule, at }): readonly Fact[] => {
     const isPrometheus = asText(rule["alert"]) !== "";
     const value = asText(rule["alert"]) || asText(rule["title"]);
@@ -54,8 +69,10 @@ function extractRuleGroupFacts(groups: unknown, keys: Keys, locate: Locate): Doc
       [query, ...findRecordingRules(query, records)].join(" "),
     );
     const location = locate([...at, isPrometheus ? "alert" : "title"]);
-    const limit = isPrometheus ? ruleLimit(query, records) : undefined;
-    const alert: Fact = { kind: "alert", service: "", appliesTo, value, location, limit };
+    const limit = isPrometheus ? ruleLimit(getExpression(rule), records) : undefined;
+    const neverFires =
+      limit?.canFire === false ? "it requires more errors than there are requests" : proveEmpty(getExpression(rule));
+    const alert: Fact = { kind: "alert", service: "", appliesTo, value, location, limit, neverFires };
     const annotations = asData(rule["annotations"]);
     const runbook = ["runbook_url", "runbook", "playbook", "playbook_url"].find(
       (name) => asText(annotations[name]) !== "",

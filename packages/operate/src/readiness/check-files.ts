@@ -78,8 +78,9 @@ function checkRules(
   matching: readonly Fact[],
   { unmatched, coveredKinds }: ServiceFiles,
 ): CheckResult {
-  const canFire = matching.filter(({ limit }) => limit?.canFire !== false);
-  const dead = matching.find(({ limit }) => limit?.canFire === false);
+  const deployed = matching.filter(({ caveat }) => caveat === undefined);
+  const canFire = deployed.filter(({ neverFires }) => neverFires === undefined);
+  const dead = deployed.find(({ neverFires }) => neverFires !== undefined);
   const [first] = canFire;
   if (first !== undefined) {
     const more = canFire.length === 1 ? "" : `, and ${canFire.length - 1} more`;
@@ -88,8 +89,13 @@ function checkRules(
       place: first.location,
     });
   }
+  const unused = matching.find(({ caveat }) => caveat !== undefined);
+  if (unused !== undefined)
+    return toResult("unknown", `${ruleNames[kind]} ${unused.value} exists, but ${unused.caveat!}`, {
+      place: unused.location,
+    });
   if (dead !== undefined) {
-    const message = `${ruleNames[kind]} ${dead.value} can never fire: it requires more errors than there are requests`;
+    const message = `${ruleNames[kind]} ${dead.value} can never fire: ${dead.neverFires!}`;
     return toResult("failed", message, { place: dead.location });
   }
   if (!coveredKinds.has(kind)) return toResult("unknown", `no file has an ${ruleNames[kind]}`);
@@ -116,8 +122,8 @@ const outweighs = (met: Fact, unmet: Fact): boolean => (met.precedence ?? 0) > (
 
 /** Passes only if every alert links a runbook. */
 function checkRunbook(matching: readonly Fact[], { facts: serviceFacts }: ServiceFiles): CheckResult {
-  const [first] = matching;
-  if (first === undefined) return toResult("unknown", "no runbook was found");
+  const first = matching.find(({ caveat }) => caveat === undefined);
+  if (first === undefined) return toResult("unknown", matching[0]?.caveat ?? "no runbook was found");
   const alerts = serviceFacts.filter(({ kind }) => kind === "alert");
   const missing = alerts.find(
     (alert) => !matching.some(({ location }) => formatLocation(location) === formatLocation(alert.location)),

@@ -149,6 +149,20 @@ groups: [{ rules: [{ title: Slow, data: [{ model: { expr: 'errors{service_name="
     expect(both).toMatch(/^passed.*; Dead can never fire$/);
   });
 
+  it.each([
+    ['count(errors{service="shop"}) == 0', /^failed: .* can never fire: .*absent/],
+    ['pods{service="shop"} == 0', /^failed: .* can never fire/],
+    ['count(errors{service="shop"}) == 0 # none\n or absent(errors)', /^passed/],
+    ['job:errors:ratio_rate1h{service="shop"} > 1.44 # burn\n or absent(errors)', /^passed/],
+  ])("show whether %j can fire", (expr, result) => {
+    const signOff = { item: "alerts-raised", result: "passed", at: "2026-12-01", by: "Web" };
+    const rules = [
+      { record: "pods", expr: "count by (service) (up)" },
+      { alert: "Gone", expr },
+    ];
+    expect(check([signOff], { files: [JSON.stringify({ groups: [{ rules }] })] })["alerts-raised"]).toMatch(result);
+  });
+
   it("show the next expiration, using only the latest date for anything renewed", () => {
     const expiry = (what: string, expires: string) => ({ what, expires });
     const renewed = [expiry("domain", "2027-05-01"), expiry("key", "2027-01-05"), expiry("key", "2026-12-01")];

@@ -26,6 +26,8 @@ function findOwner(file: string, read: (path: string) => Build): Build | undefin
   }
 }
 
+const unusedReason = `no listed Kustomization uses its component; ${kustomizeHint}`;
+
 function toUncertain(fact: Fact): readonly Fact[] {
   if (fact.isMet === undefined) return [fact];
   const hint = "list only the production output of kustomize build or helm template";
@@ -36,8 +38,11 @@ function toUncertain(fact: Fact): readonly Fact[] {
         fact.location,
         `an override that may not be deployed changes that; ${hint}`,
       )
-    : [{ ...fact, isMet: undefined, value: `no listed Kustomization uses its component; ${kustomizeHint}` }];
+    : [{ ...fact, isMet: undefined, value: unusedReason }];
 }
+
+const toUnused = (fact: Fact): readonly Fact[] =>
+  fact.kind === "backup" ? toUncertain(fact) : [{ ...fact, caveat: unusedReason }];
 
 /** Checks that every way of deploying a workload overrides its replica count to the same effect. */
 function isAlwaysApplied(override: Fact, units: readonly Unit[]): boolean {
@@ -69,10 +74,14 @@ function isAlwaysApplied(override: Fact, units: readonly Unit[]): boolean {
   );
 }
 
-/** Combines the listed files' facts with those of the Kustomizations that include them. */
-export function listDeployedFacts(files: readonly ListedFile[]): readonly Fact[] {
+/** Finds the outermost Kustomizations that are listed or include a listed file. */
+export function findBuilds(files: readonly ListedFile[]): readonly Build[] {
   const read = createBuildReader();
-  const builds = listTopBuilds(files.flatMap(({ file }) => findOwner(file, read) ?? []));
+  return listTopBuilds(files.flatMap(({ file }) => findOwner(file, read) ?? []));
+}
+
+/** Combines the listed files' facts with those of the Kustomizations that include them. */
+export function listDeployedFacts(files: readonly ListedFile[], builds: readonly Build[]): readonly Fact[] {
   const listed = new Set(files.map(({ file }) => resolve(file)));
   const units: Unit[] = [];
   const others: Fact[] = [];
@@ -89,7 +98,7 @@ export function listDeployedFacts(files: readonly ListedFile[]): readonly Fact[]
     const rest = facts.filter((fact) => !isSetting(fact));
     if (owners.length === 0) units.push({ facts: facts.filter(isSetting), isBuild: false });
     const isUnused = owners.length > 0 && owners.every(({ isComponent }) => isComponent);
-    others.push(...rest.flatMap((fact) => (isUnused && fact.kind === "backup" ? toUncertain(fact) : [fact])));
+    others.push(...(isUnused ? rest.flatMap(toUnused) : rest));
   }
   const settings = units
     .flatMap(({ facts }) => facts)

@@ -57,6 +57,8 @@ export interface Fact {
   readonly until?: Timestamp;
   /** An alerting rule's threshold. */
   readonly limit?: RuleLimit;
+  /** The reason an alerting rule can never fire. */
+  readonly neverFires?: string | undefined;
   /** For a replica count, its rank among the manifests. Undefined for a full manifest, which ranks lowest. */
   readonly precedence?: (typeof precedences)[keyof typeof precedences];
   /** The file name of a reusable workflow that this pipeline calls. */

@@ -3,13 +3,14 @@ import { accountFor, assertInputSize, decodeInput, omitted, used } from "@fieldb
 import { FileError, UserError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { globSync } from "tinyglobby";
 import { describeValuesFile } from "./charts/other-values.ts";
 import { isChart, readChart } from "./charts/read-chart.ts";
 import type { Declaration } from "./declaration.ts";
 import { readDeclaration } from "./declaration.ts";
-import { listDeployedFacts } from "./deployed-facts.ts";
+import { findBuilds, listDeployedFacts } from "./deployed-facts.ts";
+import type { Build } from "./kustomize/builds.ts";
 import { isKustomization } from "./kustomize/builds.ts";
 import type { Fact, SkippedPath } from "./fact.ts";
 import { listKnownServices, readCertificates, readFacts } from "./facts.ts";
@@ -31,6 +32,8 @@ export interface ReadinessDir {
   readonly unlisted: readonly Fact[];
   readonly skipped: readonly SkippedPath[];
   readonly input: readonly Account[];
+  /** The absolute paths that can change a result without being listed, such as a patch or a chart's values. */
+  readonly referencedPaths: readonly string[];
 }
 
 const maxFileBytes = 500_000_000;
@@ -63,6 +66,16 @@ function expandPattern(dir: string, pattern: string, location: FileLocation): re
     `There's no file ${pattern}.`,
     "Paths are relative to the directory with fieldbook.yaml.",
   );
+}
+
+function listReferencedPaths(charts: readonly string[], builds: readonly Build[]): readonly string[] {
+  const chartFiles = charts.flatMap((chart) =>
+    globSync("**/*.{yaml,yml,tpl}", { cwd: dirname(chart), absolute: true }),
+  );
+  // A new template or values file only changes its directory.
+  return [
+    ...new Set([...chartFiles, ...chartFiles.map(dirname), ...builds.flatMap(({ files }) => [...files])]),
+  ].toSorted();
 }
 
 function readListedFiles(dir: string, declaration: Declaration, onProblem: OnProblem | undefined) {
@@ -117,7 +130,8 @@ export function readReadinessDir(
         readRecords(readText(file, { path: file, line: 1 }), file, { services, items: [...itemIds], today }, onProblem),
       ),
     );
-  const facts = [...listDeployedFacts(files), ...certificates];
+  const builds = findBuilds(files);
+  const facts = [...listDeployedFacts(files, builds), ...certificates];
   const listed = new Set(services.map((name) => name.toLowerCase()));
   const unlisted = listKnownServices(facts).filter(({ service }) => !listed.has(service.toLowerCase()));
   // A patch or values file has no facts by itself.
@@ -144,6 +158,7 @@ export function readReadinessDir(
       accountFor("record", records, () => used("read")),
     ],
     skipped,
+    referencedPaths: listReferencedPaths(files.map(({ file }) => file).filter(isChart), builds),
     declaration,
     evidence: { facts, coveredKinds: new Set(files.flatMap(({ coveredKinds }) => [...coveredKinds])), records },
     unlisted: [...new Map(unlisted.map((fact) => [fact.service.toLowerCase(), fact])).values()],

@@ -103,10 +103,12 @@ export class ServiceDirectory {
       ...(existsSync(this.#dir) ? readdirSync(this.#dir) : []),
       ...files.flatMap(({ pattern }) => globSync(pattern, { cwd: this.#dir })),
       ...services.flatMap(({ certificates }) => certificates),
-    ];
+    ].map((file) => join(this.#dir, file));
+    // A Kustomization can refer to anything, including paths that can't be examined.
+    const referenced = (this.#loaded?.dir?.referencedPaths ?? []).filter((path) => existsSync(path));
     let bytes = 0;
-    const fingerprints = paths.map((file) => {
-      const stats = statSync(join(this.#dir, file), { throwIfNoEntry: false });
+    const fingerprints = [...new Set([...paths, ...referenced])].map((file) => {
+      const stats = statSync(file, { throwIfNoEntry: false });
       bytes += stats?.size ?? 0;
       return `${file} ${stats?.mtimeMs} ${stats?.size}`;
     });

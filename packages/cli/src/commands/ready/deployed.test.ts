@@ -3,21 +3,25 @@ import { describe, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
 
 const { dir, writeTempFile } = useTempDir();
+const settings = ["says-when-it-is-ready", "memory-is-limited", "one-copy-can-go"];
 let repositories = 0;
+const alertItem = "{ add: has-an-alert, description: It has an alert., evidence: The rule., shownBy: alert }";
 type Files = Readonly<Record<string, string>>;
 
 /** Returns the results for the probe, the limit, and the replicas, from a draft or from the listed files. */
-async function check(files: Files, listed?: string): Promise<string> {
+async function check(files: Files, listed?: string, items = settings): Promise<string> {
   repositories += 1;
   const name = `repo${repositories}`;
   for (const [path, text] of Object.entries(files)) writeTempFile(join(name, path), text);
   if (listed === undefined) await runFieldbook("ready", "init", join(dir, name));
-  else writeTempFile(join(name, "fieldbook/fieldbook.yaml"), `title: A\nservices:\n  web:\nfiles: ["../${listed}"]`);
+  else
+    writeTempFile(
+      join(name, "fieldbook/fieldbook.yaml"),
+      `title: A\nservices:\n  web:\nfiles: ["../${listed}"]\nitems: [${alertItem}]`,
+    );
   const { out } = await runFieldbook("ready", "web", "--folder", join(dir, name, "fieldbook"), "--json");
   const { services } = JSON.parse(out) as { services: { results: { item: string; result: string }[] }[] };
-  return ["says-when-it-is-ready", "memory-is-limited", "one-copy-can-go"]
-    .map((id) => services[0]!.results.find(({ item }) => item === id)!.result)
-    .join(" ");
+  return items.map((id) => services[0]!.results.find(({ item }) => item === id)!.result).join(" ");
 }
 
 const object = (kind: string, spec: string, name = "web"): string =>
@@ -178,4 +182,18 @@ describe("a workload with all the settings", () => {
     };
     expect(await check({ ...chart, [path]: text })).toBe(results);
   });
+});
+
+it.each([
+  ["", "unknown unknown"],
+  ["components: [../alerts]", "passed passed"],
+])("only counts a component's alert if it's deployed: %j", async (text, results) => {
+  const rule = "{ alert: Down, expr: up == 0, labels: { service: web }, annotations: { runbook: a } }";
+  const files = {
+    ...base(good),
+    ...overlay("eu", text),
+    "alerts/kustomization.yaml": "kind: Component\nresources: [a.yaml]",
+    "alerts/a.yaml": object("PrometheusRule", `groups: [{ rules: [${rule}] }]`),
+  };
+  expect(await check(files, "{eu,alerts}/*.yaml", ["has-an-alert", "has-a-runbook"])).toBe(results);
 });
