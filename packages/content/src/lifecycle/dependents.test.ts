@@ -9,7 +9,7 @@ it("lists the answers that cite a source, those that link to its section, and th
   const text = [
     "# A",
     "## Lesson",
-    `Text ${cite}.`,
+    'It takes :number[5 ms]{source="herlihy-1990"}.',
     "## Other",
     "Text.",
     "## In production",

@@ -155,6 +155,11 @@ describe("retries", () => {
     });
   });
 
+  it("records the noise in the pauses", () => {
+    const observation = { unavailable: retriedAfter(100), throttled: [], details: undefined };
+    expect(checkRetries(observation, createConditions({ stall: 150 }))[0]!.facts?.noiseMs).toBe(150);
+  });
+
   it("fails a client that only retries a 429, and too early", () => {
     const throttled = [throttle([once]), throttle([retriedAfter(101), retriedAfter(101)], 429)];
     expect(checkRetries({ unavailable: once, throttled, details: undefined }, createConditions())[1]).toMatchObject({

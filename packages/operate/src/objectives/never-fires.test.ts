@@ -46,6 +46,7 @@ it.each([
   "count(x) / count(y) < 1",
   "-count(x) < 0",
   "sum(x) == 0",
+  "up - up offset 5m < 0",
   "sum(up) > 1",
   "avg(up) >= 1",
   "delta(x[5m]) < 0",

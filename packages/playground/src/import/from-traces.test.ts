@@ -212,6 +212,7 @@ describe("the model's fidelity", () => {
     const chain = (ms: number): Tree =>
       span("api", 0, 6 * ms, ...[0, 1, 2, 3, 4, 5].map((step) => span(`s${step}`, step * ms, (step + 1) * ms)));
     expect(listUnknown([...repeat(32, chain(1)), ...repeat(8, chain(100))])).toMatch(/p50 .* instead of 6 ms/);
+    expect(listUnknown([...repeat(95, chain(1)), ...repeat(5, chain(100))])).toMatch(/p99 .* instead of 600 ms/);
   });
 
   it.each([

@@ -60,6 +60,7 @@ describe("a workload with none of the settings", () => {
     ["a patch in one of two overlays", { ...overlay("eu"), ...patched("us", three) }, "failed failed unknown"],
     ["a patch in both overlays", { ...patched("eu", three), ...patched("us", three) }, "failed failed passed"],
     ["a patch for staging", { ...overlay("eu"), ...patched("staging", three) }, "failed failed failed"],
+    ["a patch that selects by label", patched("eu", three, "target: { labelSelector: a=b }"), "failed failed unknown"],
     ["a stray patch", { "base/a.yaml": three }, "failed failed unknown"],
     ["a stray autoscaler", { "base/a.yaml": autoscaler }, "failed failed unknown"],
     ["a selector from Kustomize", base(bare.replace("selector: {}, ", "")), "failed failed failed"],
