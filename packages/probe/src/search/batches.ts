@@ -15,6 +15,7 @@ import { listReadBackCases } from "./read-back-cases.ts";
 import { record } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
 import { listResponseKillCases } from "./response-kill-cases.ts";
+import { listRestartCases } from "./restart-cases.ts";
 import { describeCopy, findChangedCopies, findRival } from "./rivals.ts";
 import { listSeriesCases } from "./series-cases.ts";
 import { listShortKeyCases } from "./short-key-cases.ts";
@@ -152,4 +153,7 @@ export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
   ),
   createOptional("races on keys with a short TTL", steps.length + 6, listShortKeyCases),
   ...listDeclaredBatches(steps, index, steps.length + 7),
+  ...(steps[index]!.isIdempotent
+    ? [createOptional("a redelivery after a restart", steps.length + 8, listRestartCases)]
+    : []),
 ];

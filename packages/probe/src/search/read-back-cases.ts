@@ -117,13 +117,16 @@ function describeStale(
   };
 }
 
-function createCase({ references, step, once }: Subject, cached: CachedRead, trap: Trap & { call: Call }): Case {
+function describeFault(trap: Trap): string {
+  if (trap.action === "outage") return `${trap.host} is down for 5 s`;
+  return trap.action === "drop"
+    ? `the connection closes before ${quote(trap.call)}`
+    : `the reply to ${quote(trap.call)} is lost`;
+}
+
+function createCase({ references, step, once }: Subject, cached: CachedRead, trap: Trap): Case {
   const { read, paths, tables } = cached;
   const isOk = (response: Response): boolean => isAcknowledged(response, once.responses[0]!);
-  const fault =
-    trap.action === "drop"
-      ? `the connection closes before ${quote(trap.call)}`
-      : `the reply to ${quote(trap.call)} is lost`;
   const script: Case["script"] = async (tools) => {
     const { response: before } = await observe(tools, read);
     const countStale = (response: Response) => subtract(paths, listChangedPaths(before, response)).length;
@@ -148,13 +151,13 @@ function createCase({ references, step, once }: Subject, cached: CachedRead, tra
       return wasAcknowledged && isStale(response) ? [describeStale(cached, response, isFinal && isWhole)] : [];
     };
   };
-  const when = `${read.route} is cached, and ${fault}`;
+  const when = `${read.route} is cached, and ${describeFault(trap)}`;
   return {
     step,
     when,
     trap,
     script,
-    faulted: trap.call,
+    faulted: "call" in trap ? trap.call : undefined,
     isWrite: true,
     hasTrap: true,
     isOptional: true,
@@ -171,6 +174,7 @@ export async function listReadBackCases(subject: Subject, steps: readonly Step[]
   const reads = steps.filter(
     (other) => other.role === "read" && listReferences(other).every((name) => names.has(name)),
   );
+  const cacheHosts = new Set(writes.filter(({ decoded }) => decoded.kind === "redis").map(({ to }) => to));
   const cases: Case[] = [];
   for (const read of new Map(
     reads.map((other) => [JSON.stringify([other.path, other.body, other.headers]), other]),
@@ -180,6 +184,9 @@ export async function listReadBackCases(subject: Subject, steps: readonly Step[]
     // Either the invalidation is lost, or the service doesn't learn that it has committed.
     for (const call of writes)
       cases.push(createCase(subject, cached, { call, action: "statements" in call.decoded ? "lose-reply" : "drop" }));
+    // Many clients resend a dropped command, and only give up in an outage. A service may accept old data after one.
+    for (const host of references.hasVirtualTime ? cacheHosts : [])
+      cases.push(createCase(subject, { ...cached, isLasting: false }, { host, action: "outage" }));
   }
   return cases;
 }

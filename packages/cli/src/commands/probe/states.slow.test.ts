@@ -16,6 +16,8 @@ const files = {
   early: post("checkout") + paid(true),
   caused: post("charge") + paid(false),
   cache: `${post("rename")}curl localhost/title`,
+  "cache outage": `${post("rename-patiently")}curl localhost/title`,
+  redelivery: `# @idempotent\ncurl localhost/event --json '{"id":"a"}'`,
   limit: `# @setup\n# @name ann\ncurl localhost/signup --json '{"email":"ann@example.com"}'
 curl localhost/join --json '{"user":{{ann.response.body.$.id}}}'`,
 };
@@ -30,7 +32,7 @@ async function runCase(name: keyof typeof files, id: string, env: string, args =
     "probe.env",
     "--case",
     id,
-    ...(name === "cache" ? ["--redis"] : []),
+    ...(name.startsWith("cache") ? ["--redis"] : []),
   ];
   return probe(`${name}-${env}-${args.length}`, project, ...options, ...args);
 }
@@ -40,6 +42,8 @@ describe.skipIf(isMissing)("states beyond the samples (needs postgres and redis-
     ["early", "1.6001", "failed lost POST /paid (orders)"],
     ["caused", "1.6001", "review lost POST /paid (orders)"],
     ["cache", "1.5002", "failed lost POST /rename (redis:title)"],
+    ["cache outage", "1.5003", "review lost POST /rename-patiently (redis:title)"],
+    ["redelivery", "1.9001", "review duplicate POST /event (users)"],
     ["limit", "2.7001", "failed race POST /join with itself (members)"],
   ] as const)("finds the %s bug, and passes its fix", async (name, id, key) => {
     const buggy = await runCase(name, id, "");

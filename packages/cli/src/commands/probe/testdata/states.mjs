@@ -17,7 +17,19 @@ const redis = (...words) =>
   });
 const addOrder = (id) => query("insert into orders values ($1) on conflict do nothing", id);
 
+const seen = new Set();
+
 const routes = {
+  async "/event"({ id }) {
+    if (seen.has(id)) return;
+    await query("insert into users (email) values ($1) on conflict do nothing", FIXED ? id : null);
+    if (!FIXED) seen.add(id);
+  },
+  async "/rename-patiently"() {
+    await query("update carts set title = 'new'");
+    const invalidate = () => redis("del", "title:1");
+    await (FIXED ? retry(invalidate) : invalidate().catch(invalidate).catch(console.error));
+  },
   async "/save"() {
     const saved = retry(() => addOrder("a"));
     if (FIXED) await saved;
