@@ -35,6 +35,10 @@ it("fails only on new findings, and never passes with a case left out", () => {
   expect(() => parseAccepted("\nGET /a", "a.txt")).toThrow("a.txt:2");
 });
 
+it("labels an accepted finding when its case is rerun", () => {
+  expect(formatText(build([find("hang GET /a")], "hang GET /a"), true)).toMatch(/^HANG .* \(accepted\)$/m);
+});
+
 it("has no verdict if only one of the requests lacks one", () => {
   const report = build([], "", [[], ["budget"]]);
   expect(report.verdict).toBe("unknown");

@@ -106,6 +106,8 @@ export function buildReport(result: Result, accepted: readonly string[], inferre
   return { verdict, ...result, findings, inferred, unusedKeys, broadKeys };
 }
 
+const statusLabels = { failed: "", review: " (for review)", accepted: " (accepted)" };
+
 export function formatFinding(finding: ReportedFinding, withDiagram: boolean): string {
   const { check, route, summary, states, causes, status, fix, section, key, diagram } = finding;
   const [first, ...others] = causes;
@@ -115,7 +117,7 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
   ];
   const shown = others.filter((cause) => causes.find(({ when }) => when === cause.when) === cause).slice(0, 2);
   return [
-    `${check.toUpperCase()}  ${route} ${summary}${status === "review" ? " (for review)" : ""}`,
+    `${check.toUpperCase()}  ${route} ${summary}${statusLabels[status]}`,
     ...describe("When", first!, true),
     ...states.flatMap(({ label, changes, bodies = [] }) => [
       `  ${label}:`,
