@@ -6,6 +6,7 @@ import { forgive, listRecounts } from "../checks/counts.ts";
 import type { Race } from "../checks/races.ts";
 import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listTables, subtract } from "../data/effects.ts";
+import type { Change, Effect } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
 import { quote, sendCopies } from "./case.ts";
 import type { References } from "./references.ts";
@@ -20,6 +21,14 @@ const outcomes = {
     fix: "Have each worker claim a job before it starts, and send the same idempotency key with every attempt.",
   },
 };
+
+/** Whether neither request changed the other's effect, in series or in the overlap. */
+function addsUp({ normalizer }: References, { alone, orders }: Race, solo: Effect, { compared }: Alarm): boolean {
+  const isSum = (total: readonly Change[], own: Effect): boolean =>
+    differ(total, [...normalizer.apply(own), ...normalizer.apply(alone[1].effect)]).length === 0;
+  const areIndependent = orders.every(({ effect }) => isSum(normalizer.apply(effect), alone[0].effect));
+  return areIndependent && compared !== undefined && isSum(compared[1], solo);
+}
 
 /** Repeats a hold with no rival. If the same tables go wrong, the alarm isn't about a race between requests. */
 export async function checkWithoutRival(
@@ -37,7 +46,12 @@ export async function checkWithoutRival(
     return { response: responses[0]!, effect: await tools.settle() };
   }, references.hasVirtualTime);
   const run = attempt.value;
-  if (run === undefined || !attempt.wasSprung || !isAcknowledged(run.response, alone[0].responses[0]!)) return alarms;
+  if (run === undefined || !attempt.wasSprung) return alarms;
+  if (!isAcknowledged(run.response, alone[0].responses[0]!)) {
+    // The fault cases judge what a timeout leaves behind, after the client's retry.
+    const isOnlyTimeout = trap.action === "stall" && addsUp(references, race, run.effect, alarm);
+    return isOnlyTimeout ? alarms.filter((other) => other !== alarm) : alarms;
+  }
   const expected = references.normalizer.apply(alone[0].effect);
   const all = references.normalizer.apply(run.effect);
   const actual = forgive(all, listRecounts(expected, all));
