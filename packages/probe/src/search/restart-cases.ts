@@ -3,7 +3,7 @@ import { NoVerdict } from "../backend.ts";
 import { checkIdempotent } from "../checks/faults.ts";
 import type { Baseline } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
-import { isDenied } from "../responses.ts";
+import { isDenied, isSuccess } from "../responses.ts";
 import type { Case, Subject } from "./case.ts";
 
 export async function listRestartCases(subject: Subject): Promise<Case[]> {
@@ -12,7 +12,8 @@ export async function listRestartCases(subject: Subject): Promise<Case[]> {
   const deliver = references.createScript([step]);
   const script: Case["script"] = async (tools) => {
     const first = await deliver(tools);
-    const plain = check({ ...subject, once: first, twice: await deliver(tools) });
+    const duplicate = await deliver(tools);
+    const plain = check({ ...subject, once: first, twice: duplicate });
     // Another case reports a redelivery that fails without a restart.
     if (plain.some(({ needsReview }) => !needsReview)) return async () => [];
     await tools.restart();
@@ -21,9 +22,14 @@ export async function listRestartCases(subject: Subject): Promise<Case[]> {
     const second = await deliver(tools);
     const twice = { ...second, responses: [...first.responses, ...second.responses] };
     return async () => {
-      if (second.responses.some(isDenied)) throw new NoVerdict("it's denied after a restart.");
+      const alarms = check({ ...subject, once, twice });
+      const response = second.responses[0]!;
+      // A new kind of rejection may have come before the check for duplicates, and so may a rate limit.
+      const isUsual = response.status === duplicate.responses[0]!.status && response.status !== 429;
+      if (isDenied(response) || (alarms.length === 0 && !isSuccess(response) && !isUsual))
+        throw new NoVerdict(`it gets ${response.status} after a restart.`);
       // A job that the restart set off could also have changed the data.
-      return check({ ...subject, once, twice }).map((alarm) => ({ ...alarm, needsReview: true }));
+      return alarms.map((alarm) => ({ ...alarm, needsReview: true }));
     };
   };
   const when = "it's sent again after a restart";
