@@ -1,7 +1,9 @@
+import { decodeCall } from "@fieldbook/harness/traffic";
 import { expect, it } from "vitest";
+import { CallLog } from "../calls.ts";
 import { checkRace } from "../checks/races.ts";
 import type { Race } from "../checks/races.ts";
-import { add, both, createNormalizer, createQuery, createRun, createStep } from "../checks/runs.fixture.ts";
+import { add, both, createNormalizer, createRun, createStep } from "../checks/runs.fixture.ts";
 import { weigh } from "../checks/weigh.ts";
 import type { References } from "./references.ts";
 import { checkWithoutRival } from "./without-rival.ts";
@@ -11,12 +13,18 @@ const pay = (order: string) => both(charge(order), add(["payments", { order }]))
 const sum = both(pay("a"), pay("b"));
 const halfDone = both(charge("a"), pay("b"));
 
+const decoded = decodeCall(undefined, Buffer.from("PUT /a HTTP/1.1\r\nhost: pay.example\r\n\r\n"))!;
+const call = new CallLog().add("a", { to: "pay.example", text: "PUT /a", commits: 0, decoded });
+const independent = { action: "stall", reversed: sum, overlapped: halfDone, calls: [call] } as const;
+
 it.each([
-  ["drops the alarm if the requests are independent", "stall", sum, halfDone, false],
-  ["keeps it if one order rules out the other request", "stall", pay("b"), halfDone, true],
-  ["keeps it if the rival loses work too", "stall", sum, both(charge("a"), charge("b")), true],
-  ["keeps it if the call was only held", "hold", sum, halfDone, true],
-] as const)("when a request fails without its rival, %s", async (_name, action, reversed, overlapped, isKept) => {
+  ["drops the alarm if the requests are independent", {}, false],
+  ["keeps it if one order rules out the other request", { reversed: pay("b") }, true],
+  ["keeps it if the rival loses work too", { overlapped: both(charge("a"), charge("b")) }, true],
+  ["keeps it if the call was only held", { action: "hold" }, true],
+  ["keeps it if the late call can overwrite a cleanup", { calls: [call, call] }, true],
+] as const)("when a request fails without its rival, %s", async (_name, change, isKept) => {
+  const { action, reversed, overlapped, calls } = { ...independent, ...change };
   const normalizer = createNormalizer();
   const race: Race = {
     kind: "other",
@@ -27,8 +35,8 @@ it.each([
   const run = { ...createRun(overlapped, 500, 200), isStalled: true };
   const alarms = weigh((view, leeway) => checkRace(normalizer, race, run, view, leeway));
   expect(alarms).toHaveLength(1);
-  const attempt = async () => ({ wasSprung: true, value: { response: { status: 500 }, effect: charge("a") } });
+  const attempt = async () => ({ wasSprung: true, value: { response: { status: 500 }, effect: charge("a"), calls } });
   const references = { normalizer, attempt } as unknown as References;
-  const trap = { action, call: createQuery("commit") };
+  const trap = { action, call };
   expect(await checkWithoutRival(references, race, trap, alarms)).toEqual(isKept ? alarms : []);
 });

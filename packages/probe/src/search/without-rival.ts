@@ -1,5 +1,7 @@
 // A hold is also a delay, and the service's own workers keep running during it. That alone can leave the data wrong.
 import type { Trap } from "../backend.ts";
+import { isHttp } from "../calls.ts";
+import type { Call } from "../calls.ts";
 import { nameTables } from "../checks/alarm.ts";
 import type { Alarm, KeyParts } from "../checks/alarm.ts";
 import { forgive, listRecounts } from "../checks/counts.ts";
@@ -30,6 +32,12 @@ function addsUp({ normalizer }: References, { alone, orders }: Race, solo: Effec
   return areIndependent && compared !== undefined && isSum(compared[1], solo);
 }
 
+/** A late call can overwrite a later one, such as its own cleanup, and no fault case shows that. */
+function isLastHttpWrite({ label }: Call, calls: readonly Call[]): boolean {
+  const writes = calls.filter((call) => isHttp(call) && call.isWrite);
+  return writes.length > 0 && writes.findIndex((call) => call.label === label) === writes.length - 1;
+}
+
 /** Repeats a hold with no rival. If the same tables go wrong, the alarm isn't about a race between requests. */
 export async function checkWithoutRival(
   references: References,
@@ -42,14 +50,19 @@ export async function checkWithoutRival(
   const { pair, alone, lead } = race;
   const attempt = await references.attempt(async (tools) => {
     await sendCopies(tools, pair[0], lead?.responses.length ?? 0);
-    const { responses } = await tools.overlap(pair[0], { target: pair[1], alone: alone[1], isAbsent: true }, trap);
-    return { response: responses[0]!, effect: await tools.settle() };
+    const { responses, calls } = await tools.overlap(
+      pair[0],
+      { target: pair[1], alone: alone[1], isAbsent: true },
+      trap,
+    );
+    return { response: responses[0]!, effect: await tools.settle(), calls: [...calls] };
   }, references.hasVirtualTime);
   const run = attempt.value;
   if (run === undefined || !attempt.wasSprung) return alarms;
   if (!isAcknowledged(run.response, alone[0].responses[0]!)) {
     // The fault cases judge what a timeout leaves behind, after the client's retry.
-    const isOnlyTimeout = trap.action === "stall" && addsUp(references, race, run.effect, alarm);
+    const isOnlyTimeout =
+      trap.action === "stall" && isLastHttpWrite(trap.call, run.calls) && addsUp(references, race, run.effect, alarm);
     return isOnlyTimeout ? alarms.filter((other) => other !== alarm) : alarms;
   }
   const expected = references.normalizer.apply(alone[0].effect);
