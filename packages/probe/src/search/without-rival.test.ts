@@ -14,15 +14,17 @@ const sum = both(pay("a"), pay("b"));
 const halfDone = both(charge("a"), pay("b"));
 
 const decoded = decodeCall(undefined, Buffer.from("PUT /a HTTP/1.1\r\nhost: pay.example\r\n\r\n"))!;
-const call = new CallLog().add("a", { to: "pay.example", text: "PUT /a", commits: 0, decoded });
-const independent = { action: "stall", reversed: sum, overlapped: halfDone, calls: [call] } as const;
+const log = new CallLog();
+const put = () => log.add("a", { to: "pay.example", text: "PUT /a", commits: 0, decoded });
+const [earlier, call, cleanup] = [put(), put(), put()];
+const independent = { action: "stall", reversed: sum, overlapped: halfDone, calls: [earlier, call] } as const;
 
 it.each([
   ["drops the alarm if the requests are independent", {}, false],
   ["keeps it if one order rules out the other request", { reversed: pay("b") }, true],
   ["keeps it if the rival loses work too", { overlapped: both(charge("a"), charge("b")) }, true],
   ["keeps it if the call was only held", { action: "hold" }, true],
-  ["keeps it if the late call can overwrite a cleanup", { calls: [call, call] }, true],
+  ["keeps it if the late call can overwrite a cleanup", { calls: [earlier, call, cleanup] }, true],
 ] as const)("when a request fails without its rival, %s", async (_name, change, isKept) => {
   const { action, reversed, overlapped, calls } = { ...independent, ...change };
   const normalizer = createNormalizer();

@@ -33,9 +33,9 @@ function addsUp({ normalizer }: References, { alone, orders }: Race, solo: Effec
 }
 
 /** A late call can overwrite a later one, such as its own cleanup, and no fault case shows that. */
-function isLastHttpWrite({ label }: Call, calls: readonly Call[]): boolean {
-  const writes = calls.filter((call) => isHttp(call) && call.isWrite);
-  return writes.length > 0 && writes.findIndex((call) => call.label === label) === writes.length - 1;
+function isLastHttpWrite({ label, nth }: Call, calls: readonly Call[]): boolean {
+  const last = calls.findLast((call) => isHttp(call) && call.isWrite);
+  return last?.label === label && last.nth === nth;
 }
 
 /** Repeats a hold with no rival. If the same tables go wrong, the alarm isn't about a race between requests. */
