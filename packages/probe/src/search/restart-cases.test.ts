@@ -8,9 +8,9 @@ import { listRestartCases } from "./restart-cases.ts";
 const order = add(["orders", { item: "tea" }]);
 
 /** Runs the case, given a duplicate's status before and after the restart. */
-async function redeliver(before: number, after: Response["status"], effect = order) {
+async function redeliver(before: number, after: Response["status"], effect = order, earlier = order) {
   const once = createRun(order, 200);
-  const runs = [once, createRun(order, before), createRun(effect, { status: after })];
+  const runs = [once, createRun(earlier, before), createRun(effect, { status: after })];
   const createScript = () => async () => runs.shift();
   const references = { normalizer: createNormalizer(), createScript } as unknown as References;
   const tools = { restart: async () => {}, hasCredentials: () => false, settle: async () => order };
@@ -25,6 +25,10 @@ it.each([
   [409, 200],
 ])("passes a duplicate that gets %i, and %i after the restart", async (before, after) => {
   expect(await redeliver(before, after)).toEqual([]);
+});
+
+it("fails if the work is repeated even before the restart", async () => {
+  expect(await redeliver(200, 200, order, both(order, order))).toEqual(["failed duplicate (orders)"]);
 });
 
 it.each([200, 500])("lists repeated work for review if it ends in a %i", async (status) => {

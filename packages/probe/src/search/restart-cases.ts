@@ -14,8 +14,7 @@ export async function listRestartCases(subject: Subject): Promise<Case[]> {
     const first = await deliver(tools);
     const duplicate = await deliver(tools);
     const plain = check({ ...subject, once: first, twice: duplicate });
-    // Another case reports a redelivery that fails without a restart.
-    if (plain.some(({ needsReview }) => !needsReview)) return async () => [];
+    if (plain.some(({ needsReview }) => !needsReview)) return async () => plain;
     await tools.restart();
     if (tools.hasCredentials(step)) await tools.signIn(step);
     const once = { ...first, effect: await tools.settle() };
