@@ -61,5 +61,7 @@ export function maySet(call: Call, column: string, catalog: readonly CatalogEntr
   const { names, code } = follow(call, catalog);
   const text = code.join(";").toLowerCase();
   const isPositional = /\b(insert|replace|copy)\s(?!\s*into\s+[^\s(]+\s*\((?!\s*select\b))/.test(text);
-  return names.has(anyTable) || isPositional || text.includes(column.toLowerCase());
+  const words = new Set(text.match(/\w+/g));
+  const isNamed = (column.toLowerCase().match(/\w+/g) ?? []).every((word) => words.has(word));
+  return names.has(anyTable) || isPositional || isNamed;
 }
