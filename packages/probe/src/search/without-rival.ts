@@ -60,7 +60,7 @@ export async function checkWithoutRival(
   const run = attempt.value;
   if (run === undefined || !attempt.wasSprung) return alarms;
   if (!isAcknowledged(run.response, alone[0].responses[0]!)) {
-    // The fault cases judge what a timeout leaves behind, after the client's retry.
+    // The fault cases check what a timeout leaves behind, after the client's retry.
     const isOnlyTimeout =
       trap.action === "stall" && isLastHttpWrite(trap.call, run.calls) && addsUp(references, race, run.effect, alarm);
     return isOnlyTimeout ? alarms.filter((other) => other !== alarm) : alarms;

@@ -92,7 +92,7 @@ describe("a workload with none of the settings", () => {
     expect(await check(files)).toBe("failed failed unknown");
   });
 
-  it("is judged on rendered output alone, even next to a Kustomization", async () => {
+  it("is checked on rendered output alone, even next to a Kustomization", async () => {
     expect(await check({ ...base(good), ...patched("eu", three), "eu/out.yaml": bare }, "eu/out.yaml")).toBe(
       "failed failed failed",
     );

@@ -108,8 +108,8 @@ export function readChart(path: string, label: string, otherFiles: readonly Valu
     renderChart(dir, label, metadata, templateFunctions["merge"]!(overrides, readValues(dir))).facts;
   const chart = { name: asText(metadata["name"]), dir, label, defaults: asData(values), facts: rendered.facts, render };
   // Without readable production values, any other values file may be the one that's deployed.
-  const doubts = findCaveat(dir) === undefined ? [] : compareValues(chart, otherFiles);
-  return { ...rendered, facts: [...rendered.facts, ...doubts] };
+  const caveats = findCaveat(dir) === undefined ? [] : compareValues(chart, otherFiles);
+  return { ...rendered, facts: [...rendered.facts, ...caveats] };
 }
 
 function renderChart(dir: string, label: string, metadata: Data, values: unknown): FileFacts {
