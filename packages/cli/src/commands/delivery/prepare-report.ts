@@ -21,7 +21,7 @@ import type { Records } from "./read-records.ts";
 import { readRecords } from "./read-records.ts";
 import type { DeliveryReport, ServiceReport } from "./report.ts";
 import { formatProblem } from "./report.ts";
-import { chooseTagSeries } from "./tag-series.ts";
+import { chooseTagSeries, listPoolingWarnings } from "./tag-series.ts";
 import { assertResolved } from "../../unread-input.ts";
 
 const hour = 3_600_000;
@@ -135,7 +135,8 @@ export function prepareReport(options: DeliveryOptions, withinHours: number): De
           : (commit) => serviceCommits.has(commit),
       onBranch: (commit) => commits.onBranch.has(commit),
     };
-    return buildServiceReport(name, service, period, origin, problems);
+    const report = buildServiceReport(name, service, period, origin, problems);
+    return { ...report, warnings: [...listPoolingWarnings(records.releases), ...report.warnings] };
   });
   return {
     period,

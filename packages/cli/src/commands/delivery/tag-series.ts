@@ -1,5 +1,5 @@
 /** Tells a repository's tag series apart, such as an application's releases, its chart's, and its CI builds. */
-import type { Period } from "@fieldbook/operate";
+import type { Period, Warning } from "@fieldbook/operate";
 import { formatCount } from "@fieldbook/operate";
 import { UserError } from "../../terminal.ts";
 import type { Tag } from "./git.ts";
@@ -120,7 +120,7 @@ function rejectChoice(candidates: readonly SeriesTag[], all: readonly SeriesTag[
     [
       `The result is unknown, because ${groups.length} tag series mark different commits. Choose the one that you deploy:`,
       ...lines,
-      "If they're all releases of one service, add --skip-unread.",
+      "If they're all releases of one service, as after a rename, add --skip-unread to count them all.",
     ].join("\n"),
   );
 }
@@ -158,4 +158,14 @@ export function chooseTagSeries(releases: readonly Tag[], { from, until }: Perio
     : others.filter((tag) => isPlainVersion(tag) && !startsAfter(tag, chosen[0]!, all));
   if (rivals.length > 0) rejectChoice([...chosen, ...rivals], all);
   return { patterns: listPatterns(chosen), excluded: new Set(others.map(({ name }) => name)) };
+}
+
+/** Warns if several series count as one, because tags can't show whether a new name is a rename or another product. */
+export function listPoolingWarnings(releases: readonly Tag[]): readonly Warning[] {
+  const groups = groupBySeries(releases.map(parseTag));
+  const commits = countCommits(releases);
+  if (groups.every((group) => countCommits(group) === commits)) return [];
+  const examples = groups.slice(-5).map((group) => group.at(-1)!.name);
+  const says = `Tags from ${groups.length} series (such as ${examples.join(", ")}) are assumed to be releases of one service. If they aren't, choose a series with --tags.`;
+  return [{ id: "pooled-tags", says }];
 }

@@ -282,6 +282,19 @@ describe("the input summary", () => {
     expect(result.code).toBe(code);
   });
 
+  it.each([
+    [true, "chart-0.1.0 v0.2.0", []],
+    [true, "v1.0 chart-1.1 v1.2", ["--markdown"]],
+    [true, "shop-1.0 store-1.1", ["--skip-unread", "--json"]],
+    [true, "chart-0.1 v3.0", ["--since", "2026-09-02"]],
+    [true, "v1.0 vault-0.1", ["--tags", "v*"]],
+    [false, "chart-0.1.0 v0.2.0", ["--tags", "v*"]],
+    [false, "api-1.0,web-1.0 api-1.1,web-1.1", []],
+  ])("states an assumption (%s) for the tags %s with %j", async (isPooled, tags, args) => {
+    const { code, out } = await runFieldbook("delivery", "--repo", createTaggedRepo(tags).repo, ...args);
+    expect([code, /Tags from 2 series .* are assumed/.test(out)]).toEqual([0, isPooled]);
+  });
+
   it("accepts a single project, and a pipeline's run IDs", async () => {
     expect((await run("project,pipeline", (day) => `shop,run-${day}`)).code).toBe(0);
   });
