@@ -2,7 +2,7 @@
 import type { Rule } from "@fieldbook/slo";
 import { matcherOf, parseQuery, QueryError } from "@fieldbook/slo";
 import type { Aggregation, Binary, Expression, Selector } from "@fieldbook/slo/internal";
-import { formatSelector, getMetricName } from "@fieldbook/slo/internal";
+import { formatSelector, getMetricName, isContradictory } from "@fieldbook/slo/internal";
 
 /** Inclusive bounds on every value except NaN. */
 type Range = readonly [low: number, high: number];
@@ -36,14 +36,6 @@ function describeRange([low, high]: Range): string {
   if (high === Infinity) return `a value of at least ${low}`;
   return low === -Infinity ? `a value of at most ${high}` : `a value from ${low} to ${high}`;
 }
-
-const isContradictory = ({ matchers }: Selector): boolean =>
-  matchers.some(({ label, operator, value }) => {
-    const onLabel = matchers.filter((other) => other.label === label);
-    if (operator === "=") return !matcherOf(onLabel)({ [label]: value });
-    const isRequired = onLabel.some((other) => other.operator === "=~" && other.value === value);
-    return operator === "!~" && (isRequired || /^\^?(?:\.\*|\(\.\*\))\$?$/.test(value));
-  });
 
 const requiresLabels = ({ matchers }: Selector, { labels }: Rule): boolean =>
   Object.keys(labels).every((name) => matchers.some(({ label, operator }) => label === name && operator === "="));

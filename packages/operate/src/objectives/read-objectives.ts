@@ -91,5 +91,9 @@ export function readObjectives(
   const formats = "an OpenSLO SLO, a Sloth prometheus/v1 file, or a Pyrra ServiceLevelObjective";
   const kinds = [...new Set(documents.flatMap((document) => document.at("kind").text() ?? []))];
   const seen = kinds.length === 0 ? "" : ` The input has kind: ${kinds.slice(0, 5).join(", ")}.`;
-  throw new FileError({ path: files[0]?.path ?? "", line: 1 }, `No SLO was found.${seen}`, `Use ${formats}.`);
+  throw new FileError(
+    { path: files[0]?.path ?? "", line: 1 },
+    `No SLO was found.${seen}`,
+    `Use ${formats}. A backtest also accepts Prometheus alerting rules in YAML.`,
+  );
 }

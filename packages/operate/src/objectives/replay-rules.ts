@@ -10,7 +10,7 @@ import type {
   TimeSeries,
 } from "@fieldbook/slo";
 import { findGaps, buildGrid, ruleLimit, runRules } from "@fieldbook/slo";
-import { findDetection, isFullyCovered, overlaps } from "@fieldbook/slo/internal";
+import { describeLimitAssumption, findDetection, isFullyCovered, overlaps } from "@fieldbook/slo/internal";
 import { createServiceMatcher } from "../input/service-labels.ts";
 import type { ServiceNames } from "../input/service-names.ts";
 import type { ListedIncident } from "./known-incidents.ts";
@@ -165,14 +165,23 @@ function markDeadAlerts(
   const records = new Map(rules.map(({ kind, name, query }) => [kind === "record" ? name : "", query]));
   const proveEmpty = createEmptinessProver(rules);
   return runs.map((run) => {
+    // An alert that did fire breaks one of the premises, such as that only these rules write a metric.
+    if (run.instances.length > 0) return { ...run, neverFires: undefined };
     const { canFire, above = 1 } = ruleLimit(run.alert.query, records);
-    if (!canFire)
-      return { ...run, neverFires: `it requires more than ${Number((above * 100).toPrecision(3))}% bad events` };
-    // An alert that did fire breaks one of the proof's premises, such as that only these rules write a metric.
-    const neverFires = run.instances.length > 0 ? undefined : proveEmpty(run.alert.query);
+    if (!canFire) {
+      const reason = `it requires more than ${Number((above * 100).toPrecision(3))}% bad events`;
+      return { ...run, neverFires: reason + describeLimitAssumption(run.alert.query, records) };
+    }
+    const neverFires = proveEmpty(run.alert.query);
     if (neverFires === undefined) return { ...run, neverFires };
     // No export could change a proof, so there's nothing to ask for.
-    return { ...run, neverFires, unknown: undefined, coveredBy: findCoveringAlert(run.alert, rules)?.name };
+    return {
+      ...run,
+      neverFires,
+      unknown: undefined,
+      warnings: [],
+      coveredBy: findCoveringAlert(run.alert, rules)?.name,
+    };
   });
 }
 

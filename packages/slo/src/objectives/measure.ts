@@ -54,7 +54,9 @@ export function buildGrid(series: readonly TimeSeries[]): Grid {
   const count = Math.floor((end - start) / minute) + 1;
   if (count <= maxMinutes) return { start, step: minute, count };
   const days = Math.ceil(count / 1_440);
-  throw new QueryError(`The history spans ${days} days; the limit is two years. Check for a bad timestamp.`);
+  throw new QueryError(
+    `The history spans ${days} days; the limit is two years. Export a shorter period. If you didn't expect that span, check the earliest and latest timestamps.`,
+  );
 }
 
 export const toColumns = (value: Value, count: number): readonly Column[] =>

@@ -1,5 +1,5 @@
 import type { Expression, Matcher, Selector } from "../promql/expression.ts";
-import { matcherOf } from "../promql/matchers.ts";
+import { isContradictory, matcherOf } from "../promql/matchers.ts";
 import { getMetricName, collectSelectors } from "../promql/selectors.ts";
 import type { TimeSeries } from "../promql/time-series.ts";
 import { seriesText } from "../promql/time-series.ts";
@@ -119,6 +119,8 @@ function explain(
   goodValues: readonly string[],
 ): Reason | undefined {
   const { selector, role } = unmet;
+  if (isContradictory(selector))
+    return { says: `No series can match ${formatSelector(selector)}.`, mend: "Fix the query.", isBlind: false };
   const metric = getMetricName(selector);
   const metricSeries = series.filter(({ labels }) => labels["__name__"] === metric);
   if (metric === undefined || metricSeries.length === 0) return explainMissingMetric(unmet, series);
@@ -189,6 +191,7 @@ function explainDroppedLabel(selectors: readonly Selector[], series: readonly Ti
  * @param role "failures" if the query computes an error rate.
  * @param recorded Metrics that count as present even if they have no series.
  * @param goodValues Label values that aren't failures, although they look like one.
+ * @param isKnownEmpty Identifies selectors that need no series.
  */
 export function findEvents(
   expression: Expression,
@@ -196,8 +199,9 @@ export function findEvents(
   role: Role,
   recorded: ReadonlySet<string> = new Set(),
   goodValues: readonly string[] = [],
+  isKnownEmpty: (selector: Selector) => boolean = () => false,
 ): FoundEvents {
-  const selectors = collectSelectors(expression);
+  const selectors = collectSelectors(expression).filter((selector) => !isKnownEmpty(selector));
   const exists = (selector: Selector): boolean => {
     if (recorded.has(getMetricName(selector) ?? "")) return true;
     const matches = matcherOf(selector.matchers);
@@ -210,7 +214,7 @@ export function findEvents(
   const unmet = [
     ...neverSeen.map((selector): UnmetSelector => ({ selector, role: "needed" })),
     ...findUnmet(expression, role, exists),
-  ];
+  ].filter(({ selector }) => !isKnownEmpty(selector));
   const reasons = [
     role === "failures" ? explainDroppedLabel(selectors, series) : undefined,
     // Report required series first, since nothing can be evaluated without them.

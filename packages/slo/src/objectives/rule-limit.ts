@@ -32,18 +32,18 @@ function findWindow(expression: Expression): number {
   return expression.kind === "subquery" ? expression.range / 60_000 : findWindow(expression.of);
 }
 
-function findLimit(expression: Expression, records: RecordingRules): RuleLimit {
-  if (expression.kind === "aggregation") return findLimit(expression.of, records);
+function findLimit(expression: Expression, records: RecordingRules, trustsNames: boolean): RuleLimit {
+  if (expression.kind === "aggregation") return findLimit(expression.of, records, trustsNames);
   if (expression.kind !== "binary" || expression.isBool) return noLimit;
   const { operator, left, right } = expression;
   if (operator === "and" || operator === "or")
-    return combineLimits(operator, findLimit(left, records), findLimit(right, records));
-  if (operator === "unless") return findLimit(left, records);
+    return combineLimits(operator, findLimit(left, records, trustsNames), findLimit(right, records, trustsNames));
+  if (operator === "unless") return findLimit(left, records, trustsNames);
   const isReversed = operator === "<" || operator === "<=";
   if (!isReversed && operator !== ">" && operator !== ">=") return noLimit;
   const [ratio, limit] = isReversed ? [right, left] : [left, right];
-  const max = findUpperBound(ratio, records);
-  const threshold = findUpperBound(limit, records);
+  const max = findUpperBound(ratio, records, trustsNames);
+  const threshold = findUpperBound(limit, records, trustsNames);
   if (
     max === undefined ||
     threshold === undefined ||
@@ -74,15 +74,21 @@ const getWindowLength = ({ window = "0m" }: RuleLimit): number => readDuration(w
 
 /**
  * Derives an alerting rule's threshold. A rule that requires an error rate above 100% can never fire, such as a 14.4×
- * burn rate on a 90% target.
+ * burn rate on a 90% target. Metrics are assumed to mean what their names suggest.
  *
  * @param records Recording rule expressions, keyed by name.
  */
 export function ruleLimit(query: string, records: RecordingRules = new Map()): RuleLimit {
   try {
-    return findLimit(parseQuery(query), records);
+    return findLimit(parseQuery(query), records, true);
   } catch (error) {
     if (error instanceof QueryError) return noLimit;
     throw error;
   }
 }
+
+/** Returns a clause to append to the finding that a rule can't fire. It's empty if the queries alone prove that. */
+export const describeLimitAssumption = (query: string, records: RecordingRules): string =>
+  findLimit(parseQuery(query), records, false).canFire
+    ? ", assuming that it tests an error ratio from 0 to 1. Only the metric names suggest that, so check what they measure"
+    : "";

@@ -16,14 +16,14 @@ const goodName = /succe|\bok\b|_ok_|good/i;
 /** A histogram's buckets are subsets of its count. */
 const getBaseName = (metric: string): string => metric.replace(/_(?:bucket|count)$/, "");
 
-function isSubsetOf(part: Selector, total: Selector): boolean {
+function isSubsetOf(part: Selector, total: Selector, trustsNames: boolean): boolean {
   const partName = getMetricName(part) ?? "";
   const totalMetric = getMetricName(total) ?? "";
   // Every counter's name ends in "_total", so the suffix means nothing here.
   const plain = totalMetric.replace(/_total$/, "");
   const namesMatch =
     (partName !== "" && getBaseName(partName) === getBaseName(totalMetric)) ||
-    (badName.test(partName) && totalName.test(plain) && !goodName.test(plain) && !badName.test(plain));
+    (trustsNames && badName.test(partName) && totalName.test(plain) && !goodName.test(plain) && !badName.test(plain));
   const isWithin = total.matchers.every(
     ({ label, operator, value }) =>
       label === "__name__" ||
@@ -46,7 +46,7 @@ const collectAggregations = (expression: Expression): readonly string[] => [
 ];
 
 /** Whether a ratio divides a subset of events by all of them, so that it can't exceed 1. */
-function isRatio(left: Expression, right: Expression): boolean {
+function isRatio(left: Expression, right: Expression, trustsNames: boolean): boolean {
   const parts = collectSelectors(left);
   const totals = collectSelectors(right);
   if (parts.length === 0 || totals.length === 0) return false;
@@ -54,7 +54,7 @@ function isRatio(left: Expression, right: Expression): boolean {
   if (![left, right].flatMap(collectAggregations).every((operation) => operation === "sum")) return false;
   // Both sides have to measure the same thing, unlike a maximum and a minimum.
   if (new Set([left, right].flatMap(collectRangeCalls).map(({ name }) => name)).size > 1) return false;
-  return parts.every((part) => totals.some((total) => isSubsetOf(part, total)));
+  return parts.every((part) => totals.some((total) => isSubsetOf(part, total, trustsNames)));
 }
 
 type Side = "part" | "total";
@@ -95,8 +95,13 @@ const boundPreservingFunctions = new Set(["avg_over_time", "max_over_time", "min
  * Returns the largest value an expression can have, or undefined if no bound can be proved.
  *
  * @param records Recording rule expressions, keyed by name.
+ * @param trustsNames Whether to assume that metrics mean what their names suggest.
  */
-export function findUpperBound(expression: Expression, records: ReadonlyMap<string, string>): number | undefined {
+export function findUpperBound(
+  expression: Expression,
+  records: ReadonlyMap<string, string>,
+  trustsNames: boolean,
+): number | undefined {
   switch (expression.kind) {
     case "number":
       return expression.value;
@@ -107,28 +112,31 @@ export function findUpperBound(expression: Expression, records: ReadonlyMap<stri
       const recorded = records.get(name);
       // Follow each recording rule only once, in case there's a cycle.
       const remaining = new Map([...records].filter(([other]) => other !== name));
-      if (recorded !== undefined) return findUpperBound(parseQuery(recorded), remaining);
-      return isRatioName(name) ? 1 : undefined;
+      if (recorded !== undefined) return findUpperBound(parseQuery(recorded), remaining, trustsNames);
+      return trustsNames && isRatioName(name) ? 1 : undefined;
     }
     case "subquery":
-      return findUpperBound(expression.of, records);
+      return findUpperBound(expression.of, records, trustsNames);
     case "aggregation":
-      return ["max", "min", "avg"].includes(expression.operation) ? findUpperBound(expression.of, records) : undefined;
+      return ["max", "min", "avg"].includes(expression.operation)
+        ? findUpperBound(expression.of, records, trustsNames)
+        : undefined;
     case "call":
       return boundPreservingFunctions.has(expression.name) && expression.args[0] !== undefined
-        ? findUpperBound(expression.args[0], records)
+        ? findUpperBound(expression.args[0], records, trustsNames)
         : undefined;
     case "binary":
-      return findBinaryUpperBound(expression, records);
+      return findBinaryUpperBound(expression, records, trustsNames);
   }
 }
 
 function findBinaryUpperBound(
   { operator, left, right, matching }: Binary,
   records: ReadonlyMap<string, string>,
+  trustsNames: boolean,
 ): number | undefined {
-  const leftBound = findUpperBound(left, records);
-  const rightBound = findUpperBound(right, records);
+  const leftBound = findUpperBound(left, records, trustsNames);
+  const rightBound = findUpperBound(right, records, trustsNames);
   const bothConstant = isConstant(left) && isConstant(right);
   if (operator === "*") return leftBound === undefined || rightBound === undefined ? undefined : leftBound * rightBound;
   if (operator === "-" && leftBound !== undefined && rightBound !== undefined)
@@ -138,5 +146,5 @@ function findBinaryUpperBound(
   if (bothConstant) return leftBound! / rightBound!;
   const scale = getScale(left, "part") / getScale(right, "total");
   // With `group_right`, the left side can cover more series than the right.
-  return scale > 0 && matching.many !== "right" && isRatio(left, right) ? scale : undefined;
+  return scale > 0 && matching.many !== "right" && isRatio(left, right, trustsNames) ? scale : undefined;
 }

@@ -1,4 +1,4 @@
-import type { Matcher } from "./expression.ts";
+import type { Matcher, Selector } from "./expression.ts";
 import { QueryError } from "./expression.ts";
 import type { Labels } from "./time-series.ts";
 
@@ -50,3 +50,12 @@ export function matcherOf(matchers: readonly Matcher[]): (labels: Labels) => boo
   });
   return (labels) => tests.every((test) => test(labels));
 }
+
+/** Detects a selector that no series can match. */
+export const isContradictory = ({ matchers }: Selector): boolean =>
+  matchers.some(({ label, operator, value }) => {
+    const onLabel = matchers.filter((other) => other.label === label);
+    if (operator === "=") return !matcherOf(onLabel)({ [label]: value });
+    const isRequired = onLabel.some((other) => other.operator === "=~" && other.value === value);
+    return operator === "!~" && (isRequired || /^\^?(?:\.\*|\(\.\*\))\$?$/.test(value));
+  });

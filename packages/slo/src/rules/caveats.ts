@@ -8,7 +8,7 @@ import {
 } from "../objectives/history-limits.ts";
 import { formatSelector } from "../objectives/missing-events.ts";
 import type { Expression, Selector } from "../promql/expression.ts";
-import { matcherOf } from "../promql/matchers.ts";
+import { isContradictory, matcherOf } from "../promql/matchers.ts";
 import { getMetricName, getChildren, collectSelectors } from "../promql/selectors.ts";
 import type { Grid, TimeSeries } from "../promql/time-series.ts";
 
@@ -62,8 +62,10 @@ export function collectCaveats(query: EvaluatedQuery, inherited: readonly Caveat
   const warnings = [
     ...stepDependent,
     ...listStalenessWarnings(expression, series, grid),
-    ...unmatched.map(
-      (selector) => `No series matches ${formatSelector(selector)}, so it's assumed never to have existed.`,
+    ...unmatched.map((selector) =>
+      isContradictory(selector)
+        ? `No series can match ${formatSelector(selector)}. Fix or remove that part of the query.`
+        : `No series matches ${formatSelector(selector)}, so it's assumed never to have existed.`,
     ),
     ...(lookback.offset > 0
       ? [`It wasn't evaluated for the first ${formatSpan(lookback.offset)}, when its offset or @ has no data yet.`]

@@ -2,7 +2,7 @@ import { groupBy } from "@fieldbook/kernel";
 import { evaluate } from "../promql/evaluate.ts";
 import type { Expression, Selector } from "../promql/expression.ts";
 import { QueryError } from "../promql/expression.ts";
-import { matcherOf } from "../promql/matchers.ts";
+import { isContradictory, matcherOf } from "../promql/matchers.ts";
 import { parseQuery } from "../promql/parse-query.ts";
 import { getMetricName, collectSelectors } from "../promql/selectors.ts";
 import type { Column, Grid, Labels, TimeSeries } from "../promql/time-series.ts";
@@ -186,7 +186,7 @@ class RuleRun {
     try {
       const expression = parseQuery(rule.query);
       const { series, mayBeEmpty, records, unknown: unknownRecord } = this.#collectInputs(expression, position);
-      const match = findEvents(expression, series, "failures", mayBeEmpty, this.#goodValues);
+      const match = findEvents(expression, series, "failures", mayBeEmpty, this.#goodValues, isContradictory);
       const lookback = computeLookback(
         expression,
         grid.start,
@@ -206,7 +206,10 @@ class RuleRun {
       const columns = toColumns(value, count).map((column) => trimToHistory(column, lookback, grid));
       const unmatched = findUnmatchedSelectors(expression, series, mayBeEmpty);
       const cause = collectNegatedSelectors(expression).find(
-        (selector) => unmatched.includes(selector) && !selector.matchers.some(({ label }) => isOutcomeLabel(label)),
+        (selector) =>
+          unmatched.includes(selector) &&
+          !isContradictory(selector) &&
+          !selector.matchers.some(({ label }) => isOutcomeLabel(label)),
       );
       if (cause !== undefined && rule.kind === "alert" && hasValues(columns)) {
         const message = `It may only be firing because no series matches ${formatSelector(cause)}.`;

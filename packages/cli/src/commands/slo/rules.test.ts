@@ -4,9 +4,11 @@ import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
 const { writeTempFile } = useTempDir();
 const values = Array.from({ length: 30 }, (_, minute) => [1_796_083_200 + 60 * minute, minute < 20 ? "1" : "0"]);
 const result = [{ metric: { __name__: "healthy", job: "shop" }, values }];
-const history = writeTempFile("up.json", JSON.stringify({ status: "success", data: { resultType: "matrix", result } }));
-const backtest = (file: unknown) =>
-  runFieldbook("slo", "backtest", writeTempFile("rules.yaml", JSON.stringify(file)), "--history", history);
+const writeHistory = (name: string, series: unknown) =>
+  writeTempFile(name, JSON.stringify({ status: "success", data: { resultType: "matrix", result: series } }));
+const history = writeHistory("up.json", result);
+const backtest = (file: unknown, metrics = history) =>
+  runFieldbook("slo", "backtest", writeTempFile("rules.yaml", JSON.stringify(file)), "--history", metrics);
 
 const rules = [{ alert: "Down", expr: "healthy == 0" }];
 const groups = [{ name: "shop", rules }];
@@ -54,4 +56,43 @@ it.each([
     { alert: "Other", expr: `${metric}{job!~".*"} == 0` },
   ]);
   expect([code, out]).toEqual([expected, expect.stringContaining("Warning: Other: It can never fire")]);
+});
+
+it.each([
+  ['healthy == 0 or other{job!~".*"} == 0', 0, /1 of 1 alert.*No series can match other/s],
+  ['healthy == 0 unless healthy{zone="a",zone="b"}', 0, /1 of 1 alert.*No series can match healthy/s],
+  ['(healthy{job!~".*"} or other) == 0', 2, /The query needs other;/],
+])("needs no export for the impossible selector in %s", async (expr, expected, text) => {
+  const { code, out } = await backtest([{ alert: "Down", expr }]);
+  expect([code, out]).toEqual([expected, expect.stringMatching(text)]);
+});
+
+it.each([
+  ["errors / requests > 2", 0, "1 of 1 alert"],
+  ["errors / requests > 5", 1, "500% bad events, assuming"],
+  ["job:errors:ratio > 5", 1, "500% bad events, assuming"],
+  ['sum(requests{job="shop"}) / sum(requests) > 5', 1, "500% bad events."],
+])("doesn't take names as proof that %s can't fire", async (expr, expected, text) => {
+  const series = Object.entries({ errors: "3", requests: "1" }).map(([name, value]) => ({
+    metric: { __name__: name, job: "shop" },
+    values: values.map(([time]) => [time, value]),
+  }));
+  const { code, out } = await backtest([{ alert: "Errors", expr }], writeHistory("ratio.json", series));
+  expect([code, out]).toEqual([expected, expect.stringContaining(text)]);
+});
+
+it("asks for less than three years of history", async () => {
+  const yearly = [0, 1, 2, 3].map((year) => [1_600_000_000 + year * 365 * 86_400, "1"]);
+  const { code, err } = await backtest(rules, writeHistory("long.json", [{ ...result[0], values: yearly }]));
+  expect([code, err]).toEqual([2, expect.stringContaining("Export a shorter period")]);
+});
+
+it("doesn't pass an SLO whose error selector is impossible", async () => {
+  const events = {
+    error_query: 'sum(rate(healthy{job="shop",job="mail"}[{{.window}}]))',
+    total_query: "sum(rate(healthy[{{.window}}]))",
+  };
+  const slos = [{ name: "up", objective: 99, sli: { events } }];
+  const { code, out } = await backtest({ version: "prometheus/v1", service: "shop", slos });
+  expect([code, out]).toEqual([2, expect.stringContaining("No series can match")]);
 });
