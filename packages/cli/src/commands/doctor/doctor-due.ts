@@ -72,5 +72,6 @@ export function formatDueReport(tasks: readonly DueTask[], today: string): strin
     "Sources that may have changed": tasks.filter(({ kind, isFirst }) => kind === "source" && !isFirst),
     "Unchecked sources": tasks.filter(({ kind, isFirst }) => kind === "source" && isFirst),
   }).flatMap(([name, group]) => (group.length === 0 ? [] : formatGroup(name, group, today)));
-  return `Due as of ${today}\n\n${groups.join("\n\n")}\n`;
+  const hint = 'To record a review or a source check, see "fieldbook docs reference/doctor".';
+  return `Due as of ${today}\n\n${groups.join("\n\n")}\n\n${hint}\n`;
 }

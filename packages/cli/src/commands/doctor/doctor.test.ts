@@ -193,6 +193,7 @@ describe("fieldbook doctor --due", () => {
     const { code, out } = await runDoctor("--due", "--edition", reviewed, "--today", "2999-01-01");
     expect(code).toBe(0);
     expect(out.split("\n").length).toBeLessThan(165);
+    expect(out).toContain("fieldbook docs reference/doctor");
     expect(out).toMatch(/Reviews: \d+ overdue, and 0 due[^]*And \d+ more[^]*Answer: .*\? \/.*#/);
   });
 
