@@ -1,16 +1,48 @@
+import { FileError } from "@fieldbook/kernel";
 import type { Rule } from "@fieldbook/slo";
 import { ruleLimit } from "@fieldbook/slo";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { createServiceMatcher } from "../input/service-labels.ts";
 import { createEmptinessProver } from "../objectives/never-fires.ts";
+import { readAlertRules } from "../objectives/read-alert-rules.ts";
 import type { Data, Keys, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText, readDocuments } from "../input/yaml-documents.ts";
 
+const wrappedCaveat = "it's nested in other config and may not be deployed; list the rendered rule file instead";
+
+/** Stands in for rules that may cover any service, so that a missing alert is unknown. */
+export const toUnreadAlert = (location: Fact["location"]): Fact => ({
+  kind: "alert",
+  service: "",
+  appliesTo: () => false,
+  value: "a rule that couldn't be read",
+  location,
+});
+
+/** Finds rules at any depth, as in Helm values or a custom resource. They can only make a result unknown. */
+export function listWrappedAlerts(data: Data, location: Fact["location"]): readonly Fact[] {
+  // A schema for rules has the same keys as a rule.
+  if (data["kind"] === "CustomResourceDefinition") return [];
+  const text = JSON.stringify(data);
+  if (!text.includes("expr") || !text.includes("alert")) return [];
+  try {
+    const rules = readAlertRules([{ path: location.path, text }])
+      .flatMap((group) => group.rules)
+      .map((rule) => ({ ...rule, [rule.kind]: rule.name, expr: rule.query }));
+    const { facts } = extractRuleGroupFacts([{ rules }], [], () => location);
+    return facts.map((fact) => ({ ...fact, caveat: wrappedCaveat }));
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return [toUnreadAlert(location)];
+  }
+}
+
 /** Reads the rule files embedded in a ConfigMap. */
 function extractEmbeddedRules(files: Data, locate: Locate): DocumentFacts {
-  const results = Object.entries(files).flatMap(([name, text]) => {
-    if (typeof text !== "string" || !/^groups\s*:/m.test(text)) return [];
+  const results = Object.entries(files).flatMap(([name, text]): readonly DocumentFacts[] => {
     const { path, line } = locate(["data", name]);
+    if (typeof text !== "string" || !/^groups\s*:/m.test(text))
+      return [{ facts: listWrappedAlerts({ text }, { path, line }), coveredKinds: [] }];
     // The embedded file starts on the line after its key.
     const documents = readDocuments("\n".repeat(line) + text, path);
     return documents.map((rules) => extractRuleGroupFacts(rules.data["groups"], ["groups"], rules.locate));
@@ -18,7 +50,7 @@ function extractEmbeddedRules(files: Data, locate: Locate): DocumentFacts {
   const isOldFormat = Object.values(files).some((text) => typeof text === "string" && /^\s*ALERT \w/m.test(text));
   return {
     facts: results.flatMap(({ facts }) => facts),
-    coveredKinds: results.length === 0 ? [] : ["alert"],
+    coveredKinds: results.flatMap(({ coveredKinds }) => coveredKinds),
     skipped: isOldFormat ? "has alerting rules in the Prometheus 1 format" : undefined,
   };
 }
@@ -80,7 +112,15 @@ function extractRuleGroupFacts(groups: unknown, keys: Keys, locate: Locate): Doc
     if (runbook === undefined) return [alert];
     return [
       alert,
-      { kind: "runbook", service: "", appliesTo, isMet: true, value: `alert ${value} links a runbook`, location },
+      {
+        kind: "runbook",
+        service: "",
+        appliesTo,
+        isMet: true,
+        value: `alert ${value} links a runbook`,
+        alert: value,
+        location,
+      },
     ];
   });
   return { facts, coveredKinds: ["alert"] };

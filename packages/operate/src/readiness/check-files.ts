@@ -89,7 +89,9 @@ function checkRules(
       place: first.location,
     });
   }
-  const unused = matching.find(({ caveat }) => caveat !== undefined);
+  const unused = matching.find(
+    ({ caveat, neverFires }) => caveat !== undefined && (dead === undefined || neverFires === undefined),
+  );
   if (unused !== undefined)
     return toResult("unknown", `${ruleNames[kind]} ${unused.value} exists, but ${unused.caveat!}`, {
       place: unused.location,
@@ -126,7 +128,11 @@ function checkRunbook(matching: readonly Fact[], { facts: serviceFacts }: Servic
   if (first === undefined) return toResult("unknown", matching[0]?.caveat ?? "no runbook was found");
   const alerts = serviceFacts.filter(({ kind }) => kind === "alert");
   const missing = alerts.find(
-    (alert) => !matching.some(({ location }) => formatLocation(location) === formatLocation(alert.location)),
+    (alert) =>
+      !matching.some(
+        (runbook) =>
+          runbook.alert === alert.value && formatLocation(runbook.location) === formatLocation(alert.location),
+      ),
   );
   if (missing === undefined) return toResult("passed", first.value, { place: first.location });
   return toResult(

@@ -55,6 +55,8 @@ export interface Fact {
   readonly isScript?: boolean;
   /** The expiration time. */
   readonly until?: Timestamp;
+  /** For a runbook, the name of the alert that links it. */
+  readonly alert?: string;
   /** An alerting rule's threshold. */
   readonly limit?: RuleLimit;
   /** The reason an alerting rule can never fire. */

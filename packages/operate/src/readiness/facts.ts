@@ -1,6 +1,6 @@
 import { FileError } from "@fieldbook/kernel";
 import { X509Certificate } from "node:crypto";
-import { extractAlertFacts } from "./alert-facts.ts";
+import { extractAlertFacts, listWrappedAlerts } from "./alert-facts.ts";
 import type { Fact, DocumentFacts, SkippedPath } from "./fact.ts";
 import { extractPipelineFacts } from "./pipeline-facts.ts";
 import { createServiceMatcher } from "../input/service-labels.ts";
@@ -101,9 +101,10 @@ function extractFacts(data: Data, locate: Locate, path: string): DocumentFacts {
       coveredKinds: ["objective"],
     };
   }
-  return (
-    extractAlertFacts(data, locate) ?? extractPipelineFacts(data, locate, path) ?? extractObjectFacts(data, locate)
-  );
+  const recognized = extractAlertFacts(data, locate) ?? extractPipelineFacts(data, locate, path);
+  if (recognized !== undefined) return recognized;
+  const object = extractObjectFacts(data, locate);
+  return { ...object, facts: [...object.facts, ...listWrappedAlerts(data, location)] };
 }
 
 /** Reads the SLOs in a Sloth file. */

@@ -87,7 +87,7 @@ function readListedFiles(dir: string, declaration: Declaration, onProblem: OnPro
   );
   const values = plain
     .flatMap((read) => read ?? [])
-    .filter(({ facts }) => facts.length === 0)
+    .filter(({ facts }) => facts.every(({ kind }) => kind === "alert" || kind === "runbook"))
     .map(({ file }) => describeValuesFile(file, file));
   return listed.flatMap(
     ({ file }, index) => plain[index] ?? readOr(onProblem, [], () => [{ file, ...readChart(file, file, values) }]),

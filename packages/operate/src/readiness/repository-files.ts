@@ -122,9 +122,13 @@ function readFile(root: string, path: string, values: readonly ValuesFile[]): Fi
       return { ...empty, skipped: [{ path, reason: "has alerting rules in the Prometheus 1 format" }] };
     }
     const isRelevant = /^[ \t-]*(?:(?:apiVersion|groups|services)\s*:|version\s*:\s*["']?prometheus\/v1)/m.test(text);
-    const fileFacts = isRelevant || isPipeline(path) ? readFacts(text, path) : empty;
-    // Helm values and vendors' formats nest rules under custom keys.
-    const hasOtherAlerts = !fileFacts.coveredKinds.has("alert") && /^[\s-]*alert\s*:\s*\S/m.test(text);
+    const mayHaveRules = /\balert\W*:/.test(text) && text.includes("expr");
+    const fileFacts = isRelevant || mayHaveRules || isPipeline(path) ? readFacts(text, path) : empty;
+    // Some vendors' rules have no PromQL expression.
+    const hasOtherAlerts =
+      !fileFacts.coveredKinds.has("alert") &&
+      !fileFacts.facts.some(({ kind }) => kind === "alert") &&
+      /^[\s-]*alert\s*:\s*\S/m.test(text);
     if (!hasOtherAlerts) return fileFacts;
     return {
       ...fileFacts,
@@ -163,9 +167,13 @@ const describeContents = (kinds: FileFacts["coveredKinds"]): string =>
 
 const unusedReason = "isn't part of a listed Kustomization (list it if it's for production)";
 
+const listServiceNames = (facts: readonly Fact[]): readonly string[] => [
+  ...new Set(facts.filter(({ kind }) => kind === "component").map(({ service }) => service)),
+];
+
 /** Identifies facts across files. A workload that comes with an autoscaler doesn't duplicate one that doesn't. */
-const listKeys = (facts: readonly Fact[]): readonly string[] =>
-  facts.map(({ kind, service, value, location, precedence, isMet, caveat, mayRemove, namespace }) => {
+const listKeys = (facts: readonly Fact[], services: readonly string[]): readonly string[] =>
+  facts.map(({ kind, service, value, location, precedence, isMet, caveat, mayRemove, namespace, appliesTo }) => {
     const isScaled =
       kind === "copies" && facts.some((other) => other.service === service && other.precedence !== undefined);
     return JSON.stringify([
@@ -175,6 +183,7 @@ const listKeys = (facts: readonly Fact[]): readonly string[] =>
       precedence,
       isMet === false && caveat,
       kind === "tests" && location,
+      kind === "alert" && [caveat, services.filter((name) => appliesTo?.(name, services) === true)],
       isScaled,
       mayRemove,
       namespace,
@@ -195,6 +204,7 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
       !isExample(path) && !isDevEnvironment({ path, facts }) && facts.some(({ kind }) => kind === "component"),
   );
   const result = { facts: [] as Fact[], files: [] as string[], skipped: [] as SkippedPath[] };
+  const services = listServiceNames(parsed.flatMap(({ facts }) => facts));
   const seen = new Set<string>();
   const builds = chooseBuilds(
     root,
@@ -222,7 +232,7 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
       result.facts.push(...facts.filter(({ kind }) => kind !== "component" || !builds.isPatch(path)));
       continue;
     }
-    const keys = listKeys(facts);
+    const keys = listKeys(facts, services);
     if (
       keys.some((key) => !seen.has(key)) ||
       (isChart(path) && coveredKinds.size > 0) ||

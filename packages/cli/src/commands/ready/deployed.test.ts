@@ -166,6 +166,7 @@ describe("a workload with all the settings", () => {
     ["chart/regions/eu.yaml", "count: 1", "passed passed unknown"],
     ["chart/regions/eu.yaml", "count: 4", "passed passed passed"],
     ["deploy/eu.yaml", "count: 1", "passed passed unknown"],
+    ["deploy/all.yaml", "web: { count: 1 }\nrules: [{ alert: Down, expr: up == 0 }]", "passed passed unknown"],
     ["deploy/all.yaml", "web: { count: 1 }", "passed passed unknown"],
     ["deploy/other.yaml", "count: 1\ncolor: red\nsize: 2", "passed passed passed"],
     ["chart/values-dev.yaml", "count: 1", "passed passed passed"],
@@ -197,4 +198,44 @@ it.each([
     "alerts/a.yaml": object("PrometheusRule", `groups: [{ rules: [${rule}] }]`),
   };
   expect(await check(files, "{eu,alerts}/*.yaml", ["has-an-alert", "has-a-runbook"])).toBe(results);
+});
+
+const rulesFor = (service: string, fields = "expr: up == 0"): string =>
+  `rules: [{ alert: Down, ${fields}, labels: { service: ${service} } }]`;
+const ruleFile = (rules: string): string => `groups: [{ ${rules} }]`;
+
+describe("nested alerting rules", () => {
+  const services = { "web.yaml": good, "cart.yaml": good.replaceAll("web", "cart") };
+  const web = rulesFor("web");
+  const dead = rulesFor("web", "expr: count(up) == 0");
+  const chart = "apiVersion: v2\nname: web\n";
+
+  it.each([
+    ["Helm values", { "values.yaml": `extra: { ${web} }` }, "unknown"],
+    ["a custom resource", { "b.yaml": object("Rules", web) }, "unknown"],
+    ["a ConfigMap", { "b.yaml": `apiVersion: v1\nkind: ConfigMap\ndata: { a: "${web}" }` }, "unknown"],
+    ["a placeholder", { "b.yaml": rulesFor("web", "expr: up, for: $WAIT") }, "unknown"],
+    ["an unrendered template", { "c/Chart.yaml": chart, "c/templates/a.yaml": `{{ unknown . }}\n${web}` }, "unknown"],
+    ["a rule that shares another service's alert name", { "b.yaml": ruleFile(web) }, "unknown"],
+    ["another service's rule", { "b.yaml": rulesFor("cart") }, "failed"],
+    ["a copy of a rule that can't fire", { "b.yaml": dead, "c.yaml": ruleFile(dead) }, "failed"],
+    ["a schema", { "b.yaml": object("CustomResourceDefinition", "alert: {}, expr: {}") }, "failed"],
+  ])("next to another service's alert: %s", async (_, files, result) => {
+    const all = { ...services, "a.yaml": ruleFile(rulesFor("cart")), ...files };
+    expect(await check(all, undefined, ["pages-were-raised"])).toBe(result);
+  });
+
+  it("don't pass or fail a service by themselves", async () => {
+    expect(await check({ "a.yaml": web }, "a.yaml", ["has-an-alert"])).toBe("unknown");
+    expect(await check({ ...services, "a.yaml": rulesFor("cart") }, undefined, ["pages-were-raised"])).toBe("unknown");
+  });
+
+  it("are found in the values that a chart passes to a dependency", async () => {
+    const files = {
+      "a.yaml": ruleFile(dead),
+      "Chart.yaml": `${chart}dependencies: [{ name: b }]`,
+      "values.yaml": `b: { ${web} }`,
+    };
+    expect(await check(files, "{a,Chart}.yaml", ["has-an-alert"])).toBe("unknown");
+  });
 });

@@ -189,7 +189,7 @@ describe("ready init", () => {
 
   it.each([
     ["extras/prometheus/rules.yaml", rules, "has alerting rules, but looks like an example"],
-    ["values.yaml", "extraRules:\n  - alert: Down\n    expr: up == 0\n", "has alerting rules in an unsupported layout"],
+    ["values.yaml", "extraRules:\n  - alert: Down\n    when: up == 0\n", "has alerting rules in an unsupported layout"],
     ["db.yaml", "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\n", "has Cluster objects"],
     ["infra/alerts.tf", "", "isn't YAML"],
     ["broken.yaml", "apiVersion: v1\n  a: [", "isn't valid YAML"],

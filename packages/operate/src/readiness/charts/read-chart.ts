@@ -12,7 +12,7 @@ import type { ValuesFile } from "./other-values.ts";
 import { compareValues } from "./other-values.ts";
 import { Templates } from "./render-template.ts";
 import { templateFunctions } from "./template-functions.ts";
-import { withUnrendered } from "./unrendered.ts";
+import { listUnrenderedAlerts, withUnrendered } from "./unrendered.ts";
 
 /** Whether a file is a Helm `Chart.yaml`. */
 export const isChart = (path: string): boolean => /^chart\.ya?ml$/i.test(basename(path));
@@ -155,7 +155,7 @@ function renderChart(dir: string, label: string, metadata: Data, values: unknown
     unrenderedTemplates,
   };
   return {
-    facts: withCaveat(withUnrendered(facts, chart), findCaveat(dir)),
+    facts: [...withCaveat(withUnrendered(facts, chart), findCaveat(dir)), ...listUnrenderedAlerts(chart)],
     coveredKinds,
     skipped: [
       ...skipped,

@@ -1,6 +1,7 @@
 import { holdsData } from "@fieldbook/schema/internal";
 import type { Data } from "../../input/yaml-documents.ts";
 import { asData, asList, asText } from "../../input/yaml-documents.ts";
+import { listWrappedAlerts, toUnreadAlert } from "../alert-facts.ts";
 import { configuresDatabase } from "../data-stores.ts";
 import type { Fact } from "../fact.ts";
 import { distances } from "../fact.ts";
@@ -34,6 +35,19 @@ const listUnknownSettings = (service: string, value: string, location: Fact["loc
     location,
     distance: distances.label,
   }));
+
+/** Lists the alerts that a chart's dependencies or unrendered templates may deploy. */
+export function listUnrenderedAlerts({
+  path,
+  values,
+  dependencies,
+  unrenderedTemplates,
+}: PartialChart): readonly Fact[] {
+  if (dependencies.length + unrenderedTemplates.length === 0) return [];
+  const location = { path, line: 1 };
+  const hasRules = unrenderedTemplates.some((text) => /\balert\s*:/.test(text));
+  return [...listWrappedAlerts(values, location), ...(hasRules ? [toUnreadAlert(location)] : [])];
+}
 
 /** Marks a chart's facts as unknown if they depend on templates or dependencies that weren't rendered. */
 export function withUnrendered(rendered: readonly Fact[], chart: PartialChart): readonly Fact[] {
