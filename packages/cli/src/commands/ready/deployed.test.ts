@@ -1,3 +1,7 @@
+import { bookDir } from "@fieldbook/book/folder";
+import type { Handbook } from "@fieldbook/operate";
+import { checkServices, readItems, readReadinessDir } from "@fieldbook/operate";
+import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
@@ -8,20 +12,22 @@ let repositories = 0;
 const alertItem = "{ add: has-an-alert, description: It has an alert., evidence: The rule., shownBy: alert }";
 type Files = Readonly<Record<string, string>>;
 
+// `fieldbook ready` takes seconds to parse the chapters, and none of these items comes from one.
+const noChapters: Handbook = { checks: new Map(), claims: new Map() };
+const fileItems = readItems(readFileSync(join(bookDir, "readiness.yaml"), "utf8"), "readiness.yaml", noChapters, true);
+
 /** Returns the results for the probe, the limit, and the replicas, from a draft or from the listed files. */
 async function check(files: Files, listed?: string, items = settings): Promise<string> {
   repositories += 1;
   const name = `repo${repositories}`;
   for (const [path, text] of Object.entries(files)) writeTempFile(join(name, path), text);
+  const declaration = join(name, "fieldbook/fieldbook.yaml");
   if (listed === undefined) await runFieldbook("ready", "init", join(dir, name));
-  else
-    writeTempFile(
-      join(name, "fieldbook/fieldbook.yaml"),
-      `title: A\nservices:\n  web:\nfiles: ["../${listed}"]\nitems: [${alertItem}]`,
-    );
-  const { out } = await runFieldbook("ready", "web", "--folder", join(dir, name, "fieldbook"), "--json");
-  const { services } = JSON.parse(out) as { services: { results: { item: string; result: string }[] }[] };
-  return items.map((id) => services[0]!.results.find(({ item }) => item === id)!.result).join(" ");
+  else writeTempFile(declaration, `title: A\nservices:\n  web:\nfiles: ["../${listed}"]`);
+  appendFileSync(join(dir, declaration), `\nitems: [${alertItem}]`);
+  const read = readReadinessDir(join(dir, name, "fieldbook"), fileItems, noChapters, undefined);
+  const { findings } = checkServices(read.declaration, read.evidence, 0).find(({ service }) => service === "web")!;
+  return items.map((id) => findings.find(({ item }) => item.id === id)!.result).join(" ");
 }
 
 const object = (kind: string, spec: string, name = "web"): string =>
@@ -216,18 +222,18 @@ describe("nested alerting rules", () => {
     ["a ConfigMap", { "b.yaml": `apiVersion: v1\nkind: ConfigMap\ndata: { a: "${web}" }` }, "unknown"],
     ["a placeholder", { "b.yaml": rulesFor("web", "expr: up, for: $WAIT") }, "unknown"],
     ["an unrendered template", { "c/Chart.yaml": chart, "c/templates/a.yaml": `{{ unknown . }}\n${web}` }, "unknown"],
-    ["a rule that shares another service's alert name", { "b.yaml": ruleFile(web) }, "unknown"],
+    ["a rule that shares another service's alert name", { "b.yaml": ruleFile(web) }, "passed"],
     ["another service's rule", { "b.yaml": rulesFor("cart") }, "failed"],
     ["a copy of a rule that can't fire", { "b.yaml": dead, "c.yaml": ruleFile(dead) }, "failed"],
     ["a schema", { "b.yaml": object("CustomResourceDefinition", "alert: {}, expr: {}") }, "failed"],
   ])("next to another service's alert: %s", async (_, files, result) => {
     const all = { ...services, "a.yaml": ruleFile(rulesFor("cart")), ...files };
-    expect(await check(all, undefined, ["pages-were-raised"])).toBe(result);
+    expect(await check(all, undefined, ["has-an-alert"])).toBe(result);
   });
 
   it("don't pass or fail a service by themselves", async () => {
     expect(await check({ "a.yaml": web }, "a.yaml", ["has-an-alert"])).toBe("unknown");
-    expect(await check({ ...services, "a.yaml": rulesFor("cart") }, undefined, ["pages-were-raised"])).toBe("unknown");
+    expect(await check({ ...services, "a.yaml": rulesFor("cart") }, undefined, ["has-an-alert"])).toBe("unknown");
   });
 
   it("are found in the values that a chart passes to a dependency", async () => {

@@ -73,3 +73,17 @@ describe("fieldbook ready init", () => {
     expect(readFileSync(join(repository, "fieldbook/fieldbook.yaml"), "utf8")).toBe("title: Mine\n");
   });
 });
+
+describe("a new repository", () => {
+  const { dir, writeTempFile } = useTempDir();
+
+  it("reports a drafted service's results as JSON", async () => {
+    const spec = "{ replicas: 2, selector: {}, template: { spec: { containers: [{ name: web, image: web }] } } }";
+    writeTempFile("json/web.yaml", `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: ${spec}`);
+    await runFieldbook("ready", "init", join(dir, "json"));
+    const { out } = await runFieldbook("ready", "web", "--folder", join(dir, "json/fieldbook"), "--json");
+    const { services } = JSON.parse(out) as { services: { results: { item: string; result: string }[] }[] };
+    const results = Object.fromEntries(services[0]!.results.map(({ item, result }) => [item, result]));
+    expect(results).toMatchObject({ "memory-is-limited": "failed", "one-copy-can-go": "passed" });
+  });
+});
