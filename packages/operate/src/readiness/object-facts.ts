@@ -1,4 +1,5 @@
 /** Reads a Kubernetes object, including the changes that it may make to other objects' settings. */
+import { FileError } from "@fieldbook/kernel";
 import { posix } from "node:path";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
@@ -8,6 +9,12 @@ import { readPatches } from "./kustomize/read-patches.ts";
 import type { Change } from "./patch-facts.ts";
 import { anyChange, toPatchFacts } from "./patch-facts.ts";
 import { extractWorkloadFacts } from "./workload-facts.ts";
+
+function isCircular(value: unknown, parents: readonly unknown[] = []): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  const path = [...parents, value];
+  return parents.includes(value) || Object.values(value).some((child) => isCircular(child, path));
+}
 
 /** Lists every map in a value, at any depth. */
 function listMaps(value: unknown): readonly Data[] {
@@ -76,6 +83,7 @@ function listIndirectFacts(data: Data, location: Fact["location"]): readonly Fac
 
 /** @param isResource Whether a Kustomization lists it as a resource, so that it isn't a patch. */
 export function extractObjectFacts(data: Data, locate: Locate, isResource = false): DocumentFacts {
+  if (isCircular(data)) throw new FileError(locate([]), "A YAML alias is inside its own anchor.", "Remove the alias.");
   const direct = extractWorkloadFacts(data, locate, isResource);
   const isUnread =
     direct.skipped !== undefined || (data["kind"] === "HorizontalPodAutoscaler" && direct.facts.length === 0);

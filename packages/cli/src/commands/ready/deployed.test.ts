@@ -245,3 +245,12 @@ describe("nested alerting rules", () => {
     expect(await check(files, "{a,Chart}.yaml", ["has-an-alert"])).toBe("unknown");
   });
 });
+
+it("skips a file with a circular alias, and rejects it if a Kustomization uses it", async () => {
+  const circular = object("A", "a: &a [*a]");
+  expect(await check({ ...base(good), "a.yaml": circular })).toBe("passed passed passed");
+  for (const [path, text] of Object.entries(base(circular))) writeTempFile(join("circular", path), text);
+  const { code, err } = await runFieldbook("ready", "init", join(dir, "circular"));
+  expect(code).toBe(2);
+  expect(err).toContain("A YAML alias is inside its own anchor.");
+});
