@@ -60,6 +60,8 @@ function findNestedGroups(entry: Entry): readonly Entry[] {
   const { value } = entry;
   const isGroup = (item: unknown): boolean => asList(asData(item)["rules"]).some(isRule);
   if (typeof value === "string") return findEmbeddedGroups(value, entry);
+  // A schema for rules has the same keys as a rule.
+  if (asData(value)["kind"] === "CustomResourceDefinition") return [];
   if (isRule(value) || isGroup(value) || asList(value).some(isRule)) return [entry];
   if (Array.isArray(value)) return value.some(isGroup) ? entry.list() : entry.list().flatMap(findNestedGroups);
   // kubectl keeps a copy of the whole object in an annotation.

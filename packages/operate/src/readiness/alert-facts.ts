@@ -1,6 +1,7 @@
 import { FileError } from "@fieldbook/kernel";
 import type { Rule } from "@fieldbook/slo";
 import { ruleLimit } from "@fieldbook/slo";
+import { describeLimitAssumption } from "@fieldbook/slo/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { createServiceMatcher } from "../input/service-labels.ts";
 import { createEmptinessProver } from "../objectives/never-fires.ts";
@@ -21,8 +22,6 @@ export const toUnreadAlert = (location: Fact["location"]): Fact => ({
 
 /** Finds rules at any depth, as in Helm values or a custom resource. They can only make a result unknown. */
 export function listWrappedAlerts(data: Data, location: Fact["location"]): readonly Fact[] {
-  // A schema for rules has the same keys as a rule.
-  if (data["kind"] === "CustomResourceDefinition") return [];
   const text = JSON.stringify(data);
   if (!text.includes("expr") || !text.includes("alert")) return [];
   try {
@@ -103,7 +102,9 @@ function extractRuleGroupFacts(groups: unknown, keys: Keys, locate: Locate): Doc
     const location = locate([...at, isPrometheus ? "alert" : "title"]);
     const limit = isPrometheus ? ruleLimit(getExpression(rule), records) : undefined;
     const neverFires =
-      limit?.canFire === false ? "it requires more errors than there are requests" : proveEmpty(getExpression(rule));
+      limit?.canFire === false
+        ? `it requires more errors than there are requests${describeLimitAssumption(getExpression(rule), records)}`
+        : proveEmpty(getExpression(rule));
     const alert: Fact = { kind: "alert", service: "", appliesTo, value, location, limit, neverFires };
     const annotations = asData(rule["annotations"]);
     const runbook = ["runbook_url", "runbook", "playbook", "playbook_url"].find(

@@ -140,8 +140,8 @@ groups: [{ rules: [{ title: Slow, data: [{ model: { expr: 'errors{service_name="
     expect(check([signOff], { files: [buildBurnRateRules(0.001)] })["alerts-raised"]).toBe(
       "passed: Web, 2026-12-01; alerting rule Slow fires above 14.4 errors per 1,000 requests over 1h",
     );
-    expect(check([signOff], { files: [buildBurnRateRules(0.1)] })["alerts-raised"]).toBe(
-      "failed: alerting rule Slow can never fire: it requires more errors than there are requests",
+    expect(check([signOff], { files: [buildBurnRateRules(0.1)] })["alerts-raised"]).toContain(
+      "failed: alerting rule Slow can never fire: it requires more errors than there are requests, assuming that",
     );
     const both = check([signOff], {
       files: [buildBurnRateRules(0.1).replace("Slow", "Dead"), buildBurnRateRules(0.001)],

@@ -28,6 +28,10 @@ it.each([
   ["Helm values", { serverFiles: { "alerts.yml": { groups } } }],
   ["Helm values with no group", { monitoring: { extra: rules } }],
   ["a template", { kind: "Template", objects: [{ kind: "PrometheusRule", spec: { groups } }] }],
+  [
+    "a bundle with the rules' schema",
+    { items: [{ kind: "CustomResourceDefinition", spec: { alert: {}, expr: {} } }, { groups }] },
+  ],
   ["JSON in a ConfigMap", { kind: "ConfigMap", data: { a: JSON.stringify({ groups }), b: "not: [yaml" } }],
   [
     "an applied custom resource",
