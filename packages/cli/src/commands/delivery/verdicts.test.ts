@@ -288,6 +288,7 @@ describe("the input summary", () => {
     [true, "shop-1.0 store-1.1", ["--skip-unread", "--json"]],
     [true, "chart-0.1 v3.0", ["--since", "2026-09-02"]],
     [true, "v1.0 vault-0.1", ["--tags", "v*"]],
+    [true, "api-1.0,web-1.0 api-1.1", ["--skip-unread"]],
     [false, "chart-0.1.0 v0.2.0", ["--tags", "v*"]],
     [false, "api-1.0,web-1.0 api-1.1,web-1.1", []],
   ])("states an assumption (%s) for the tags %s with %j", async (isPooled, tags, args) => {

@@ -206,6 +206,12 @@ it.each([
   expect(await check(files, "{eu,alerts}/*.yaml", ["has-an-alert", "has-a-runbook"])).toBe(results);
 });
 
+it("doesn't credit an alert with the runbook of another on the same line", async () => {
+  const fields = "expr: up == 0, labels: { service: web }";
+  const rules = `[{ alert: A, ${fields}, annotations: { runbook: a } }, { alert: B, ${fields} }]`;
+  expect(await check({ "a.yaml": `groups: [{ rules: ${rules} }]` }, "a.yaml", ["has-a-runbook"])).toBe("unknown");
+});
+
 const rulesFor = (service: string, fields = "expr: up == 0"): string =>
   `rules: [{ alert: Down, ${fields}, labels: { service: ${service} } }]`;
 const ruleFile = (rules: string): string => `groups: [{ ${rules} }]`;
