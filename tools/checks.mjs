@@ -28,10 +28,12 @@ export const fastChecks = ["format", "quick-lint", "types", "unused"];
  * @returns {Promise<boolean>} whether it passed
  */
 export async function runCheck(name) {
+  // The compiler is written in Go. Collecting garbage less often saves CPU time for a little more memory.
+  const env = name === "types" ? { GOGC: "300" } : {};
   let passed = true;
   let milliseconds = 0;
   for (const [command = "", ...args] of checks[name]) {
-    const result = await runProgram(pinnedNode, [binPath(command), ...args]);
+    const result = await runProgram(pinnedNode, [binPath(command), ...args], { env });
     milliseconds += result.milliseconds;
     if (result.exitCode === 0) continue;
     passed = false;
