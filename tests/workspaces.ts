@@ -71,6 +71,7 @@ export const workspaces: readonly Workspace[] = [
     "./atom": "./src/atom.ts",
     "./discussion": "./src/discussion.ts",
     "./internal": "./src/internal.ts",
+    "./internal/parse-ahead": "./src/parse/parse-ahead.ts",
     "./sums": "./src/calculators/index.ts",
   }),
   library("operate", ["kernel", "schema", "slo", "load"], internal),

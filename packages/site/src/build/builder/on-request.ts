@@ -1,6 +1,8 @@
 // The builder process for `fieldbook open`, `npm start`, and `npm run dev`. It builds the files that its parent asks for.
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "./set-language.ts";
+import { bookDir } from "@fieldbook/book/folder";
+import { parseAhead } from "@fieldbook/content/internal/parse-ahead";
 import { isPackaged } from "@fieldbook/lab/installation";
 import { mkdirSync, rmSync } from "node:fs";
 import { relative, resolve } from "node:path";
@@ -22,6 +24,8 @@ const readOnce = /^book\/.*\.ts$|\/(?:drills|databases)\/.*\.(?:yaml|json)$/;
 // The package's code can't be edited.
 const modules =
   reloadScript === undefined || isPackaged ? undefined : new ModuleReloader(new URL("../../", import.meta.url));
+// The package ships its chapters already parsed.
+const parser = isPackaged ? undefined : parseAhead(bookDir);
 const inFlight = new Set<Promise<unknown>>();
 let scripts: ScriptBundle | undefined;
 let book: SiteBook | undefined;
@@ -40,8 +44,9 @@ async function openBuild(): Promise<SiteBuild> {
   const loadContent = async (): Promise<SiteContent> => {
     const { prepareContent, readBookForBuild } = await import("./site-content.ts");
     if (book === undefined) {
-      trees ??= (await import("./stored-trees.ts")).cacheTrees();
+      trees ??= (await import("./stored-trees.ts")).cacheTrees(parser?.find);
       book = await readBookForBuild();
+      parser?.stop();
       const { formatWarning } = await import("@fieldbook/content");
       const { formatUnpublished } = await import("@fieldbook/content/internal");
       process.stderr.write(formatUnpublished(book.edition?.drafts));

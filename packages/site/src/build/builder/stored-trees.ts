@@ -15,11 +15,11 @@ const readShippedTrees = (): Map<string, string> =>
   new Map(isPackaged ? readPrebuilt<[string, string][]>("trees") : []);
 
 /** Keeps syntax trees in memory, so that a preview only parses the page that was edited. Returns the cache. */
-export function cacheTrees(): ReadonlyMap<string, string> {
+export function cacheTrees(findParsed?: (key: string) => string | undefined): ReadonlyMap<string, string> {
   const trees = readShippedTrees();
   useTreeStore((key, parse) => {
     const hash = hashKey(key);
-    if (!trees.has(hash)) trees.set(hash, parse());
+    if (!trees.has(hash)) trees.set(hash, findParsed?.(key) ?? parse());
     return trees.get(hash)!;
   });
   return trees;

@@ -1,0 +1,25 @@
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { workerData } from "node:worker_threads";
+import type { MessagePort } from "node:worker_threads";
+import { ContentError } from "../content-error.ts";
+import { splitFrontMatter } from "./front-matter.ts";
+import { readMarkdown } from "./markdown.ts";
+import { useTreeStore } from "./tree-store.ts";
+
+const { bookDir, port } = workerData as { bookDir: string; port: MessagePort };
+
+useTreeStore((key, parse) => {
+  const tree = parse();
+  port.postMessage([key, tree]);
+  return tree;
+});
+
+for (const file of globSync("*/*.md", { cwd: bookDir })) {
+  try {
+    readMarkdown(splitFrontMatter(readFileSync(join(bookDir, file), "utf8"), file).body);
+  } catch (error) {
+    // The main thread reports it when it reaches this chapter.
+    if (!(error instanceof ContentError)) throw error;
+  }
+}
