@@ -29,7 +29,7 @@ export const fastChecks = ["format", "quick-lint", "types", "unused"];
  */
 export async function runCheck(name) {
   // The compiler is written in Go. Collecting garbage less often saves CPU time for a little more memory.
-  const env = name === "types" ? { GOGC: "300" } : {};
+  const env = name === "types" ? { GOGC: process.env["GOGC"] ?? "300" } : {};
   let passed = true;
   let milliseconds = 0;
   for (const [command = "", ...args] of checks[name]) {

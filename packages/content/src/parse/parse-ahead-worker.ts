@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { workerData } from "node:worker_threads";
 import type { MessagePort } from "node:worker_threads";
@@ -15,7 +15,8 @@ useTreeStore((key, parse) => {
   return tree;
 });
 
-for (const file of globSync("*/*.md", { cwd: bookDir })) {
+const files = readdirSync(bookDir, { recursive: true, encoding: "utf8" });
+for (const file of files.filter((path) => /^[^/]+\/[^/]+\.md$/.test(path))) {
   try {
     readMarkdown(splitFrontMatter(readFileSync(join(bookDir, file), "utf8"), file).body);
   } catch (error) {

@@ -15,7 +15,11 @@ it("returns the main thread's tree for a chapter between broken ones, and none a
   const { body } = splitFrontMatter(readFixture("operate/series.md"), "series.md");
 
   const parser = parseAhead(dir);
-  expect(await parser.exited).toBe(0);
+  // A build doesn't yield to the event loop while it reads the book, so neither does this.
+  const sleeper = new Int32Array(new SharedArrayBuffer(4));
+  for (let attempt = 0; attempt < 3_000 && parser.find(`book\n${body}`) === undefined; attempt += 1)
+    Atomics.wait(sleeper, 0, 0, 20);
   expect(parser.find(`book\n${body}`)).toBe(JSON.stringify(readMarkdown(body)));
   expect(parser.find(`book\n${body}More.`)).toBeUndefined();
+  expect(await parser.exited).toBe(0);
 });
