@@ -166,12 +166,6 @@ it.concurrent("tests a TCP dependency whose port comes from a config file", asyn
   expectResults(findings, { "db timeout": "failed", "db half-open": "failed", "db reconnect": "failed" });
 });
 
-it.concurrent("hangs the query, not only the handshake", async () => {
-  const port = await listen(createServer((socket) => void socket.on("error", () => socket.destroy()).pipe(socket)));
-  const config = writeConfig("handshake", `requests: GET /\ndependencies: { API_URL: ${port} }\nwait: 4 s`);
-  expect(await runForFindings(config, "--only", "timeout")).toMatchObject([{ result: "failed", facts: { write: 2 } }]);
-});
-
 it.concurrent("slows a database down, and loses its reply to COMMIT", async () => {
   // Each reply is shaped like PostgreSQL's CommandComplete.
   const database = createServer((socket) => {
@@ -187,6 +181,12 @@ it.concurrent("slows a database down, and loses its reply to COMMIT", async () =
 });
 
 // These run alone, because another test can stall this process's proxy past a query's timeout.
+it("hangs the query, not only the handshake", async () => {
+  const port = await listen(createServer((socket) => void socket.on("error", () => socket.destroy()).pipe(socket)));
+  const config = writeConfig("handshake", `requests: GET /\ndependencies: { API_URL: ${port} }\nwait: 4 s`);
+  expect(await runForFindings(config, "--only", "timeout")).toMatchObject([{ result: "failed", facts: { write: 2 } }]);
+});
+
 it.each([
   ["queryTimeouts", /^failed: When each round trip takes 260 ms longer/],
   ["preforkQueries", /^failed: .*worker process/],
