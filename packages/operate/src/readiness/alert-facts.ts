@@ -1,7 +1,7 @@
 import { FileError } from "@fieldbook/kernel";
 import type { Rule } from "@fieldbook/slo";
 import { ruleLimit } from "@fieldbook/slo";
-import { describeLimitAssumption } from "@fieldbook/slo/internal";
+import { describeLimitAssumption, isLimitAssumed } from "@fieldbook/slo/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { createServiceMatcher } from "../input/service-labels.ts";
 import { createEmptinessProver } from "../objectives/never-fires.ts";
@@ -105,7 +105,8 @@ function extractRuleGroupFacts(groups: unknown, keys: Keys, locate: Locate): Doc
       limit?.canFire === false
         ? `it requires more errors than there are requests${describeLimitAssumption(getExpression(rule), records)}`
         : proveEmpty(getExpression(rule));
-    const alert: Fact = { kind: "alert", service: "", appliesTo, value, location, limit, neverFires };
+    const isAssumed = isLimitAssumed(getExpression(rule), records);
+    const alert: Fact = { kind: "alert", service: "", appliesTo, value, location, limit, isAssumed, neverFires };
     const annotations = asData(rule["annotations"]);
     const runbook = ["runbook_url", "runbook", "playbook", "playbook_url"].find(
       (name) => asText(annotations[name]) !== "",

@@ -43,10 +43,11 @@ export function listOwners(
 }
 
 /** Formats an alert's threshold, if it's known: " fires above 14.4 errors per 1,000 requests over 1h". */
-function formatThreshold({ limit }: Fact): string {
+function formatThreshold({ limit, isAssumed }: Fact): string {
   if (limit?.above === undefined) return "";
   const windowText = limit.window === undefined ? "" : ` over ${limit.window}`;
-  return ` fires above ${Number((limit.above * 1_000).toPrecision(3))} errors per 1,000 requests${windowText}`;
+  const basis = isAssumed === true ? " (inferred from metric names)" : "";
+  return ` fires above ${Number((limit.above * 1_000).toPrecision(3))} errors per 1,000 requests${windowText}${basis}`;
 }
 
 function checkOwner(service: Service, facts: readonly Fact[]): CheckResult {
@@ -84,7 +85,7 @@ function checkRules(
   const [first] = canFire;
   if (first !== undefined) {
     const more = canFire.length === 1 ? "" : `, and ${canFire.length - 1} more`;
-    const deadNote = dead === undefined ? "" : `; ${dead.value} can never fire`;
+    const deadNote = dead === undefined ? "" : `; ${dead.value} can never fire: ${dead.neverFires!}`;
     return toResult("passed", `${ruleNames[kind]} ${first.value}${formatThreshold(first)}${more}${deadNote}`, {
       place: first.location,
     });

@@ -138,7 +138,7 @@ groups: [{ rules: [{ title: Slow, data: [{ model: { expr: 'errors{service_name="
         `job:errors:ratio_rate1h{service="shop"} > 14.4 * ${budget}`,
       );
     expect(check([signOff], { files: [buildBurnRateRules(0.001)] })["alerts-raised"]).toBe(
-      "passed: Web, 2026-12-01; alerting rule Slow fires above 14.4 errors per 1,000 requests over 1h",
+      "passed: Web, 2026-12-01; alerting rule Slow fires above 14.4 errors per 1,000 requests over 1h (inferred from metric names)",
     );
     expect(check([signOff], { files: [buildBurnRateRules(0.1)] })["alerts-raised"]).toContain(
       "failed: alerting rule Slow can never fire: it requires more errors than there are requests, assuming that",
@@ -146,11 +146,16 @@ groups: [{ rules: [{ title: Slow, data: [{ model: { expr: 'errors{service_name="
     const both = check([signOff], {
       files: [buildBurnRateRules(0.1).replace("Slow", "Dead"), buildBurnRateRules(0.001)],
     })["alerts-raised"];
-    expect(both).toMatch(/^passed.*; Dead can never fire$/);
+    expect(both).toMatch(/^passed.*; Dead can never fire: .*, assuming that/);
   });
 
   it.each([
     ['count(errors{service="shop"}) == 0', /^failed: .* can never fire: .*absent/],
+    ['job:failed_operations:rate5m{service="shop"} > 5', /^passed: .* rule Gone$/],
+    [
+      'rate(http{service="shop",code="500"}[1h]) / ignoring (code) rate(http[1h]) > 0.01',
+      /^passed: .* 10 errors .* over 1h$/,
+    ],
     ['pods{service="shop"} == 0', /^failed: .* can never fire/],
     ['count(errors{service="shop"}) == 0 # none\n or absent(errors)', /^passed/],
     ['job:errors:ratio_rate1h{service="shop"} > 1.44 # burn\n or absent(errors)', /^passed/],

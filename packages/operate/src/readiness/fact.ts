@@ -59,6 +59,8 @@ export interface Fact {
   readonly alert?: string;
   /** An alerting rule's threshold. */
   readonly limit?: RuleLimit;
+  /** Whether only metric names support `limit`. */
+  readonly isAssumed?: boolean;
   /** The reason an alerting rule can never fire. */
   readonly neverFires?: string | undefined;
   /** For a replica count, its rank among the manifests. Undefined for a full manifest, which ranks lowest. */

@@ -19,6 +19,10 @@ describe("an alerting rule's threshold", () => {
       1.008,
       "1h",
     ],
+    ["job:httpErrRatioRate5m > 2", false, 2, "5m"],
+    ["job:errorratio:5m > 2", false, 2, "5m"],
+    ["job:sli:ratio_rate5m > 2", false, 2, "5m"],
+    ["rate(http5xx_total[5m]) / rate(requests_total[5m]) > 2", false, 2, "5m"],
     ["0.2 < 1 - sum(rate(good_total[1h])) / sum(rate(good_total[1h]))", true, 0.2, "1h"],
   ])("%s", (query, canFire, above, window) => {
     expect(ruleLimit(query)).toEqual({ canFire, above, window });
@@ -26,6 +30,13 @@ describe("an alerting rule's threshold", () => {
 
   it.each([
     "up == 0",
+    "job:failed_operations:rate5m > 5",
+    "sli:request_duration_seconds:p99 > 2",
+    "job:errors_shared_cache:rate5m > 2",
+    "node:interrupts:ratio > 2",
+    "node:slice_load:ratio > 2",
+    "rate(bytes_transferred_total[5m]) / rate(requests_total[5m]) > 1000",
+    "rate(badger_reads_total[5m]) / rate(requests_total[5m]) > 2",
     "rate(http_total[5m]) / rate(http_total[5m] offset 1w) > 2",
     "max_over_time(lag[5m]) / min_over_time(lag[5m]) > 2",
     "sum_over_time(lag[5m]) / count_over_time(lag[5m]) > 2",

@@ -87,8 +87,16 @@ export function ruleLimit(query: string, records: RecordingRules = new Map()): R
   }
 }
 
+/** Whether only metric names support a rule's threshold, or the finding that it can't fire. */
+export function isLimitAssumed(query: string, records: RecordingRules): boolean {
+  const assumed = ruleLimit(query, records);
+  if (assumed.above === undefined) return false;
+  const proven = findLimit(parseQuery(query), records, false);
+  return assumed.canFire ? proven.above !== assumed.above : proven.canFire;
+}
+
 /** Returns a clause to append to the finding that a rule can't fire. It's empty if the queries alone prove that. */
 export const describeLimitAssumption = (query: string, records: RecordingRules): string =>
-  findLimit(parseQuery(query), records, false).canFire
+  isLimitAssumed(query, records)
     ? ", assuming that it tests an error ratio from 0 to 1. Only the metric names suggest that, so check what they measure"
     : "";

@@ -2,13 +2,22 @@ import type { Binary, Expression, Selector } from "../promql/expression.ts";
 import { parseQuery } from "../promql/parse-query.ts";
 import { getMetricName, getChildren, collectRangeCalls, collectSelectors } from "../promql/selectors.ts";
 
-/** Matches the conventional names of recorded error ratios. Percentages are excluded, because they can exceed 1. */
-const isRatioName = (name: string): boolean =>
-  name.includes(":") &&
-  /(?:err|fail|bad|sli|5xx).*(?:ratio|share)|:burnrate\d/i.test(name) &&
-  !/percent|pct/i.test(name);
+/** Separates a name's words, so that "duration" isn't taken for "ratio", or "interrupts" for "err". */
+const toWords = (name: string): string =>
+  name
+    .replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ")
+    .replaceAll(/_|(?<=\D)(?=\d)/g, " ")
+    .toLowerCase();
 
-const badName = /err|fail|bad|5xx/i;
+const isErrorName = (name: string): boolean => /error|\berr|fail|\bbad\b|5xx/.test(toWords(name));
+
+/** Matches the conventional names of recorded error ratios. Percentages are excluded, because they can exceed 1. */
+function isRatioName(name: string): boolean {
+  if (!name.includes(":") || /percent|pct/i.test(name)) return false;
+  const subject = /^(.*)(?:ratios?|share)\b/.exec(toWords(name))?.[1] ?? "";
+  return isErrorName(subject) || /\bsli\b/.test(subject) || /:burnrate\d/i.test(name);
+}
+
 /** Matches counters of all events, regardless of outcome. */
 const totalName = /request|total|count|attempt|calls|messages|events|handled|(?:^|_)all(?:_|$)/i;
 const goodName = /succe|\bok\b|_ok_|good/i;
@@ -23,7 +32,7 @@ function isSubsetOf(part: Selector, total: Selector, trustsNames: boolean): bool
   const plain = totalMetric.replace(/_total$/, "");
   const namesMatch =
     (partName !== "" && getBaseName(partName) === getBaseName(totalMetric)) ||
-    (trustsNames && badName.test(partName) && totalName.test(plain) && !goodName.test(plain) && !badName.test(plain));
+    (trustsNames && isErrorName(partName) && totalName.test(plain) && !goodName.test(plain) && !isErrorName(plain));
   const isWithin = total.matchers.every(
     ({ label, operator, value }) =>
       label === "__name__" ||
