@@ -156,6 +156,7 @@ groups: [{ rules: [{ title: Slow, data: [{ model: { expr: 'errors{service_name="
       'rate(http{service="shop",code="500"}[1h]) / ignoring (code) rate(http[1h]) > 0.01',
       /^passed: .* 10 errors .* over 1h$/,
     ],
+    ['a:errors:ratio > 3 and rate(http{service="shop"}[1h]) / rate(http[1h]) > 2', /^failed: .* there are requests$/],
     ['pods{service="shop"} == 0', /^failed: .* can never fire/],
     ['count(errors{service="shop"}) == 0 # none\n or absent(errors)', /^passed/],
     ['job:errors:ratio_rate1h{service="shop"} > 1.44 # burn\n or absent(errors)', /^passed/],

@@ -23,6 +23,8 @@ describe("an alerting rule's threshold", () => {
     ["job:errorratio:5m > 2", false, 2, "5m"],
     ["job:sli:ratio_rate5m > 2", false, 2, "5m"],
     ["rate(http5xx_total[5m]) / rate(requests_total[5m]) > 2", false, 2, "5m"],
+    ["job:HTTPErrRatio:5m > 2", false, 2, "5m"],
+    ["job:slis:ratiorate5m > 2", false, 2, "5m"],
     ["0.2 < 1 - sum(rate(good_total[1h])) / sum(rate(good_total[1h]))", true, 0.2, "1h"],
   ])("%s", (query, canFire, above, window) => {
     expect(ruleLimit(query)).toEqual({ canFire, above, window });
@@ -30,6 +32,7 @@ describe("an alerting rule's threshold", () => {
 
   it.each([
     "up == 0",
+    "rate(errors_total[5m]) / rate(failed_requests_total[5m]) > 2",
     "job:failed_operations:rate5m > 5",
     "sli:request_duration_seconds:p99 > 2",
     "job:errors_shared_cache:rate5m > 2",

@@ -9,13 +9,13 @@ const toWords = (name: string): string =>
     .replaceAll(/_|(?<=\D)(?=\d)/g, " ")
     .toLowerCase();
 
-const isErrorName = (name: string): boolean => /error|\berr|fail|\bbad\b|5xx/.test(toWords(name));
+const isErrorName = (name: string): boolean => /error|\berr|errs?\b|fail|\bbad\b|5xx/.test(toWords(name));
 
 /** Matches the conventional names of recorded error ratios. Percentages are excluded, because they can exceed 1. */
 function isRatioName(name: string): boolean {
   if (!name.includes(":") || /percent|pct/i.test(name)) return false;
-  const subject = /^(.*)(?:ratios?|share)\b/.exec(toWords(name))?.[1] ?? "";
-  return isErrorName(subject) || /\bsli\b/.test(subject) || /:burnrate\d/i.test(name);
+  const subject = /^(.*)(?:ratio(?!n)|share\b)/.exec(toWords(name))?.[1] ?? "";
+  return isErrorName(subject) || /\bslis?\b/.test(subject) || /:burnrate\d/i.test(name);
 }
 
 /** Matches counters of all events, regardless of outcome. */
