@@ -10,15 +10,13 @@ const paths = [...pageTypes, "/playground/", "/on-call/nobody-can-open-the-shop/
 describe.skipIf(whyNoChromium !== undefined)(`the static site ${whyNoChromium ?? ""}`.trim(), () => {
   const files = useFileServer("/handbook");
 
-  it("loads each kind of page under a prefix, with no request or link that leaves it", async () => {
+  it.concurrent.each(paths)("loads %s under a prefix, with no request or link that leaves it", async (path) => {
     const listStrayLinks = `[...document.querySelectorAll("a[href]")]
       .map((link) => new URL(link.getAttribute("href"), location.href).href)
       .filter((url) => url.startsWith(location.origin) && !url.startsWith("${files.url}/"))`;
     await site.withPage({ viewport: narrow, reducedMotion: "reduce" }, async (page) => {
-      for (const path of paths) {
-        await page.goto(files.url + path, { waitUntil: "networkidle" });
-        expect(await page.evaluate(listStrayLinks), path).toEqual([]);
-      }
+      await page.goto(files.url + path, { waitUntil: "networkidle" });
+      expect(await page.evaluate(listStrayLinks)).toEqual([]);
     });
   });
 });
