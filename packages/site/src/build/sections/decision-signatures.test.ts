@@ -4,11 +4,10 @@ import { applyEdit, formatFragment, mergeEntries, parseFragment, readRecord } fr
 import { omitKeys } from "../../features/decision/entry-keys.ts";
 import type { Entries } from "../../features/decision/entry-keys.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
-import { readSiteBook } from "../data/site-book.ts";
+import { book } from "../data/site-book.fixture.ts";
 import { listDecisions } from "./leaders-section.ts";
 import releasedPrices from "./testdata/released-prices.json" with { type: "json" };
 
-const book = await readSiteBook();
 const chapters = book.parts.flatMap((part) => part.chapters);
 const decision = listDecisions(chapters, book).find(({ id }) => id === "what-saved-means")!;
 const today = "2027-03-01";

@@ -5,10 +5,9 @@ import type { Entries } from "../../features/decision/entries.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
 import { recommend } from "../../features/decision/recommend.ts";
 import { describeTotalCost } from "../../features/decision/total-cost.ts";
-import { readSiteBook } from "../data/site-book.ts";
+import { book } from "../data/site-book.fixture.ts";
 import { listDecisions } from "./leaders-section.ts";
 
-const book = await readSiteBook();
 const decisions = listDecisions(
   book.parts.flatMap((part) => part.chapters),
   book,

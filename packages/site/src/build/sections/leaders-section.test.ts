@@ -9,11 +9,10 @@ import type { Entries } from "../../features/decision/entries.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
 import { assertLeadersPagesHonest, listExtraRuns } from "../data/leader-checks.ts";
 import { readStoredRuns } from "../data/leader-runs.ts";
-import { readSiteBook } from "../data/site-book.ts";
+import { book } from "../data/site-book.fixture.ts";
 import { listDecisions } from "./leaders-section.ts";
 import { renderOptions } from "./render-options.ts";
 
-const book = await readSiteBook();
 const chapters = book.parts.flatMap((part) => part.chapters);
 const decisions = listDecisions(chapters, book);
 const findDecision = (id: string) => decisions.find((decision) => decision.id === id)!;

@@ -3,10 +3,9 @@ import { afterEach, expect, it, vi } from "vitest";
 import { formatFragment } from "../../features/decision/entries.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
 import { loadTeamRecords, readTeamRecord } from "../../features/decision/team-records.ts";
-import { readSiteBook } from "../data/site-book.ts";
+import { book } from "../data/site-book.fixture.ts";
 import { listDecisions } from "./leaders-section.ts";
 
-const book = await readSiteBook();
 const chapters = book.parts.flatMap((part) => part.chapters);
 const decision = listDecisions(chapters, book).find(({ id }) => id === "what-saved-means")!;
 const today = "2027-03-01";
