@@ -34,7 +34,11 @@ it.skipIf(!hasPrograms).each([0, 0.1])(
       void buffer(request).then((body) => {
         const { authorization, cookie, "x-csrf": csrf, "content-type": type } = request.headers;
         received.push([request.method, request.url, authorization, cookie, csrf, type, body.toString("latin1")]);
-        response.writeHead(200, { "set-cookie": "sid=a%3Db", location: `http://${request.headers.host}/orders/1` });
+        // Without a path, the first PUT would set a second cookie, which curl sends if that response beats the other PUT.
+        response.writeHead(200, {
+          "set-cookie": "sid=a%3Db; Path=/",
+          location: `http://${request.headers.host}/orders/1`,
+        });
         return response.end(
           request.url === "/page" ? '<input value="x+/="\n name="user[csrf]">' : '{"items":[{"token":"t $(1)"}]}',
         );
