@@ -25,6 +25,7 @@ describe("an alerting rule's threshold", () => {
     ["rate(http5xx_total[5m]) / rate(requests_total[5m]) > 2", false, 2, "5m"],
     ["job:HTTPErrRatio:5m > 2", false, 2, "5m"],
     ["job:slis:ratiorate5m > 2", false, 2, "5m"],
+    ["job:badrequests:ratio5m > 2", false, 2, "5m"],
     ["0.2 < 1 - sum(rate(good_total[1h])) / sum(rate(good_total[1h]))", true, 0.2, "1h"],
   ])("%s", (query, canFire, above, window) => {
     expect(ruleLimit(query)).toEqual({ canFire, above, window });
