@@ -33,6 +33,7 @@ describe("an alerting rule's threshold", () => {
 
   it.each([
     "up == 0",
+    "rate(dbadapter_queries_total[5m]) / rate(requests_total[5m]) > 2",
     "rate(errors_total[5m]) / rate(failed_requests_total[5m]) > 2",
     "job:failed_operations:rate5m > 5",
     "sli:request_duration_seconds:p99 > 2",

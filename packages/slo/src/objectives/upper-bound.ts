@@ -9,7 +9,7 @@ const toWords = (name: string): string =>
     .replaceAll(/_|(?<=\D)(?=\d)/g, " ")
     .toLowerCase();
 
-const isErrorName = (name: string): boolean => /error|\berr|errs?\b|fail|bad(?!ge)|5xx/.test(toWords(name));
+const isErrorName = (name: string): boolean => /error|\berr|errs?\b|fail|\bbad(?!ge)|5xx/.test(toWords(name));
 
 /** Matches the conventional names of recorded error ratios. Percentages are excluded, because they can exceed 1. */
 function isRatioName(name: string): boolean {
