@@ -7,3 +7,8 @@ it("keeps a removed heading's anchor, and drops other comments", () => {
   expect(html.trim()).toBe('<span id="first-steps"></span>\n<h2 id="install">Install</h2>');
   expect(headings.map(({ slug }) => slug)).toEqual(["install"]);
 });
+
+it("puts a table in the frame that styles it and scrolls it by keyboard", () => {
+  const { html } = renderManual("| | B |\n| - | - |\n| 1 | 2 |", (url) => url);
+  expect(html).toMatch(/^<div class="table-frame" tabindex="0"[^>]*><table>.*<td><\/td>.*<\/table><\/div>$/s);
+});

@@ -55,9 +55,13 @@ export function renderManual(markdown: string, resolveUrl: (url: string) => stri
     }
   });
   const body = renderer.runSync({ ...tree, children: tree.children.filter((node) => node !== top) });
-  visit(body, "element", (node) => {
+  visit(body, "element", (node, index = 0, parent) => {
     // These scroll sideways on narrow screens, so they have to be reachable by keyboard.
-    if (node.tagName === "pre" || node.tagName === "table") node.properties["tabIndex"] = 0;
+    if (node.tagName === "pre") node.properties["tabIndex"] = 0;
+    if (node.tagName === "table") {
+      const properties = { className: ["table-frame"], tabIndex: 0, role: "region", ariaLabel: "Table" };
+      parent?.children.splice(index, 1, { type: "element", tagName: "div", properties, children: [node] });
+    }
     if (node.tagName === "th" && node.children.length === 0) node.tagName = "td";
   });
   const paragraph = lead === undefined ? "" : toPlainText(lead).replaceAll(/\s+/g, " ");
