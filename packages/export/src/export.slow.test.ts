@@ -132,6 +132,7 @@ describe("the book as one document", () => {
   it("renders a Markdown file's table, and keeps section titles out of superscripts", () => {
     expect(html.match(/\| -{3,} \||<sup><a [^>]*>\d+[^\d<]/g)).toBeNull();
     expect(/class="markdown-file.*?<\/div>/s.exec(html)?.[0]).toContain("<table>");
+    expect(/class="markdown-file.*?<table>/s.exec(html)?.[0]).not.toContain("<div");
     expect(/ See [^<]*§[^<]*<\/li>/.test(html)).toBe(true);
   });
 

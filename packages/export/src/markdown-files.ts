@@ -16,6 +16,8 @@ export function renderMarkdownFiles(chapter: Root): void {
     const file = fromHtml(html, { fragment: true });
     if (title !== undefined) file.children.unshift(element("h1", {}, [title]));
     visit(file, "element", (node) => {
+      // The whole file gets one table frame.
+      if (node.tagName === "div") Object.assign(node, node.children[0]);
       delete node.properties["tabIndex"];
       // A file's headings don't belong in the book's outline.
       if (/^h\d$/.test(node.tagName)) Object.assign(node, element("p", {}, [element("strong", {}, node.children)]));

@@ -36,13 +36,13 @@ Maelstrom, or Porcupine, to see whether it’s consistent and which operations c
 <h2 id="format">Format</h2>
 <p>Each operation has two rows, in the order they happened: one when the client sends the request, and one when it gets the result.</p>
 <pre tabindex="0"><code>${escapeHtml(exampleHistory)}</code></pre>
-<table tabindex="0"><thead><tr><th scope="col">Field</th><th scope="col">Meaning</th></tr></thead><tbody>
+<div class="table-frame" tabindex="0" role="region" aria-label="Fields"><table><thead><tr><th scope="col">Field</th><th scope="col">Meaning</th></tr></thead><tbody>
 <tr><td><code>process</code></td><td>The client. Each has one operation in flight at a time.</td></tr>
 <tr><td><code>type</code></td><td><code>invoke</code> for the request, then <code>ok</code> (it succeeded), <code>fail</code> (it had no effect), or <code>info</code> (unknown, such as a timeout).</td></tr>
 <tr><td><code>f</code></td><td>The operation, such as <code>read</code>, <code>write</code>, <code>cas</code>, or <code>txn</code>.</td></tr>
 <tr><td><code>value</code></td><td>The value written, or the value that a read returned.</td></tr>
 <tr><td><code>key</code></td><td>Optional. Each key is checked separately.</td></tr>
-</tbody></table>
+</tbody></table></div>
 <p>JSON and EDN use the same fields. <a href="/docs/reference/check/">The manual</a> covers every format and model, and
 <a href="/consistency-map/">the consistency map</a> explains each guarantee.</p>
 <h2 id="on-the-command-line">On the command line</h2>
