@@ -1,4 +1,4 @@
-import { isMap, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
+import { isMap, isNode, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
 import type { Document } from "yaml";
 import { frontMatterKeys, readFrontMatter } from "../parse/front-matter.ts";
 import type { FrontMatter } from "../parse/front-matter.ts";
@@ -24,7 +24,7 @@ export interface SplitPage {
 
 const textKeys = ["title", "subtitle", "summary"] as const;
 
-const usedKeys = new Set([...frontMatterKeys, "description", "status", "date", "movedFrom"]);
+const usedKeys = new Set([...frontMatterKeys, "description", "status", "date", "movedFrom", "questions", "errors"]);
 
 function checkOtherKeys(document: Document, yaml: string, source: PageSource): void {
   visit(document, {
@@ -46,6 +46,23 @@ function readMovedFrom(value: unknown, source: PageSource): PageFacts["movedFrom
     "Example: movedFrom: runbooks/old-name.md",
   );
   return undefined;
+}
+
+/** Reads `questions` or `errors`. Another tool may use the same key, so a bad item is only advised against. */
+function readSearchList(key: string, value: unknown, yaml: string, source: PageSource): readonly string[] | undefined {
+  if (value === undefined) return undefined;
+  const keyOffset = Math.max(0, yaml.search(new RegExp(`^${key}:`, "m")));
+  return (isSeq(value) ? value.items : [value]).flatMap((item) => {
+    const text = isScalar(item) ? item.value : item;
+    if (typeof text === "string" && text.trim() !== "") return text.trim();
+    const offset = (isNode(item) ? item.range?.[0] : undefined) ?? keyOffset;
+    source.advise(
+      1 + yaml.slice(0, offset).split("\n").length,
+      `An item in "${key}" isn't text, so search ignores it.`,
+      'Put it in quotes, as in - "FATAL: too many clients".',
+    );
+    return [];
+  });
 }
 
 /** Splits off a page's front matter, if it has any. Other tools' keys are ignored, and an invalid value is a warning. */
@@ -90,6 +107,8 @@ export function splitPage(original: string, source: PageSource): SplitPage {
       title: getText("title"),
       subtitle: getText("subtitle") || getText("description"),
       summary,
+      questions: readSearchList("questions", get("questions"), yaml, source),
+      errors: readSearchList("errors", get("errors"), yaml, source),
     },
     body: hasFrontMatter ? block.replaceAll(/[^\n]/g, "") + text.slice(block.length) : text,
   };

@@ -91,6 +91,9 @@ export interface FrontMatter {
   readonly formerly?: Readonly<Record<string, string>>;
   readonly moved?: Readonly<Record<string, MovedTarget>>;
   readonly emergencies?: readonly string[];
+  /** For search: the questions that an edition's page answers, and the error messages that it explains. */
+  readonly questions?: readonly string[];
+  readonly errors?: readonly string[];
   /** Set when an edition is applied. It isn't written in the page. */
   readonly baseAnswers?: readonly BaseAnswer[];
   readonly reviewEveryDays: number;

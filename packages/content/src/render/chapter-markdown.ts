@@ -2,10 +2,12 @@ import type { Heading, Nodes, Parent, PhrasingContent, Root, RootContent } from 
 import remarkGfm from "remark-gfm";
 import remarkStringify from "remark-stringify";
 import { unified } from "unified";
+import { visit } from "unist-util-visit";
 import { listAnswerSections } from "../answers/answer-sections.ts";
 import type { AnswerSection } from "../answers/answer-sections.ts";
 import { slugify } from "../parse/block-ids.ts";
 import { formatHeadingNotes } from "../search/heading-notes.ts";
+import { formatFormerId } from "../search/sections.ts";
 import { sourcesHeading } from "../parse/book-lint.ts";
 import type { Block, Chapter, LensBlock } from "../chapter.ts";
 import type { Override } from "../editions/override.ts";
@@ -13,12 +15,25 @@ import { parseRunbookSteps } from "../extract/runbook-steps.ts";
 import { listRehearsedBlockIds } from "../extract/runbooks.ts";
 import { describeReview } from "../lifecycle/review-status.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
+import {
+  convertHtmlElement,
+  toBlocks,
+  toBoldLine,
+  toCell,
+  toInline,
+  toInlineCode,
+  toOneLine,
+} from "./html-as-markdown.ts";
 import type { TextOptions } from "./markdown-handlers.ts";
 import { describeOverride } from "./render-override.ts";
 import { formatReading } from "../assemble/sources.ts";
 import type { Source } from "../assemble/sources.ts";
 
-const writer = unified().use(remarkGfm).use(remarkStringify, { bullet: "-" }).freeze();
+const createWriter = (tablePipeAlign: boolean) =>
+  unified().use(remarkGfm, { tablePipeAlign }).use(remarkStringify, { bullet: "-" }).freeze();
+const writer = createWriter(true);
+/** An imported table can have a very long cell, and aligning it would pad every row to that length. */
+const pageWriter = createWriter(false);
 
 const textNode = (value: string): PhrasingContent => ({ type: "text", value });
 const paragraph = (...children: PhrasingContent[]): RootContent => ({ type: "paragraph", children });
@@ -26,12 +41,36 @@ const strong = (value: string): PhrasingContent => ({ type: "strong", children: 
 const heading = (depth: Heading["depth"], children: PhrasingContent[]): RootContent => ({
   type: "heading",
   depth,
-  children,
+  children: toOneLine(children),
 });
 
 const note = (label: string, value: string): RootContent => paragraph(strong(`${label}:`), textNode(` ${value}`));
 
+/** What an edition knows about a page, beyond its text. */
+interface EditionFacts {
+  /** The name that labels the edition's pages and passages. */
+  readonly company: string;
+  /** Such as a decision record's "superseded". */
+  readonly status?: string | undefined;
+  readonly date?: string | undefined;
+}
+
+/** The labels of the notes that search and `fieldbook docs` recognize. */
+const reservedLabel =
+  /^(?:(?:Review status|Written by|Accepted decision|Edition page|Edition passage|Left out of the model|Rehearsal|Settings block):|End of edition passage\.)/;
+
+/** Writes an author's `**Review status:**` as `**Review status**:`, which reads the same but isn't one of those notes. */
+function avoidReservedLabel(node: Nodes): Nodes[] {
+  const [first, ...rest] = node.type === "strong" ? node.children : [];
+  const label = first?.type === "text" ? reservedLabel.exec(first.value)?.[0].slice(0, -1) : undefined;
+  if (first?.type !== "text" || label === undefined) return [node];
+  return [strong(label), textNode(first.value.slice(label.length)), ...rest];
+}
+
 interface Context {
+  /** The path from the page's directory to the site's root, such as "../../". */
+  readonly root: string;
+  readonly isEditionPage: boolean;
   readonly sources: ReadonlyMap<string, Source>;
   readonly getEditionNumber: TextOptions["numberHere"];
   /** Returns a brief's picture or a decision's options as Markdown. */
@@ -42,7 +81,36 @@ interface Context {
 function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
   const convertChildren = (): Nodes[] =>
     "children" in node ? (node as Parent).children.flatMap((child) => toPlainMarkdown(child, context)) : [];
+  // A relative URL still works if the site is published below a path, or read from a directory.
+  const toRelative = (url: string): string => (context.isEditionPage ? url.replace(/^\/(?!\/)/, context.root) : url);
   switch (node.type) {
+    case "text":
+      return [textNode(node.value.replaceAll(/(?<![ \t])[ \t]*\n\s*/g, "\n"))];
+    case "inlineCode":
+      return [toInlineCode(node.value)];
+    case "paragraph":
+      return toBlocks(convertChildren());
+    case "blockquote":
+    case "listItem":
+      return [{ ...node, children: toBlocks(convertChildren()) }];
+    case "tableCell":
+      return [toCell(convertChildren())];
+    case "heading":
+      // It's inside another block, so it doesn't start a section.
+      return toBoldLine(convertChildren());
+    case "strong":
+    case "emphasis":
+    case "delete":
+      return avoidReservedLabel({ ...node, children: toInline(convertChildren()) });
+    case "link":
+      return [
+        {
+          ...node,
+          url: toRelative(node.url),
+          title: node.title?.replaceAll(/\s/g, " "),
+          children: toInline(convertChildren()),
+        },
+      ];
     case "claimNumber": {
       const { claim, of, side } = node;
       const value = context.getEditionNumber?.({ text: toCanonicalText(node), claim, of, side });
@@ -73,16 +141,17 @@ function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
       return [
         {
           type: "link",
-          url: `../${node.chapter}.md${node.fragment === undefined ? "" : `#${node.fragment}`}`,
-          children: convertChildren() as PhrasingContent[],
+          url: `${context.root}${node.chapter}.md${node.fragment === undefined ? "" : `#${node.fragment}`}`,
+          children: toInline(convertChildren()),
         },
       ];
     case "htmlElement":
-      // Markdown has no such element, so only its text is left.
-      return [textNode(toCanonicalText(node))];
+      return convertHtmlElement(node, (child) => toPlainMarkdown(child, context)).flatMap(avoidReservedLabel);
     case "incident":
       return [paragraph(strong("Simulated incident:"), textNode(` ${toCanonicalText(node) || node.graph.path}`))];
     case "image":
+      if (node.data?.imageFile !== undefined)
+        return [{ type: "image", url: toRelative(node.url), alt: node.alt?.replaceAll(/\s+/g, " ") }];
       return [{ type: "emphasis", children: [textNode(`Figure: ${node.alt ?? ""}`)] }];
     case "code": {
       // `fieldbook rehearse --runbook` needs this mark to skip the block in a reader's copy of the page.
@@ -114,7 +183,8 @@ function toBlockNodes(block: Block, claims: (id: string) => ClaimSentences, cont
     ];
   }
   if (block.kind === "heading") {
-    return [heading(block.depth, block.content.flatMap((node) => toPlainMarkdown(node, context)) as PhrasingContent[])];
+    const content = toOneLine(block.content.flatMap((node) => toPlainMarkdown(node, context)));
+    return [heading(block.depth, content.length > 0 ? content : [textNode("Untitled")])];
   }
   if (block.kind === "lens") {
     const title = block.form === undefined ? `For ${block.for}s` : `The ${block.form}`;
@@ -124,19 +194,19 @@ function toBlockNodes(block: Block, claims: (id: string) => ClaimSentences, cont
     if (numbers !== "") parts.splice(2, 0, { type: "html", value: numbers });
     return [heading(2, [textNode(title)]), ...parts];
   }
-  const nodes = toPlainMarkdown(block.content, context) as RootContent[];
-  return block.content.type === "htmlElement" ? [paragraph(...(nodes as PhrasingContent[]))] : nodes;
+  return toBlocks(toPlainMarkdown(block.content, context));
 }
 
 const formatOverride = (override: Override): string =>
   `${describeOverride(override)} ${override.why}`.replaceAll(/\s+/g, " ").trim();
+
+const startsSection = ({ kind }: Block): boolean => kind === "heading" || kind === "lens";
 
 /** Marks an edition's passage. The mark repeats in every section, because sections are also read separately. */
 function markEdition(nodes: RootContent[], index: number, blocks: readonly Block[]): RootContent[] {
   const [previous, block, next] = [blocks[index - 1], blocks[index]!, blocks[index + 1]];
   const { override } = block;
   if (override === undefined) return nodes;
-  const startsSection = ({ kind }: Block): boolean => kind === "heading" || kind === "lens";
   const start = note("Edition passage", formatOverride(override));
   if (startsSection(block)) nodes.splice(1, 0, start);
   else if (previous?.override !== override) nodes.unshift(start);
@@ -144,16 +214,49 @@ function markEdition(nodes: RootContent[], index: number, blocks: readonly Block
   return continues ? nodes : [...nodes, paragraph(strong("End of edition passage."))];
 }
 
-/** Puts what search and `fieldbook docs` need to know about a heading right below it. */
-function annotateHeading(nodes: RootContent[], block: Block, answers: readonly AnswerSection[]): RootContent[] {
-  if (block.kind !== "heading") return nodes;
-  const answer = answers.find((section) => section.heading === block);
-  const value = formatHeadingNotes({
-    id: block.id === slugify(block.text) ? undefined : block.id,
-    isAnswer: answer !== undefined,
-    errors: answer?.facts?.errors ?? [],
-  });
-  return value === "" ? nodes : nodes.toSpliced(1, 0, { type: "html", value });
+const toComments = (value: string): RootContent[] => (value === "" ? [] : [{ type: "html", value }]);
+
+/** Puts the boxes last, and an answer's heading above any note that an edition put before it, as on the site. */
+function orderBlocks({ blocks }: Chapter, answers: readonly AnswerSection[]): readonly Block[] {
+  const headings = new Map(answers.map((answer) => [answer.body[0], answer.heading]));
+  const text = blocks.filter(({ kind }) => kind !== "lens").flatMap((block) => [headings.get(block) ?? block, block]);
+  return [...new Set([...text, ...blocks])];
+}
+
+/** Returns the first block of each section that has an edition's passage, or `undefined` for the introduction. */
+function findEditedSections(blocks: readonly Block[]): ReadonlySet<Block | undefined> {
+  const edited = new Set<Block | undefined>();
+  let section: Block | undefined;
+  for (const block of blocks) {
+    if (startsSection(block)) section = block;
+    if (block.override !== undefined) edited.add(section);
+  }
+  return edited;
+}
+
+/** Returns the text below the title. An edition's summary defaults to a sentence on the page, which isn't repeated. */
+function listOpening({ title, subtitle, summary, blocks, isEditionPage }: Chapter): readonly string[] {
+  if (!isEditionPage) return [summary];
+  const isRepeat = (line: string): boolean => blocks.some(({ text }) => text.replaceAll("\n", " ").startsWith(line));
+  return [...new Set([subtitle, summary])].filter((line) => line !== "" && line !== title && !isRepeat(line));
+}
+
+const describeAuthor = ({ company, status, date }: EditionFacts): string =>
+  [company, status && `Status: ${status}`, date && `Date: ${date}`].filter(Boolean).join(" · ").replaceAll(/\s+/g, " ");
+
+/** Returns the comments that lead from an author's own anchors, such as `{#id}`, to the sections that have them. */
+function formatInnerAnchors(blocks: readonly Block[]): string {
+  let comments = "";
+  let section = "_top";
+  for (const block of blocks) {
+    if (block.kind === "heading") section = block.id;
+    if (!("content" in block)) continue;
+    visit({ type: "root", children: [block.content].flat() } as Root, (node) => {
+      const id = (node.type === "htmlElement" ? node.properties : node.data?.hProperties)?.["id"];
+      if (typeof id === "string") comments += formatFormerId(id, section);
+    });
+  }
+  return comments;
 }
 
 /**
@@ -167,8 +270,12 @@ export function renderChapterMarkdown(
   getEditionNumber?: TextOptions["numberHere"],
   formatNumbers?: Context["formatNumbers"],
   formatNote?: (blockId: string, chapter: Chapter) => string,
+  edition?: EditionFacts,
 ): string {
+  const isEditionPage = chapter.isEditionPage === true;
   const context = {
+    root: "../".repeat(chapter.id.split("/").length - 1),
+    isEditionPage,
     sources: new Map(chapter.sources.map((source) => [source.key, source])),
     getEditionNumber,
     formatNumbers,
@@ -176,8 +283,8 @@ export function renderChapterMarkdown(
   const pageOverrides = (chapter.overrides ?? []).filter(
     ({ target, action }) => target === "page" || action === "hide",
   );
-  const isBox = ({ kind }: Block): boolean => kind === "lens";
-  const blocks = [...chapter.blocks.filter((block) => !isBox(block)), ...chapter.blocks.filter(isBox)];
+  const answers = listAnswerSections(chapter);
+  const blocks = orderBlocks(chapter, answers);
   const list: RootContent = {
     type: "list",
     spread: false,
@@ -205,19 +312,34 @@ export function renderChapterMarkdown(
     const value = formatNote?.(block.id, chapter) ?? "";
     return [...toBlockNodes(block, claims, context), ...(value === "" ? [] : [{ type: "html", value } as const])];
   };
-  const answers = listAnswerSections(chapter);
+  const author = isEditionPage ? edition : undefined;
+  const edited = findEditedSections(blocks);
+  const findEditor = (section?: Block): string | undefined => (edited.has(section) ? edition?.company : undefined);
+  const annotateHeading = (nodes: RootContent[], block: Block): RootContent[] => {
+    if (!startsSection(block)) return nodes;
+    const answer = answers.find((section) => section.heading === block);
+    // An edition's heading can have images and HTML, so its Markdown may give another slug.
+    const needsId = block.kind === "heading" && (isEditionPage || block.id !== slugify(block.text));
+    const notes = formatHeadingNotes({
+      id: needsId ? block.id : undefined,
+      isAnswer: answer !== undefined,
+      errors: answer?.facts?.errors,
+      editedBy: findEditor(block),
+    });
+    return nodes.toSpliced(1, 0, ...toComments(notes));
+  };
   const tree: Root = {
     type: "root",
     children: [
       heading(1, [textNode(chapter.title)]),
+      ...toComments(formatHeadingNotes({ company: author?.company, editedBy: findEditor(), errors: chapter.errors })),
       note("Review status", describeReview(chapter)),
+      ...(author === undefined ? [] : [note("Written by", describeAuthor(author))]),
       ...pageOverrides.map((override) => note("Edition page", formatOverride(override))),
-      paragraph(textNode(chapter.summary)),
-      ...blocks.flatMap((block, index) =>
-        annotateHeading(markEdition(toNodesWithNote(block), index, blocks), block, answers),
-      ),
+      ...listOpening(chapter).map((line) => paragraph(textNode(line))),
+      ...blocks.flatMap((block, index) => annotateHeading(markEdition(toNodesWithNote(block), index, blocks), block)),
       ...(chapter.sources.length > 0 ? [heading(2, [textNode(sourcesHeading)]), list] : []),
     ],
   };
-  return writer.stringify(tree);
+  return isEditionPage ? pageWriter.stringify(tree) + formatInnerAnchors(blocks) : writer.stringify(tree);
 }

@@ -1,31 +1,46 @@
 /** The facts about a heading that its text doesn't give. In exported Markdown, they're comments right below it. */
 interface HeadingNotes {
-  /** Set if it isn't the heading's slug, as after a title is reworded. */
+  /** Set if it may not be the heading's slug, as after a title is reworded. */
   readonly id: string | undefined;
   readonly isAnswer: boolean;
   readonly errors: readonly string[];
+  /** Below a page's title: the company that wrote the whole page. */
+  readonly company: string | undefined;
+  /** The company that replaced or added a passage in this section. */
+  readonly editedBy: string | undefined;
 }
 
-const notesPattern = /^(#+ .*\r?\n)\r?\n((?:<!-- (?:ID|Answer|Error): .* -->\r?\n)+)/gm;
+const notesPattern = /^(#+ .*\r?\n)\r?\n((?:<!-- (?:ID|Answer|Error|Company|Edited): .* -->\r?\n)+)/;
+
+/** Returns a one-line comment that its value can't close. */
+export const formatAnnotation = (label: string, value: string): string =>
+  `<!-- ${label}: ${value.replaceAll(/\s+/g, " ").replaceAll(/(--!?)>/g, "$1&gt;")} -->`;
+
+/** Returns the values of the comments with this label. */
+export const readAnnotations = (prose: string, label: string): string[] =>
+  prose.includes(`<!-- ${label}: `)
+    ? [...prose.matchAll(/^<!-- (\w+): (.*) -->/gm)].flatMap(([, name, value]) =>
+        name === label ? [value!.replaceAll(/(--!?)&gt;/g, "$1>")] : [],
+      )
+    : [];
 
 /** Returns the comments, or an empty string if there's nothing to record. */
-export const formatHeadingNotes = ({ id, isAnswer, errors }: HeadingNotes): string =>
-  [
-    ...(id === undefined ? [] : [`ID: ${id}`]),
-    ...(isAnswer ? ["Answer: yes"] : []),
-    ...errors.map((error) => `Error: ${error}`),
-  ]
-    .map((note) => `<!-- ${note.replaceAll(/\s+/g, " ").replaceAll(/(--!?)>/g, "$1&gt;")} -->`)
+export const formatHeadingNotes = ({ id, isAnswer, errors, company, editedBy }: Partial<HeadingNotes>): string =>
+  Object.entries({ ID: id, Answer: isAnswer ? "yes" : undefined, Company: company, Edited: editedBy, Error: errors })
+    .flatMap(([label, values = []]) => [values].flat().map((value) => formatAnnotation(label, value)))
     .join("\n");
 
 /** Reads the notes of the heading that a section starts with. */
 export function readHeadingNotes(section: string): HeadingNotes {
-  const comments = [...section.matchAll(notesPattern)].find(({ index }) => index === 0)?.[2] ?? "";
-  const read = (label: string): string[] =>
-    [...comments.matchAll(/^<!-- (\w+): (.*) -->/gm)].flatMap(([, name, value]) =>
-      name === label ? [value!.replaceAll(/(--!?)&gt;/g, "$1>")] : [],
-    );
-  return { id: read("ID")[0], isAnswer: read("Answer").length > 0, errors: read("Error") };
+  const comments = notesPattern.exec(section)?.[2] ?? "";
+  const read = (label: string): string[] => readAnnotations(comments, label);
+  return {
+    id: read("ID")[0],
+    isAnswer: read("Answer").length > 0,
+    errors: read("Error"),
+    company: read("Company")[0],
+    editedBy: read("Edited")[0],
+  };
 }
 
-export const removeHeadingNotes = (markdown: string): string => markdown.replaceAll(notesPattern, "$1");
+export const removeHeadingNotes = (prose: string): string => prose.replaceAll(new RegExp(notesPattern, "gm"), "$1");

@@ -1,5 +1,6 @@
 import { BlockIds, createManualIds, slugify } from "../parse/block-ids.ts";
-import { readHeadingNotes, removeHeadingNotes } from "./heading-notes.ts";
+import { removeCodeBlocks, splitAtFences } from "./code-fences.ts";
+import { formatAnnotation, readAnnotations, readHeadingNotes, removeHeadingNotes } from "./heading-notes.ts";
 
 interface SectionName {
   /** The path and anchor on the site, such as "robust/overload#backpressure". A page's introduction has no anchor. */
@@ -7,6 +8,8 @@ interface SectionName {
   /** The page's title. */
   readonly title: string;
   readonly heading: string;
+  /** The company whose edition wrote the section, or a passage in it. */
+  readonly company?: string;
 }
 
 /** A heading and the Markdown up to the next heading. */
@@ -41,7 +44,11 @@ export const formatSectionTitle = ({ title, heading }: SectionName): string =>
 const stripInlineMarkup = (markdown: string): string =>
   markdown
     .replaceAll(/!?\[([^[\]\n]*)\]\([^)\n]*\)/g, "$1")
-    .replaceAll(/\\([^\w\s]|_)|`([^`\n]+)`|`|\*+(?=\S)|(?<=\S)\*+/g, "$1$2");
+    .replaceAll(
+      /\\([^\w\s]|_|\n)|`([^`\n]+)`|&#x([\dA-F]{1,5});|(<br>)|`|\*+(?=\S)|(?<=\S)\*+/g,
+      (_, escaped?: string, code?: string, hex?: string, lineBreak?: string) =>
+        escaped ?? code ?? (hex ? String.fromCodePoint(Number.parseInt(hex, 16)) : lineBreak ? " · " : ""),
+    );
 
 /** Returns a function that gives a page's headings, in order, the anchors they have on the site. */
 function createAnchors(page: string): (heading: string, id?: string) => string {
@@ -55,12 +62,12 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
   const takeAnchor = createAnchors(page);
   const intro = { heading: page, depth: 1, markdown: "" };
   const sections = [intro];
-  let fence: string | undefined;
-  for (const line of markdown.match(/[^\n]*\n|[^\n]+/g) ?? []) {
-    const marks = /^\s*(`{3,}(?=[^`]*$)|~{3,})/.exec(line)?.[1];
-    if (fence === undefined) fence = marks;
-    else if (marks?.startsWith(fence) === true && line.trim() === marks) fence = undefined;
-    const match = fence === undefined ? /^(#{1,6}) (.+)/.exec(line) : null;
+  // Each piece is a code block, or prose that can only have a heading at its start.
+  const pieces = splitAtFences(markdown).flatMap((span) =>
+    span.code === undefined ? span.markdown.split(/(?<=\n)(?=#)/) : span.markdown,
+  );
+  for (const piece of pieces) {
+    const match = /^(#{1,6}) (.+)/.exec(piece);
     if (match !== null) {
       const [depth, heading] = [match[1]!.length, stripInlineMarkup(match[2]!).trim()];
       const isTitle = depth === 1 && sections.length === 1;
@@ -69,8 +76,9 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
       // On GitHub and on the site, a manual's title uses up an anchor.
       if (isTitle && page.startsWith("docs/")) takeAnchor(heading);
     }
-    sections.at(-1)!.markdown += line;
+    sections.at(-1)!.markdown += piece;
   }
+  const author = readHeadingNotes(intro.markdown).company;
   let isInProduction = false;
   return sections.map((section) => {
     const notes = readHeadingNotes(section.markdown);
@@ -78,14 +86,12 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
     if (section.depth <= 2) isInProduction = id.endsWith("#in-production") && !page.startsWith("docs/");
     // A handbook that 0.6.0 built has no notes.
     const isAnswer = notes.isAnswer || (isInProduction && section.depth === 3 && section.heading.endsWith("?"));
-    return { id, ...section, title: intro.heading, ...(isAnswer && { isAnswer }) };
+    const company = author ?? notes.editedBy;
+    return { id, ...section, title: intro.heading, ...(isAnswer && { isAnswer }), ...(company && { company }) };
   });
 }
 
-/** Questions travel as comments, so that a built handbook's Markdown is all that search needs. */
-const questionLines = /^<!-- Question: (.*) -->\r?\n/gm;
-
-/** Appends questions to the sections that answer them. */
+/** Appends questions to their sections as comments, so that a built handbook's Markdown is all that search needs. */
 export const addQuestions = (
   page: string,
   markdown: string,
@@ -94,28 +100,35 @@ export const addQuestions = (
   splitMarkdown(page, markdown)
     .flatMap(({ id, markdown: text }) => [
       text,
-      ...(questions.get(id) ?? []).map((line) => `<!-- Question: ${line} -->\n`),
+      ...(questions.get(id) ?? []).map((line) => `${formatAnnotation("Question", line)}\n`),
     ])
     .join("");
 
 /** Returns the comment that lets `fieldbook docs` follow a renamed heading. */
-export const formatFormerId = (former: string, current: string): string => `<!-- Renamed: ${former} ${current} -->\n`;
+export const formatFormerId = (former: string, current: string): string =>
+  `${formatAnnotation("Renamed", `${former} ${current}`)}\n`;
 
 export const findRenamedId = (markdown: string, former: string): string | undefined =>
-  [...markdown.matchAll(/^<!-- Renamed: (\S+) (\S+) -->/gm)].find((match) => match[1] === former)?.[2];
+  [...removeCodeBlocks(markdown).matchAll(/^<!-- Renamed: (\S+) (\S+) -->/gm)].find(
+    (match) => match[1] === former,
+  )?.[2];
 
 /** Ends a page that only repeats or points to other pages. */
 export const unsearchedMark = "<!-- Search: off -->\n";
 
 /** Removes the comments that are only there for search and lookups. */
 export const removeAnnotations = (markdown: string): string =>
-  removeHeadingNotes(markdown).replaceAll(/^<!-- (?:Question|Renamed|Search): .* -->\r?\n/gm, "");
-
-const codeBlocks = /^ *(`{3,}|~{3,}).*\n([^]*?)^ *\1 *$/gm;
+  splitAtFences(markdown)
+    .map(({ markdown: text, code }) =>
+      code === undefined
+        ? removeHeadingNotes(text).replaceAll(/^<!-- (?:Question|Renamed|Search): .* -->\r?\n/gm, "")
+        : text,
+    )
+    .join("");
 
 /** A model's omissions name exactly the topics that a section doesn't cover, and the other notes repeat on many pages. */
 const unsearchedLines =
-  /^(?:\*\*(?:Left out of the model|Review status|Rehearsal|Settings block):.*| *```.*|<!--.*|[-|: ]+)$/gm;
+  /^(?:\*\*(?:Left out of the model|Review status|Rehearsal|Settings block|Written by|Accepted decision):.*|<!--.*|[-|: ]+)$/gm;
 
 const toPlainText = (markdown: string): string =>
   stripInlineMarkup(markdown)
@@ -123,6 +136,10 @@ const toPlainText = (markdown: string): string =>
     .replaceAll(/^ ?(?:[-|>]|\d+\.) | \|$/gm, "")
     .replaceAll(/\n{2,}/g, "\n")
     .trim();
+
+/** An override's label, without the reason that follows it. A result names its company instead. */
+const editionMarks =
+  /^\*\*(?:Edition pa(?:ssage|ge):\*\* .*?: (?:added here|replaces the handbook's text)\. ?|End of edition passage\.\*\*)/gm;
 
 const addedPassages = /^\*\*Edition passage:\*\* .*: added here\.[^]*?^\*\*End of edition passage\.\*\*/gm;
 
@@ -146,17 +163,21 @@ function findOpening(body: string): Pick<SearchEntry, "lead" | "warning"> {
   return { lead: joinParagraphs(versions.map(([first = ""]) => first)), ...(warning !== "" && { warning }) };
 }
 
-export function toSearchEntry({ id, title, heading, markdown, isAnswer }: Section): SearchEntry {
-  const prose = markdown.replaceAll(codeBlocks, "").replaceAll("\r\n", "\n");
-  const code = [...markdown.matchAll(codeBlocks)].map((match) => match[2]!.replaceAll(/ {2,}/g, " ")).join("");
-  const questions = [...prose.matchAll(questionLines)].map((match) => match[1]!);
+export function toSearchEntry({ id, title, heading, markdown, isAnswer, company }: Section): SearchEntry {
+  const prose = removeCodeBlocks(markdown).replaceAll("\r\n", "\n");
+  const code = splitAtFences(markdown)
+    .map((span) => span.code ?? "")
+    .join("")
+    .replaceAll(/ {2,}/g, " ");
+  const questions = readAnnotations(prose, "Question");
   const { errors } = readHeadingNotes(markdown);
   const body = prose.replace(/^#+ .*/, "").replaceAll(unsearchedLines, "");
   return {
     id,
     title,
     heading,
-    text: toPlainText(body),
+    ...(company !== undefined && { company }),
+    text: toPlainText(body.replaceAll(editionMarks, "")),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),
     ...(errors.length > 0 && { errors }),
@@ -164,9 +185,23 @@ export function toSearchEntry({ id, title, heading, markdown, isAnswer }: Sectio
   };
 }
 
-/** Returns the sections to index, given each page's Markdown by ID. A heading with nothing below it isn't a result. */
+/**
+ * In the handbook, a heading with nothing below it isn't a result. A company's may be the only place that names its
+ * subject, as a runbook's title often is, so it borrows the first line of its subsections.
+ */
+function listEntries(sections: readonly Section[]): readonly SearchEntry[] {
+  return sections.map(toSearchEntry).flatMap((entry, index, entries) => {
+    if (entry.text !== "" || entry.code !== undefined) return entry;
+    if (entry.company === undefined) return entry.questions === undefined ? [] : entry;
+    let text = "";
+    for (let next = index + 1; text === "" && (sections[next]?.depth ?? 0) > sections[index]!.depth; next += 1)
+      text = entries[next]!.text.split("\n", 1)[0]!;
+    return { ...entry, text };
+  });
+}
+
+/** Returns the sections to index, given each page's Markdown by ID. */
 export const listSearchEntries = (pages: ReadonlyMap<string, string>): readonly SearchEntry[] =>
   [...pages]
-    .filter(([, markdown]) => !markdown.trimEnd().endsWith(unsearchedMark.trimEnd()))
-    .flatMap(([page, markdown]) => splitMarkdown(page, markdown).map(toSearchEntry))
-    .filter(({ text, code, questions }) => text !== "" || code !== undefined || questions !== undefined);
+    .filter(([, markdown]) => !markdown.trimEnd().endsWith(`\n${unsearchedMark.trimEnd()}`))
+    .flatMap(([page, markdown]) => listEntries(splitMarkdown(page, markdown)));

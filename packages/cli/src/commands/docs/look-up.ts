@@ -5,9 +5,11 @@ import {
   isWeakMatch,
   listSearchEntries,
   removeAnnotations,
+  removeCodeBlocks,
   SectionSearch,
   splitMarkdown,
 } from "@fieldbook/content/internal";
+import type { Section } from "@fieldbook/content/internal";
 import { UserError } from "../../terminal.ts";
 import type { Docs } from "./read-docs.ts";
 
@@ -15,7 +17,7 @@ import type { Docs } from "./read-docs.ts";
 export function searchDocs({ pages }: Docs, question: string, limit: number) {
   const hits = new SectionSearch().add(listSearchEntries(pages)).search(question);
   const results = hits.slice(0, limit).map((hit) => {
-    const { id, heading, warning } = hit.entry;
+    const { id, heading, warning, company } = hit.entry;
     const text = findExcerpt(hit)
       .map((part) => part.text)
       .join("");
@@ -23,6 +25,7 @@ export function searchDocs({ pages }: Docs, question: string, limit: number) {
       id,
       title: formatSectionTitle(hit.entry),
       heading,
+      ...(company !== undefined && { company }),
       // A program that only reads the excerpt needs the warning too.
       excerpt: warning === undefined ? text : `${text}\n${warning}`,
       ...(hit.error !== undefined && { explains: hit.error }),
@@ -31,8 +34,15 @@ export function searchDocs({ pages }: Docs, question: string, limit: number) {
   return { results, isWeak: isWeakMatch(hits), lacksPhrase: hits[0]?.lacksPhrase === true };
 }
 
+const getCompany = (sections: readonly Section[]): string | undefined =>
+  sections.find(({ company }) => company)?.company;
+
 export const listPages = ({ pages }: Docs) =>
-  [...pages].map(([id, markdown]) => ({ id, title: splitMarkdown(id, markdown)[0]!.title }));
+  [...pages].map(([id, markdown]) => {
+    const sections = splitMarkdown(id, markdown);
+    const company = getCompany(sections);
+    return { id, title: sections[0]!.title, ...(company !== undefined && { company }) };
+  });
 
 /** Returns `CHAPTER#ANCHOR` for an answer's page, such as "answers/a-manual-failover", or for a heading on it. */
 function findAnswerId(pages: Docs["pages"], path: string, anchor: string): string | undefined {
@@ -62,32 +72,49 @@ export function parseId({ pages }: Docs, input: string): string | undefined {
   return page === undefined || anchor === "" ? page : `${page}#${anchor}`;
 }
 
+const topAnchor = "_top";
+
 const formatIds = (items: readonly { readonly id: string }[]): string => items.map(({ id }) => `\n  ${id}`).join("");
 
 /**
- * Returns a page, or a section with its subsections.
+ * Returns a page's sections, or a section and its subsections.
  *
  * @throws UserError with suggestions if there's no such page or section.
  */
-export function readSection(docs: Docs, id: string): string {
-  const [page = "", anchor] = id.split("#");
+function findSections(docs: Docs, id: string): { intro: Section; sections: readonly Section[] } {
+  const [page = "", anchor = topAnchor] = id.split("#");
   const source = docs.pages.get(page);
   if (source === undefined) {
     const similar = searchDocs(docs, id.replace(/^.*\//, ""), 3).results;
     const suggestions = similar.length === 0 ? "" : ` These sections are closest:${formatIds(similar)}`;
     throw new UserError(`${docs.title} has no page ${page}. To list the pages, run \`fieldbook docs\`.${suggestions}`);
   }
-  if (anchor === undefined) return removeAnnotations(source).trimEnd();
   const sections = splitMarkdown(page, source);
-  const currentId = `${page}#${findRenamedId(source, anchor) ?? anchor}`;
-  const start = sections.findIndex((section) => section.id === currentId);
+  const intro = sections[0]!;
+  const current = findRenamedId(source, anchor) ?? anchor;
+  if (current === topAnchor) return { intro, sections };
+  const start = sections.findIndex((section) => section.id === `${page}#${current}`);
   if (start < 0) throw new UserError(`${page} has no section "${anchor}". Its sections are:${formatIds(sections)}`);
   const end = sections.findIndex(({ depth }, index) => index > start && depth <= sections[start]!.depth);
-  const text = sections
-    .slice(start, end < 0 ? undefined : end)
-    .map((section) => section.markdown)
-    .join("");
+  return { intro, sections: sections.slice(start, end < 0 ? undefined : end) };
+}
+
+/** Returns the company that wrote or changed a page or section, if any. */
+export const findCompany = (docs: Docs, id: string): string | undefined => getCompany(findSections(docs, id).sections);
+
+/** Returns a page, or a section with its subsections. */
+export function readSection(docs: Docs, id: string): string {
+  const { intro, sections } = findSections(docs, id);
+  const text = removeAnnotations(sections.map((section) => section.markdown).join("")).trimEnd();
   // These notes apply to the whole page, so a section needs them too.
-  const notes = sections[0]!.markdown.match(/^\*\*(?:Review status|Edition page):.*/gm) ?? [];
-  return [removeAnnotations(text).trimEnd(), ...notes].join("\n\n");
+  const pageNotes =
+    removeCodeBlocks(intro.markdown).match(/^\*\*(?:Review status|Written by|Accepted decision|Edition page):.*/gm) ??
+    [];
+  const company = getCompany(sections);
+  const needsLabel = company !== undefined && !pageNotes.some((note) => note.startsWith("**Written by:"));
+  return [
+    text,
+    ...(sections[0] === intro ? [] : pageNotes),
+    ...(needsLabel ? [`**Includes text from:** ${company}`] : []),
+  ].join("\n\n");
 }

@@ -26,7 +26,8 @@ it("gives every section the anchor it has on the site", () => {
 });
 
 it("starts every chapter with its review status", () => {
-  for (const { id } of chapters) expect(pages.get(id)).toMatch(/^# .+\n\n\*\*Review status:\*\* .*reviewed by/i);
+  for (const { id } of chapters)
+    expect(pages.get(id)).toMatch(/^# .+\n\n(?:<!-- .*\n\n)?\*\*Review status:\*\* .*reviewed by/i);
 });
 
 it("marks an edition's pages, passages, results, and numbers", () => {

@@ -2,6 +2,7 @@ import { getChapterSubject, listAnswerPages, renderChapterMarkdown } from "@fiel
 import type { Chapter } from "@fieldbook/content";
 import { addQuestions, formatFormerId } from "@fieldbook/content/internal";
 import { describeEditionClaim } from "../../features/claim/edition-claim.ts";
+import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { formatLeadersNumbers } from "../sections/leaders-section.ts";
 import { formatRehearsalNote } from "../sections/rehearsal-note.ts";
 import { answersSummary, formatAnswersMarkdown } from "./answers.ts";
@@ -11,6 +12,9 @@ import type { Manual } from "./manuals.ts";
 import { formatRetiredMarkdown, listRetiredPages } from "./retired-pages.ts";
 import { getBookTitle, getEditionNumber } from "./site-book.ts";
 import type { SiteBook } from "./site-book.ts";
+
+/** Returns the name that labels an edition's own text. */
+const getCompanyName = (book: SiteBook): string => book.edition?.edition.company ?? getBookTitle(book);
 
 function formatChapter(chapter: Chapter, book: SiteBook): string {
   const describeClaim = (id: string) => {
@@ -23,29 +27,44 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
       ...(edited?.override.action === "parameters" && { edition: describeEditionClaim(edited).join(": ") }),
     };
   };
+  const { status, date } = book.edition?.records?.get(chapter.id) ?? {};
   const markdown = renderChapterMarkdown(
     chapter,
     describeClaim,
     (number) => getEditionNumber(book, number),
     (box) => formatLeadersNumbers(box, chapter, book),
     formatRehearsalNote,
+    book.edition && { company: getCompanyName(book), status, date },
   );
   const renames = [...chapter.formerIds].map(([former, current]) => formatFormerId(former, current));
   // `fieldbook docs` follows an answer page's path to its section, as it follows a former ID.
   const paths = listAnswerPages(book)
     .filter((page) => page.chapter.id === chapter.id)
     .map(({ id, heading }) => formatFormerId(id, heading.id));
-  return addQuestions(chapter.id, markdown, book.questions) + [...renames, ...paths].join("");
+  const questions = chapter.questions ? new Map([...book.questions, [chapter.id, chapter.questions]]) : book.questions;
+  return addQuestions(chapter.id, markdown, questions) + [...renames, ...paths].join("");
 }
 
-/** Returns the Markdown of the list of answers and of every chapter, manual, and retired page, by page ID. */
+const listChapters = (book: SiteBook): readonly Chapter[] =>
+  groupChaptersByUnit(book).flatMap((group) => group.chapters);
+
+/** Lists an edition's ordinary pages, and the chapters that it wrote or changed a passage in. */
+const listCompanyPages = (book: SiteBook): readonly Chapter[] => [
+  ...book.pages,
+  ...listChapters(book).filter(({ isEditionPage, blocks }) => isEditionPage ?? blocks.some(({ override }) => override)),
+];
+
+/** A build needs the Markdown twice: for its files, and for search. */
+const markdownByBook = new WeakMap<SiteBook, ReadonlyMap<string, string>>();
+
+/** Returns the Markdown of every page that `llms.txt` lists, by page ID and in the same order. */
 export function buildMarkdownPages(book: SiteBook, manuals: readonly Manual[]): ReadonlyMap<string, string> {
-  const chapters = new Map(
-    groupChaptersByUnit(book)
-      .flatMap((group) => group.chapters)
-      .map((chapter) => [chapter.id, formatChapter(chapter, book)]),
-  );
+  const chapters =
+    markdownByBook.get(book) ??
+    new Map([...book.pages, ...listChapters(book)].map((chapter) => [chapter.id, formatChapter(chapter, book)]));
+  markdownByBook.set(book, chapters);
   return new Map([
+    ...listCompanyPages(book).map(({ id }) => [id, chapters.get(id)!] as const),
     ["answers", formatAnswersMarkdown(book, chapters)],
     ...chapters,
     ...groupManuals(manuals)
@@ -55,15 +74,38 @@ export function buildMarkdownPages(book: SiteBook, manuals: readonly Manual[]): 
   ]);
 }
 
+/** Escapes an author's text. With a space in "](", not even a simple parser takes it for the end of a link. */
+const toListText = (text: string): string => escapeMarkdown(text.replaceAll(/\s+/g, " ").replaceAll("](", "] ("));
+
+/** Returns a page's summary, or for a chapter of the handbook, the sections that the edition changed. */
+function describeCompanyPage({ isEditionPage, summary, blocks }: Chapter, company: string): string {
+  if (isEditionPage) return summary;
+  const edited = new Set(
+    blocks.flatMap(({ override, kind, id, section }) => (override ? [kind === "heading" ? id : section] : [])),
+  );
+  const headings = blocks.filter(({ id }) => edited.has(id)).map(({ text }) => `"${text}"`);
+  return `${summary} ${company} changed ${headings.join(", ") || "the introduction"}.`;
+}
+
 /** Returns `llms.txt`, the list of Markdown pages that coding assistants and `fieldbook docs` read. */
 export function formatPageList(book: SiteBook, manuals: readonly Manual[], getUrl: (page: string) => string): string {
   const formatLink = (page: string, title: string, summary: string): string =>
     `- [${title}](${getUrl(page)}): ${summary}`;
+  const company = getCompanyName(book);
+  const own = listCompanyPages(book);
   const groups = [
+    {
+      title: `From ${toListText(company)} (read these first)`,
+      links: own.map((page) =>
+        formatLink(page.id, toListText(getChapterSubject(page)), toListText(describeCompanyPage(page, company))),
+      ),
+    },
     { title: "Start here", links: [formatLink("answers", "Answers", answersSummary)] },
     ...groupChaptersByUnit(book).map(({ title, chapters }) => ({
       title,
-      links: chapters.map((chapter) => formatLink(chapter.id, getChapterSubject(chapter), chapter.summary)),
+      links: chapters
+        .filter((chapter) => !own.includes(chapter))
+        .map((chapter) => formatLink(chapter.id, getChapterSubject(chapter), chapter.summary)),
     })),
     ...groupManuals(manuals).map((group) => ({
       title: `Manuals: ${group.title}`,

@@ -35,12 +35,17 @@ const formatBuildSettings = (environment: Readonly<Record<string, string | undef
   return JSON.stringify({ settings, languages: Object.keys(languages) });
 };
 
-/** Returns the chapters and manuals as Markdown, with their list. */
+/** Returns the chapters, the manuals, and an edition's pages as Markdown, with their list. */
 export function buildTextFiles(book: SiteBook, manuals: readonly Manual[]): Readonly<Record<string, string>> {
   const url = readSiteUrl(process.env) ?? ".";
   const pages = buildMarkdownPages(book, manuals);
   return {
-    ...Object.fromEntries([...pages].map(([page, markdown]) => [`${page}.md`, withSiteLinks(markdown)])),
+    ...Object.fromEntries(
+      [...pages].map(([page, markdown]) => [
+        `${page}.md`,
+        page.startsWith("docs/") ? withSiteLinks(markdown) : markdown,
+      ]),
+    ),
     "llms.txt": formatPageList(book, manuals, (page) => `${url}/${page}.md`),
   };
 }
