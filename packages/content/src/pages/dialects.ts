@@ -35,6 +35,9 @@ const fenceLine = /^[\s>]*(?:(?:[-*+]|\d+[.)]) +)?(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 const admonitionLine = /^(!!!|\?\?\?\+?) *([\w-]+)[\w -]*(?:"(.*)")?$|^=== +"(.*)"$/;
 const containerLine = /^:{3,} *([a-z]+)(?:\[(.*)\]| +(.*))?$/;
 
+/** Every page already has a table of contents, so the markers of GitLab, MkDocs, and VitePress are dropped. */
+export const tocMarkers = /^ {0,3}(?:\[\[_?toc_?\]\]|\[toc\])[ \t]*$/gim;
+
 const countIndent = (line: string): number => line.length - line.trimStart().length;
 
 class Translator {
@@ -110,7 +113,7 @@ class Translator {
     const html = this.#readContainer(text);
     if (html !== undefined) return this.#write(toBlock(html));
     this.#write(
-      line.replaceAll(templateTag, (match, tag?: string, attributes: string = "") => {
+      line.replaceAll(tocMarkers, "").replaceAll(templateTag, (match, tag?: string, attributes: string = "") => {
         const translated = tag === undefined ? undefined : translateTag(tag, attributes);
         if (translated === undefined) return match;
         return translated === "" ? "" : toBlock(translated);

@@ -1,4 +1,5 @@
 /** Finds the words in a page's source that didn't make it onto the page, whatever syntax they were in. */
+import { tocMarkers } from "./dialects.ts";
 
 /** A run of text on the rendered page. */
 export interface ShownText {
@@ -27,9 +28,18 @@ const keepLabels = (markup: string): string =>
     },
   );
 
+/** Returns the pattern for a URL with nested parentheses, such as a dashboard's query. */
+const matchUrl = (depth: number): string =>
+  depth === 0 ? "" : String.raw`(?:\\\S|[^\s()\\]|\(${matchUrl(depth - 1)}\))*`;
+
+/** The Markdown parser's limit. */
+const maxUrlDepth = 32;
+
 /** The syntax that has letters or digits in it. Everything else in the source counts as text. */
 const syntax: readonly (readonly [RegExp, (match: string) => string])[] = [
   [/<!--[^]{0,20000}?-->|<(script|style|svg)\b[^]{0,50000}?<\/\1>/gi, keepLineBreaks],
+  [tocMarkers, keepLineBreaks],
+  [new RegExp(String.raw`\]\((?!data:|<)${matchUrl(maxUrlDepth)}`, "g"), () => "]("],
   // Link targets and definitions, footnote labels, task marks, and character references.
   [
     /\]\((?:<[^<>]*>|[^()]|\([^()]*\)){0,2000}\)|\]\(data:[^)]*\)|\]\[[^[\]]*\]|\[\^[^[\]]*\]:?|\[x\](?![([])|(?<!\p{L})\p{L}{0,40}(?:&#?\w+;\p{L}*)+/giu,

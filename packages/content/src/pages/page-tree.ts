@@ -74,6 +74,16 @@ export const flattenTree = <Node extends { readonly children: readonly Node[] }>
 
 const collator = new Intl.Collator("en", { numeric: true });
 
+/** Matches a name that starts with a date, or a directory for a year or a month. */
+const datedName = /\/(?:19|20)\d\d(?:(?:-[01]\d)?|([-_.]?)[01]\d\1[0-3]\d(?!\d)[^/]*)$/;
+
+/** Sorts a directory by name, with its index page first. Dated entries, such as postmortems, are newest first. */
+function sortEntries(paths: readonly string[]): readonly string[] {
+  const sorted = paths.toSorted((a, b) => Number(isIndexPage(b)) - Number(isIndexPage(a)) || collator.compare(a, b));
+  const dated = sorted.filter((path) => datedName.test(path));
+  return sorted.map((path) => (datedName.test(path) ? dated.pop()! : path));
+}
+
 /**
  * Arranges pages by directory. A directory with a `SUMMARY.md` follows it, and lists the pages that it leaves out last.
  *
@@ -90,21 +100,20 @@ export function buildPageTree(
     files.filter((file) => !listed.has(file)),
     (file) => `${dir}/${file.slice(dir.length + 1).split("/")[0]!}`,
   );
-  const rest = [...groups]
-    .toSorted(([a], [b]) => Number(isIndexPage(b)) - Number(isIndexPage(a)) || collator.compare(a, b))
-    .map(([path, members]): PageTreeNode => {
-      if (members[0] === path) return { file: path, children: [] };
-      const anchor = slugify(path);
-      const file = summaries.has(path)
-        ? undefined
-        : members.find((member) => posix.dirname(member) === path && isIndexPage(member));
-      const children = buildPageTree(
-        members.filter((member) => member !== file),
-        summaries,
-        path,
-      );
-      return file === undefined ? { label: toTitle(path), anchor, children } : { file, anchor, children };
-    });
+  const rest = sortEntries([...groups.keys()]).map((path): PageTreeNode => {
+    const members = groups.get(path)!;
+    if (members[0] === path) return { file: path, children: [] };
+    const anchor = slugify(path);
+    const file = summaries.has(path)
+      ? undefined
+      : members.find((member) => posix.dirname(member) === path && isIndexPage(member));
+    const children = buildPageTree(
+      members.filter((member) => member !== file),
+      summaries,
+      path,
+    );
+    return file === undefined ? { label: toTitle(path), anchor, children } : { file, anchor, children };
+  });
   return summary.length === 0 || rest.length === 0
     ? [...summary, ...rest]
     : [...summary, { label: "Other pages", children: rest }];

@@ -109,7 +109,7 @@ function renderBrowse(book: SiteBook): string {
     items.push(renderItem("/pages/", companyText.allPages, [companyText.pages(book.pages.length)]));
   items.push(
     renderItem("/course/", companyText.course, [
-      companyText.chapters(book.course.steps.filter(({ kind }) => kind === "chapter").length),
+      companyText.chapters(book.parts.flatMap((part) => part.chapters).length),
     ]),
   );
   const url = findNewPageUrl(book);

@@ -2,6 +2,7 @@
 import { copyCode } from "../../shared/copy-code.ts";
 import { make, makeButton } from "../../shared/dom.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { extractCommands } from "./session-commands.ts";
 
 for (const code of document.querySelectorAll<HTMLElement>(
   ".prose pre:not([data-diagram], .not-content *, .code-note *, .recipe *, :has(+ .code-note))",
@@ -9,7 +10,10 @@ for (const code of document.querySelectorAll<HTMLElement>(
   const status = make("span", { class: "code-copied", role: "status" });
   // With its final line break, a pasted command would run before the reader can check it.
   const content = code.querySelector<HTMLElement>(":scope > code") ?? code;
-  const button = makeButton(uiText.copyCode, () => void copyCode(content, status, content.innerText.trimEnd()));
+  const button = makeButton(
+    uiText.copyCode,
+    () => void copyCode(content, status, extractCommands(content.innerText.trimEnd())),
+  );
   button.className = "code-copy";
   code.after(make("div", { class: "code-note", "data-thread-ui": "" }, button, status));
 }

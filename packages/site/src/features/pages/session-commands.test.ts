@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import { extractCommands } from "./session-commands.ts";
+
+it.each(["$ ", "ada@web-3:~/app$ ", "[root@web-3 ~]# ", "(venv) $ "])(
+  "drops the prompt %j and the output",
+  (prompt) => {
+    const session = `# Drain it\n${prompt}drain web-3\nweb-3 -> it's draining\n\n${prompt}status\n> ok`;
+    expect(extractCommands(session)).toBe("# Drain it\ndrain web-3\nstatus");
+  },
+);
+
+it.each([
+  "kubectl delete pod \\\n  --dry-run=client",
+  "cat hosts |\n  sort &&\n  echo done",
+  'psql -c "DELETE FROM jobs\nWHERE id = 1"',
+  "cat <<'EOF' > note\nit's here\n\nEOF",
+  "for host in a b; do\n  if up $host; then\n    drain $host\n  fi\ndone",
+  "ids=$(\n  list\n)",
+  'grep a <<< "$b" # it\'s a string',
+])("keeps all of %j", (command) => {
+  expect(extractCommands(`$ ${command}\noutput\n$ ls`)).toBe(`${command}\nls`);
+});
+
+it.each([
+  "$HOME/bin/drain",
+  "# rm -r data\nls",
+  "ls\n$ is a prompt",
+  "$ dump \\\n> file",
+  '$ echo "a\n$ echo "b',
+  "$ a |",
+  "$ delete pods\n  --dry-run",
+])("leaves %j as it is", (text) => {
+  expect(extractCommands(text)).toBe(text);
+});
