@@ -1,5 +1,6 @@
 /** Finds the sections of a chapter that get their own pages. Editions are applied first, so their text wins. */
 import type { Block, Chapter, HeadingBlock } from "../chapter.ts";
+import { pinAnswer } from "../editions/pins.ts";
 import { listRunbooks } from "../extract/runbooks.ts";
 import { getSectionBody, listAnswers } from "../parse/answers.ts";
 import { findCurrentId } from "../parse/former-ids.ts";
@@ -103,6 +104,7 @@ export const recordBaseAnswers = (chapter: Chapter, change: "blocks" | "page"): 
     topic: facts?.topic,
     errors: facts?.errors ?? [],
     anchors: [heading.id, ...[...chapter.formerIds].flatMap(([former, id]) => (id === heading.id ? former : []))],
+    pin: pinAnswer([heading, ...body]).hash,
     blocks: change === "page" ? undefined : [heading, ...body].map(({ id, hash }) => ({ id, hash })),
   })),
 ];

@@ -5,15 +5,17 @@ import type { Override, PinnedText } from "./override.ts";
 import { matchesPin } from "./pins.ts";
 
 /** An override's status relative to the current base. */
-export type PinStatus = Required<Pick<Override, "pin" | "baseThen" | "state">>;
+export type PinStatus = Pick<Override, "pin" | "baseThen" | "state">;
 
 /** Snapshots of the base text, saved as `base/<pin>.txt` when overrides are pinned. */
 export class BaseTexts {
   readonly #dir: EditionDir;
   readonly #isPinning: boolean;
+  readonly #warnings: ContentError[];
 
   /** @param isPinning Whether to fill in missing pins from the current base, as `edition pin` does. */
-  constructor(dir: EditionDir, isPinning: boolean) {
+  constructor(dir: EditionDir, isPinning: boolean, warnings: ContentError[]) {
+    this.#warnings = warnings;
     this.#dir = dir;
     this.#isPinning = isPinning;
   }
@@ -40,13 +42,15 @@ export class BaseTexts {
   /**
    * Compares an override's pin with the current base. `current` is `undefined` if the base no longer has the target.
    *
-   * @throws ContentError if the pin or its snapshot is missing
+   * @throws ContentError if the base doesn't match the pin, and its snapshot is missing
    */
   checkPin(pin: string | undefined, current: PinnedText | undefined, location: SourceLocation): PinStatus {
     const hint = `Run: fieldbook edition pin ${this.#dir.inputPath}`;
     if (pin === undefined) {
       if (current !== undefined && this.#isPinning) return { pin: current.hash, baseThen: current.text, state: "fits" };
-      throw new ContentError(location, "The override isn't pinned to a version of the base text.", hint);
+      const problem = "The override isn't pinned, so changes to the text that it's based on aren't tracked.";
+      this.#warnings.push(new ContentError(location, problem, hint));
+      return { state: "not tracked" };
     }
     const baseThen = this.text(pin);
     if (current !== undefined && current.hash === pin) return { pin, baseThen: current.text, state: "fits" };

@@ -74,6 +74,11 @@ export class EditionDir {
     return names.toSorted().map((name) => posix.join(dir, name));
   }
 
+  /** Lists the Markdown files in `answers/`. */
+  listAnswers(): readonly string[] {
+    return this.list("answers").filter((file) => /\.(?:md|markdown)$/i.test(file));
+  }
+
   /** Lists the Markdown files under `pages/`, the symlinks that might have led to more, and the other files. */
   listPages(): Readonly<Record<"pages" | "symlinks" | "others", readonly string[]>> {
     const pages: string[] = [];

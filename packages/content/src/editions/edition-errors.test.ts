@@ -92,7 +92,6 @@ describe("an edition is rejected, with a file and line, for", () => {
     ["no reason", "pages: [{ hide: physics/reads }]", `"pages.0.why" is invalid: it's missing`],
     ["missing text", "blocks: [{ replace: operate/series#multiply, why: w }]", "The text is missing."],
     ["a malformed pin", "pages: [{ hide: physics/reads, pin: xyz, why: w }]", "expected 12 hexadecimal digits"],
-    ["no pin", "pages: [{ hide: physics/reads, why: w }]", "/ours"],
     [
       "a pin that matches nothing",
       "pages: [{ hide: physics/reads, pin: '000000000000', why: w }]",

@@ -46,7 +46,13 @@ export function findCoveredAnswer(
   const isAnswer = listAnswers(chapter).some(({ heading }) => heading === block);
   if (!isAnswer && !isAnswerPin(target.pin, target.pinnedText)) return undefined;
   const isWhole = coversSection(target, block);
-  const body = isWhole ? getSectionBody(chapter.blocks, block) : [];
+  return coverAnswer(chapter, block, isWhole ? getSectionBody(chapter.blocks, block) : undefined);
+}
+
+/** @param section The answer's other blocks, unless only its heading is covered. */
+export function coverAnswer(chapter: Chapter, block: Block, section: readonly Block[] | undefined): CoveredAnswer {
+  const isWhole = section !== undefined;
+  const body = section ?? [];
   const ids = [block, ...body].filter(({ kind }) => kind === "heading").map(({ id }) => id);
   return {
     id: block.id,
@@ -67,7 +73,9 @@ export function forwardAnswer(
   answer: CoveredAnswer,
   replacement: readonly RootContent[],
 ): FrontMatter {
-  const ids = replacement.filter(({ type }) => type === "heading").map((node) => slugify(toCanonicalText(node)));
+  const ids = replacement
+    .filter(({ type }) => type === "heading")
+    .map((node) => node.data?.headingId ?? slugify(toCanonicalText(node)));
   const id = keepsQuestion(answer, replacement) ? answer.id : ids[0];
   const others = Object.entries(frontMatter.formerly ?? {}).filter(([former]) => !answer.anchors.includes(former));
   if (id === undefined) return { ...frontMatter, formerly: Object.fromEntries(others) };

@@ -16,11 +16,13 @@ export interface Override {
   readonly place: SourceLocation;
   /** The entry's list and index in `edition.yaml`. Absent for overrides declared in other files. */
   readonly entry?: readonly [list: string, index: number];
+  /** The path in the edition, if the override is a file in `answers/`. */
+  readonly file?: string;
   /**
    * Whether the base has changed since the override was written. With `base gone`, the target no longer exists. The
-   * edition's text is still shown.
+   * edition's text is still shown. With `not tracked`, it has no pin, so there's no way to tell.
    */
-  readonly state: "fits" | "base changed" | "base gone";
+  readonly state: "fits" | "base changed" | "base gone" | "not tracked";
   /** The block's current location as page#block, if the base has moved it to another chapter. */
   readonly movedTo?: string;
   /** A 12-digit hex hash. Absent for additions. */
@@ -32,6 +34,10 @@ export interface Override {
   /** The edition's text. Absent for removals. */
   readonly ours?: string;
 }
+
+/** Whether the base is known to have changed since the override was written. */
+export const isOutdated = ({ state }: Pick<Override, "state">): boolean =>
+  state === "base changed" || state === "base gone";
 
 /**
  * Returns the state of an addition whose name the base may have started using since. The edition's version wins.

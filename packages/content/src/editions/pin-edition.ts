@@ -6,6 +6,7 @@ import { isMap, parseDocument } from "yaml";
 import { ContentError } from "../content-error.ts";
 import { assembleEdition } from "./assemble-edition.ts";
 import type { AssembleEditionOptions } from "./assemble-edition.ts";
+import { readBasedOn, setBasedOn } from "./based-on.ts";
 import { openEditionDir } from "./edition-dir.ts";
 import type { Override } from "./override.ts";
 import { matchesPin } from "./pins.ts";
@@ -18,8 +19,8 @@ export interface PinnedOverride {
 }
 
 /**
- * Pins overrides to the current base: writes each pin to `edition.yaml`, preserving comments, and saves the base's text
- * under `base/`. Writes nothing if there's an error.
+ * Pins overrides to the current base: writes each pin to `edition.yaml` or the answer's file, preserving comments, and
+ * saves the base's text under `base/`. Writes nothing if there's an error.
  *
  * @param only The IDs of the overrides to pin. Default: all.
  * @throws ContentError
@@ -33,7 +34,7 @@ export function pinEdition(
   const dir = openEditionDir(path);
   const document = parseDocument(dir.read("edition.yaml"));
   const overrides = book.overrides.filter(
-    ({ place, entry }) => place.path === dir.resolvePath("edition.yaml") && entry !== undefined,
+    ({ place, entry, file }) => place.path === dir.resolvePath(file ?? "edition.yaml") && (entry ?? file) !== undefined,
   );
   for (const id of only ?? []) {
     if (overrides.some((override) => override.id === id)) continue;
@@ -43,10 +44,12 @@ export function pinEdition(
   }
   const pinned: PinnedOverride[] = [];
   const snapshots = new Map<string, string>();
+  /** The new text, by file. */
+  const edits = new Map<string, string>();
   for (const override of overrides) {
-    const { entry, now: current, action, id, baseThen, pin } = override;
-    if (entry === undefined || (action === "add" && current === undefined)) continue;
-    const before = document.getIn([...entry, "pin"]) as string | undefined;
+    const { entry, file, now: current, action, id, baseThen, pin } = override;
+    if (action === "add" && current === undefined) continue;
+    const before = entry === undefined ? pin : (document.getIn([...entry, "pin"]) as string | undefined);
     const isSelected = only === undefined || only.has(id);
     if (current === undefined || !isSelected) {
       if (pin !== undefined && baseThen !== undefined) snapshots.set(pin, baseThen);
@@ -54,20 +57,25 @@ export function pinEdition(
     }
     snapshots.set(current.hash, current.text);
     if (before === current.hash) continue;
-    document.setIn([...entry, "pin"], current.hash);
-    followBlock(document.getIn(entry), override);
+    if (file !== undefined) edits.set(file, setBasedOn(dir.read(file), current.hash));
+    if (entry !== undefined) {
+      document.setIn([...entry, "pin"], current.hash);
+      followBlock(document.getIn(entry), override);
+    }
     pinned.push({ override, before, pin: current.hash });
   }
-  const file = join(dir.path, "edition.yaml");
+  if (pinned.some(({ override }) => override.entry !== undefined))
+    edits.set("edition.yaml", document.toString({ lineWidth: 0 }));
   mkdirSync(join(dir.path, "base"), { recursive: true });
   for (const [hash, text] of snapshots) writeFileSync(join(dir.path, "base", `${hash}.txt`), text);
-  if (pinned.length > 0) {
-    const temporary = `${file}.${randomUUID()}`;
-    writeFileSync(temporary, document.toString({ lineWidth: 0 }));
-    renameSync(temporary, file);
+  for (const [file, text] of edits) {
+    const temporary = join(dir.path, `${file}.${randomUUID()}`);
+    writeFileSync(temporary, text);
+    renameSync(temporary, join(dir.path, file));
   }
   // A draft's entry isn't applied, but it will need its snapshot once it's published.
   const plan = document.toString();
+  const answerPins = new Set(dir.listAnswers().map((file) => dir.has(file) && readBasedOn(dir.read(file))));
   for (const old of dir.list("base")) {
     const hash = /^base\/(.+)\.txt$/.exec(old)?.[1];
     // Only a file that's named after its own hash is a snapshot.
@@ -75,6 +83,7 @@ export function pinEdition(
       hash !== undefined &&
       !snapshots.has(hash) &&
       !plan.includes(hash) &&
+      !answerPins.has(hash) &&
       dir.has(old) &&
       matchesPin(hash, dir.read(old))
     )

@@ -1,7 +1,8 @@
 /** Reads a page that an edition wrote. Unlike a chapter of the book, it can be any GitHub-flavored Markdown. */
 import type { Code, Heading, Image, Link, Nodes, Root, RootContent, Text } from "mdast";
 import { posix } from "node:path";
-import { visit } from "unist-util-visit";
+import { SKIP, visit } from "unist-util-visit";
+import type { AnswerPage } from "../answers/answer-pages.ts";
 import { ContentError } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { expandAttachment } from "../parse/attachments.ts";
@@ -35,6 +36,8 @@ export interface PageLinks {
   readonly anchors: ReadonlyMap<string, string>;
 }
 
+export type LinkSource = Omit<PageLinks, "facts" | "hash">;
+
 /** Everything that reading the pages of an edition and its bases collects. */
 export class PageReader {
   readonly warnings: ContentError[] = [];
@@ -43,10 +46,52 @@ export class PageReader {
   readonly pages = new Map<string, PageLinks>();
   /** The pages that are marked as drafts: files in the edition, by path for messages. */
   readonly unpublished = new Map<string, string>();
+  /** The files in `answers/`. Each has its chapter's ID. */
+  readonly answers: LinkSource[] = [];
+  readonly notices: string[] = [];
   hasDiagrams = false;
 
   /** @param fallbackTitle For a page with no title in its front matter or its first heading. */
   draft(dir: EditionDir, file: string, id: string, vocabulary: Vocabulary, fallbackTitle?: string): ChapterDraft {
+    const { tree, context, frontMatter, facts, original } = this.#parse(dir, file, toChapterId(file), vocabulary);
+    const { source } = context;
+    const anchors = new Map<string, string>();
+    const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|index))?\.\w+$/i, ""));
+    const isFrontPage = /^pages\/(?:readme|index)\.\w+$/i.test(file);
+    const knownTitle = frontMatter.title || (!isFrontPage && startsWithSection(tree, name) ? name : "");
+    const heading = takeTitle(tree, knownTitle, anchors);
+    resolveDirectives(tree, context);
+    const links = collectTargets(tree, anchors);
+    this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors });
+    const title = knownTitle || heading || name;
+    return {
+      id,
+      path: source.path,
+      frontMatter: { ...frontMatter, title, summary: frontMatter.summary || findSummary(tree) || title },
+      nodes: tree.children.map((node) => ({ node })),
+      isEditionPage: true,
+    };
+  }
+
+  /** Reads a file in `answers/`, whose text goes into the answer's chapter. The title is empty if it has none. */
+  draftAnswer(
+    dir: EditionDir,
+    file: string,
+    { chapter, heading }: AnswerPage,
+    vocabulary: Vocabulary,
+  ): { title: string; body: readonly RootContent[] } {
+    const { tree, context, frontMatter } = this.#parse(dir, file, chapter.id, vocabulary);
+    const [first] = tree.children;
+    const text = first?.type === "heading" ? toCanonicalText(first) : undefined;
+    const title = frontMatter.title || (first?.type === "heading" && first.depth === 1 ? text! : "");
+    if (text === title || text === heading.text) tree.children.shift();
+    resolveDirectives(tree, context);
+    const anchors = new Map<string, string>();
+    this.answers.push({ id: chapter.id, source: context.source, dir, links: collectTargets(tree, anchors), anchors });
+    return { title, body: tree.children };
+  }
+
+  #parse(dir: EditionDir, file: string, chapterId: string, vocabulary: Vocabulary) {
     const source = new PageSource(file, dir.resolvePath(file), this.warnings);
     const original = dir.read(file);
     const { frontMatter, facts, body } = splitPage(original, source);
@@ -56,7 +101,7 @@ export class PageReader {
     inlineReferences(tree, source);
     sanitizeHtml(tree, source);
     tree.children = toBlocks(tree.children);
-    const context = { source, dir, vocabulary, text };
+    const context = { source, dir, vocabulary, chapterId, text };
     tree.children = tree.children.map((node) => readFigure(node, context));
     rewriteNodes(tree, (node, parent) => {
       adaptNode(node);
@@ -66,20 +111,8 @@ export class PageReader {
       return [node.type === "image" ? this.#readImage(node, context, parent.type === "link") : node];
     });
     compareRendered(body, tree, lines, source);
-    const anchors = new Map<string, string>();
-    const heading = takeTitle(tree, frontMatter.title, anchors);
-    resolveDirectives(tree, context);
-    const links = collectTargets(tree, anchors);
-    this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors });
-    const title =
-      frontMatter.title || heading || fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|index))?\.\w+$/i, ""));
-    return {
-      id,
-      path: source.path,
-      frontMatter: { ...frontMatter, title, summary: frontMatter.summary || findSummary(tree) || title },
-      nodes: tree.children.map((node) => ({ node })),
-      isEditionPage: true,
-    };
+    markFullSizeImages(tree);
+    return { tree, context, frontMatter, facts, original };
   }
 
   #readImage(image: Image, { source, dir }: DirectiveContext, isInLink: boolean): RootContent {
@@ -123,15 +156,26 @@ export const toTitle = (path: string): string =>
     .replace(/^./, (letter) => letter.toUpperCase());
 
 /** An SVG in the handbook's own dialect follows the theme. Any other is an ordinary image. */
-function readFigure(node: RootContent, { source, vocabulary }: DirectiveContext): RootContent {
+function readFigure(node: RootContent, { source, vocabulary, chapterId }: DirectiveContext): RootContent {
   const [image] = node.type === "paragraph" ? node.children : [];
   if (image?.type !== "image" || !image.url.startsWith("figures/")) return node;
   try {
-    expandAttachment(node, source.path, toChapterId(source.file), vocabulary);
+    expandAttachment(node, source.path, chapterId, vocabulary);
   } catch (error) {
     if (!(error instanceof ContentError)) throw error;
   }
   return node;
+}
+
+/** Marks the images that don't already respond to a click. An SVG is inlined, so it has no file to open. */
+function markFullSizeImages(tree: Root): void {
+  visit(tree, (node) => {
+    const isClickable =
+      node.type === "htmlElement" ? /^(?:a|summary|picture)$/.test(node.tagName) : node.type === "link";
+    if (node.type === "image" && node.data?.imageFile !== undefined && node.url.startsWith("/"))
+      node.data.opensFullSize = true;
+    return isClickable ? SKIP : undefined;
+  });
 }
 
 const mistypedDirective = /(?:^|\n)(?::(?=incident|claim)|:{2,3}) *([a-z]+) *[[{]/;
@@ -179,6 +223,22 @@ function adaptNode(node: RootContent): void {
   if (node.type === "blockquote") readAlert(node);
   if (node.type === "code" && node.lang === "mermaid") node.data = { ...node.data, isDiagram: true };
   if (node.type === "listItem" && node.checked === true) node.data = { ...node.data, hProperties: { dataChecked: "" } };
+}
+
+/**
+ * Whether a page uses `#` for its sections, so that the first isn't its title: "Quick start" and then "Alerts" in
+ * redis.md. It's still the title if it has a word of the page's name, or no text before the next.
+ */
+function startsWithSection({ children }: Root, name: string): boolean {
+  const [first, second] = children.filter((node) => node.type === "heading" && node.depth === 1);
+  if (first === undefined || second === undefined || children[children.indexOf(first) + 1] === second) return false;
+  const letters = toCanonicalText(first).toLowerCase().replaceAll(/\P{L}/gu, "");
+  return (
+    name
+      .toLowerCase()
+      .match(/\p{L}{2,}/gu)
+      ?.every((word) => !letters.includes(word)) ?? false
+  );
 }
 
 /** Removes the heading that's the page's title, and fits the others under it. Returns its text. */

@@ -65,13 +65,15 @@ function readSearchList(key: string, value: unknown, yaml: string, source: PageS
   });
 }
 
+/** A page can also start with a horizontal rule. */
+export const isFrontMatter = ({ contents }: Document): boolean => contents === null || isMap(contents);
+
 /** Splits off a page's front matter, if it has any. Other tools' keys are ignored, and an invalid value is a warning. */
 export function splitPage(original: string, source: PageSource): SplitPage {
   const text = original.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
   const [block = "", yaml = ""] = /^---[ \t]*\n([^]*?)^---[ \t]*$/my.exec(text) ?? [];
   const document = parseDocument(yaml, { logLevel: "silent" });
-  // A page can also start with a horizontal rule.
-  const hasFrontMatter = document.contents === null || isMap(document.contents);
+  const hasFrontMatter = isFrontMatter(document);
   const [error] = hasFrontMatter ? document.errors : [];
   if (error !== undefined) {
     const line = 1 + (error.linePos?.[0].line ?? 1);

@@ -275,3 +275,42 @@ it.each([
   expect(html).not.toContain("href");
   expect(warnings).toEqual([expect.stringContaining("isn't allowed")]);
 });
+
+describe("an imported page", () => {
+  it.each(["[[_TOC_]]", "[TOC]", "[[toc]]"])("loses the marker %s, except in code", (marker) => {
+    const { page, warnings } = publish(`# A\n${marker}\n\nText.\n\n~~~\n${marker}\n~~~\n`);
+    expect([page.blocks.map(({ text }) => text), warnings]).toEqual([["Text.", marker], []]);
+  });
+
+  it.each(["sum(rate(errors(5m)))%20by(zone)", String.raw`a\)b`, "panel".repeat(600)])(
+    "has no warning for query %#",
+    (query) => {
+      expect(publish(`See [the graph](https://a.example/?q=${query} "Errors") first.`).warnings).toEqual([]);
+    },
+  );
+
+  it("links an image to its file, unless it's already a link", () => {
+    const files = { "pages/map.png": "png" };
+    expect(publish("![Map](map.png)", files).html).toMatch(/<a href="([^"]+)" title="[^"]+"><img src="\1"/);
+    expect(publish("[**![Map](map.png)**](https://a.example)", files).html.match(/<a /g)).toHaveLength(1);
+  });
+
+  it.each([
+    ["redis.md", "# Quick start\n\nText.\n\n# Alerts", "Redis", "Quick start"],
+    ["redis/README.md", "# Quick start\n\nText.\n\n# Alerts", "Redis", "Quick start"],
+    ["failover.md", "# Fail over the ledger\n\nText.\n\n# Alerts", "Fail over the ledger", "Text."],
+    ["redis.md", "# Our cache\n\n# Alerts", "Our cache", "Alerts"],
+    ["0012.md", "# Our cache\n\nText.\n\n# Alerts", "Our cache", "Text."],
+    ["README.md", "# Welcome\n\nText.\n\n# Alerts", "Welcome", "Text."],
+  ])("%s with several titles, %j, is called %j", (name, markdown, title, firstBlock) => {
+    writeEdition("", { [`pages/${name}`]: markdown });
+    const [page] = assemble().pages;
+    expect([page?.title, page?.blocks[0]?.text]).toEqual([title, firstBlock]);
+  });
+
+  it("is listed newest first if its name starts with a date", () => {
+    const names = ["0001-first", "0002-second", "2026-06-02-certs", "2026-01-09-dns", "template"];
+    writeEdition("", Object.fromEntries(names.map((name) => [`pages/${name}.md`, `# ${name}`])));
+    expect(assemble().contents.map(({ title }) => title)).toEqual(names);
+  });
+});

@@ -1,9 +1,11 @@
 import type { Link } from "mdast";
+import { listAnswerPages } from "../answers/answer-pages.ts";
+import type { AnswerPage } from "../answers/answer-pages.ts";
 import type { Chapter } from "../chapter.ts";
 import { createManualIds, slugify } from "../parse/block-ids.ts";
 import { isKnownId } from "../parse/former-ids.ts";
 import type { ChapterLink } from "../parse/markdown.ts";
-import type { PageLinks, PageReader } from "./draft-page.ts";
+import type { LinkSource, PageReader } from "./draft-page.ts";
 import { decodeUrlPart, isAbsoluteUrl, listCandidates } from "./page-files.ts";
 import { htmlElement } from "./page-source.ts";
 import type { PageRecord } from "./page-identity.ts";
@@ -26,7 +28,7 @@ const toLetters = (name: string): string => name.toLowerCase().replaceAll(/\band
 /** Maps the names that a link can use for a page's anchors to their IDs on the site. */
 function indexAnchors(
   { blocks, title }: Chapter,
-  extra: PageLinks["anchors"] = new Map(),
+  extra: LinkSource["anchors"] = new Map(),
 ): ReadonlyMap<string, string> {
   const takeGitHubId = createManualIds();
   const headings = blocks.flatMap(({ kind, text, id }) => (kind === "heading" ? [[text, id] as const] : []));
@@ -54,6 +56,7 @@ class LinkResolver {
   readonly #dirs = new Set<string>();
   readonly #anchors = new Map<Chapter, ReadonlyMap<string, string>>();
   readonly #hidden: ReadonlySet<string>;
+  readonly #answers: readonly AnswerPage[];
 
   constructor(
     reader: PageReader,
@@ -64,6 +67,7 @@ class LinkResolver {
     for (const [id, { formerIds }] of records) for (const former of formerIds) this.#moved.set(former, id);
     this.#reader = reader;
     this.#hidden = hidden;
+    this.#answers = listAnswerPages({ parts: [{ chapters: chapters.filter(({ id }) => !id.startsWith("pages/")) }] });
     this.#chapters = new Map(chapters.map((chapter) => [chapter.id, chapter]));
     for (const id of [...hidden, ...this.#chapters.keys()]) this.#ids.set(`pages/${id}.md`, id);
     for (const { id, source } of reader.pages.values()) {
@@ -73,7 +77,7 @@ class LinkResolver {
     }
   }
 
-  resolve(link: Link, page: PageLinks): void {
+  resolve(link: Link, page: LinkSource): void {
     const { url } = link;
     const { source, dir } = page;
     const unlink = (): void =>
@@ -85,9 +89,12 @@ class LinkResolver {
     if (safeUrl.test(url)) return;
     if (isAbsoluteUrl(url)) return reject("isn't allowed", "Use https://, http://, mailto:, tel:, or a relative path.");
     const [path = "", fragment = ""] = url.split("#").map((part, index) => (index === 0 ? part : decodeUrlPart(part)));
-    const candidates = path === "" ? [source.file] : listCandidates(path, source.file);
+    const candidates = listCandidates(path, source.file);
+    const answer = path.endsWith(".md") ? this.#answers.find(({ id }) => candidates.includes(`${id}.md`)) : undefined;
+    if (answer !== undefined && this.#findPage(candidates) === undefined)
+      return this.#linkToPage(link, page, answer.chapter.id, fragment || answer.heading.id);
     const isSitePath = /^(?:\/[a-z0-9-]+)*\/(?:\?.*)?$/.test(path);
-    const id = path === "/" ? undefined : (this.#findPage(candidates) ?? this.#findMovedPage(candidates, page));
+    const id = this.#findTarget(path, candidates, page);
     if (id !== undefined && (this.#hidden.has(id) || this.#hidden.has(`${id}#${fragment}`))) return unlink();
     if (id !== undefined) return this.#linkToPage(link, page, id, fragment);
     if (isSitePath) return void this.siteLinks.push({ url, path: source.path, line: link.position?.start.line ?? 1 });
@@ -98,6 +105,16 @@ class LinkResolver {
     else reject(result.problem, result.hint);
   }
 
+  #findTarget(path: string, candidates: readonly string[], page: LinkSource): string | undefined {
+    if (path === "") return page.id;
+    if (path === "/") return undefined;
+    // A copy of one of the handbook's answers links to a chapter as ../robust/overload.md.
+    const files = this.#reader.answers.includes(page)
+      ? [...candidates, ...candidates.map((file) => `pages/${file}`)]
+      : candidates;
+    return this.#findPage(files) ?? this.#findMovedPage(files, page);
+  }
+
   #findPage(candidates: readonly string[]): string | undefined {
     return candidates
       .flatMap((candidate) => pageSuffixes.map((suffix) => candidate.replace(/(?:\/index)?\.html$/, "") + suffix))
@@ -106,21 +123,34 @@ class LinkResolver {
   }
 
   /** A rename in the Git host's editor doesn't update the links to the file. */
-  #findMovedPage(candidates: readonly string[], { dir }: PageLinks): string | undefined {
+  #findMovedPage(candidates: readonly string[], { dir }: LinkSource): string | undefined {
     return candidates
       .filter((file) => file.startsWith("pages/") && !dir.has(file) && !this.#dirs.has(file))
       .map((file) => this.#moved.get(toPageId(toPageFile(file))))
       .find((id) => id !== undefined);
   }
 
-  #linkToPage(link: Link, from: PageLinks, chapter: string, name: string): void {
+  #collectAnchors(id: string): LinkSource["anchors"] {
+    const files = [this.#reader.pages.get(id), ...this.#reader.answers];
+    return new Map(files.flatMap((file) => (file?.id === id ? [...file.anchors] : [])));
+  }
+
+  #linkToPage(link: Link, from: LinkSource, chapter: string, name: string): void {
     const target = this.#chapters.get(chapter)!;
-    if (chapter !== from.id)
+    if (chapter !== from.id && !this.#reader.answers.includes(from))
       this.citations.set(chapter, (this.citations.get(chapter) ?? new Set<string>()).add(from.id));
-    const anchors = this.#anchors.get(target) ?? indexAnchors(target, this.#reader.pages.get(chapter)?.anchors);
+    const anchors = this.#anchors.get(target) ?? indexAnchors(target, this.#collectAnchors(chapter));
     this.#anchors.set(target, anchors);
     const isExact = isKnownId(target, name) || (name === "sources" && target.sources.length > 0 && !anchors.has(name));
-    const fragment = name === "" ? undefined : isExact ? name : (anchors.get(name) ?? anchors.get(toLetters(name)));
+    // In an answer's file, "#limits" means its own subheading, even if the chapter has one too.
+    const ownHeading = link.url.startsWith("#")
+      ? target.blocks.find(
+          ({ kind, file, text }) =>
+            kind === "heading" && file === from.source.path && toLetters(text) === toLetters(name),
+        )
+      : undefined;
+    const match = ownHeading?.id ?? (isExact ? name : (anchors.get(name) ?? anchors.get(toLetters(name))));
+    const fragment = name === "" ? undefined : match;
     if (name !== "" && fragment === undefined) {
       from.source.warn(
         link,
@@ -147,6 +177,8 @@ export function resolveLinks(
 ): Pick<LinkResolver, "siteLinks" | "citations"> {
   const shown = new Set(chapters.map(({ id }) => id));
   const resolver = new LinkResolver(reader, chapters, new Set([...hidden].filter((id) => !shown.has(id))), records);
-  for (const page of reader.pages.values()) for (const link of page.links) resolver.resolve(link, page);
+  const answers = reader.answers.filter(({ id }) => shown.has(id));
+  for (const page of [...reader.pages.values(), ...answers])
+    for (const link of page.links) resolver.resolve(link, page);
   return resolver;
 }

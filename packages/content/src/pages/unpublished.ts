@@ -17,6 +17,11 @@ export function isUnpublished(dir: EditionDir, file: string): boolean {
   return get("draft") === true || get("published") === false;
 }
 
-/** Lists the drafts that a build leaves out, one per line. They aren't warnings, so `--strict` allows them. */
-export const formatUnpublished = (paths: readonly string[] = []): string =>
-  paths.map((path) => `${path}: This page is a draft, so it isn't published.\n`).join("");
+/** Lists the replaced answers and the drafts, one per line. They aren't warnings, so `--strict` allows them. */
+export const formatNotices = ({
+  drafts = [],
+  notices = [],
+}: Partial<Record<"drafts" | "notices", readonly string[]>> = {}): string =>
+  [...notices, ...drafts.map((path) => `${path}: This page is a draft, so it isn't published.`)]
+    .map((line) => `${line}\n`)
+    .join("");

@@ -24,7 +24,10 @@ export const getSectionBody = (blocks: readonly Block[], heading: HeadingBlock):
   );
 
 function findLead(heading: HeadingBlock, body: readonly Block[]): readonly Block[] {
-  const prose = body.filter(({ kind, section }) => section === heading.id && (kind === "paragraph" || kind === "list"));
+  const prose = body
+    .filter(({ kind }) => kind === "paragraph" || kind === "list")
+    // An edition's file can start with a subheading.
+    .filter(({ section, override }) => section === heading.id || override?.file !== undefined);
   const original = prose.find(({ override }) => override?.action !== "add");
   return prose.filter((block, index) => index === 0 || block === original);
 }

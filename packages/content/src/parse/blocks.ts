@@ -119,7 +119,7 @@ export class BlockReader {
     if (!isLenient && isLinted(node)) lintHeading(node, text, this.#depth, location);
     this.#depth = depth;
     const answer = node.data?.answer;
-    const base = this.#base("heading", node, text, answer?.id ?? slugify(text));
+    const base = this.#base("heading", node, text, answer?.id ?? node.data?.headingId ?? slugify(text));
     if (answer !== undefined && base.id !== answer.id && !isLenient) {
       const problem = `${this.#path} already has a section with the ID "${answer.id}".`;
       throw new ContentError(location, problem, "Include the answer once, or rename the other section.");

@@ -78,6 +78,8 @@ export interface BaseAnswer {
   readonly errors: readonly string[];
   /** Its heading's ID, followed by the former ones. */
   readonly anchors: readonly [string, ...string[]];
+  /** The hash of its text. */
+  readonly pin: string;
   /** Absent if the edition replaced the whole chapter. */
   readonly blocks: readonly { readonly id: string; readonly hash: string }[] | undefined;
 }

@@ -49,13 +49,16 @@ export function renderAnswer({ chapter, heading, body, anchors }: AnswerPage, op
   const citations = new CitationNumbers(chapter.sources);
   citations.rewrite(root);
   const title = root.children.find((node) => node.type === "element")!;
+  // Footnotes and HTML anchors aren't blocks, so `anchors` doesn't have them.
+  const ids = new Set<unknown>(anchors.keys());
+  visit(root, "element", ({ properties }) => void ids.add(properties["id"]));
   visit(root, "element", (node) => {
     if (node.tagName === "p") markLabel(node);
     if (node.tagName === "h3" || node.tagName === "h4") node.tagName = "h2";
     // A manager's or executive's lens would otherwise hide the whole page.
     delete node.properties["dataLenses"];
     const { href } = node.properties;
-    if (typeof href !== "string" || !href.startsWith("#") || anchors.has(href.slice(1))) return;
+    if (typeof href !== "string" || !href.startsWith("#") || ids.has(href.slice(1))) return;
     if (!chapter.sources.some(({ key }) => href === `#source-${key}`))
       node.properties["href"] = chapterUrl(chapter.id, href.slice(1));
   });

@@ -1,4 +1,5 @@
 import type { Element } from "hast";
+import { isOutdated } from "../editions/override.ts";
 import type { Override } from "../editions/override.ts";
 import { element, text } from "./elements.ts";
 
@@ -18,12 +19,11 @@ export function describeOverride({ edition, action, target, state }: Override): 
           : target === "ring"
             ? "chose a different ring"
             : "replaces the handbook's text";
-  const baseNote =
-    state === "fits"
-      ? ""
-      : state === "base changed"
-        ? " The handbook's text has since changed, and the change hasn't been reviewed yet."
-        : " The handbook has removed the original text.";
+  const baseNote = !isOutdated({ state })
+    ? ""
+    : state === "base changed"
+      ? " The handbook's text has since changed, and the change hasn't been reviewed yet."
+      : " The handbook has removed the original text.";
   return `${edition}: ${description}.${baseNote}`;
 }
 
@@ -32,8 +32,12 @@ export function renderOverride(override: Override): Element {
   const { why, baseThen, now: current, state, action } = override;
   const details: Element[] = why === "" ? [] : [element("p", {}, [text(why)])];
   if (action !== "add" && current !== undefined) details.push(...renderQuote("The handbook says:", current.text));
-  if (state !== "fits" && baseThen !== undefined)
+  if (isOutdated(override) && baseThen !== undefined)
     details.push(...renderQuote("When this was written, it said:", baseThen));
+  if (override.file !== undefined && isOutdated(override)) {
+    const hint = `After reviewing it, set basedOn: "${current!.hash}" in ${override.file}.`;
+    details.push(element("p", {}, [text(hint)]));
+  }
   const properties = { className: ["edition-note"], dataState: state };
   return element("details", properties, [element("summary", {}, [text(describeOverride(override))]), ...details]);
 }

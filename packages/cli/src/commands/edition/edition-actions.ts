@@ -1,7 +1,7 @@
 import { bookDir } from "@fieldbook/book/folder";
 import { assembleBook, ContentError, formatWarning, suggestNames, pinEdition } from "@fieldbook/content";
 import type { Book, EditionBook, Override } from "@fieldbook/content";
-import { failsStrict, formatUnpublished } from "@fieldbook/content/internal";
+import { failsStrict, formatNotices, isOutdated } from "@fieldbook/content/internal";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { isProved } from "@fieldbook/lab";
 import {
@@ -30,7 +30,7 @@ export async function printStatus(
   exitStatus: ExitStatus,
 ): Promise<void> {
   const book = readEditionBook(dir, await loadClaims());
-  if (book.overrides.some(({ state }) => state !== "fits")) exitStatus.code = 1;
+  if (book.overrides.some((override) => isOutdated(override))) exitStatus.code = 1;
   terminal.out(options.json === true ? `${JSON.stringify(book.overrides, null, 2)}\n` : describeStatus(book, dir));
 }
 
@@ -43,7 +43,7 @@ export async function check(
   const book = await readSiteBook(dir);
   const warnings = listPageWarnings(book);
   const own = book.parts.flatMap((part) => part.chapters).filter(({ isEditionPage }) => isEditionPage);
-  terminal.out(formatUnpublished(book.edition?.drafts));
+  terminal.out(formatNotices(book.edition));
   for (const warning of warnings) terminal.out(`${formatWarning(warning)}\n`);
   terminal.out(`${pluralize(own.length + book.pages.length, "page")}, ${pluralize(warnings.length, "warning")}.\n`);
   if (options.strict !== true || warnings.length === 0) return;
@@ -76,24 +76,33 @@ export async function pin(dir: string, ids: readonly string[], terminal: Termina
 
 const indent = (text: string): string => text.replaceAll(/^/gm, "      ");
 
-function describeOverride({ target, id, action, place: location, state, baseThen, now, ours }: Override): string {
-  const heading = `${state === "fits" ? "✓" : "✕"} ${target} ${id}: ${action === "parameters" ? "custom numbers" : action}`;
+const stateMarks = { fits: "✓", "not tracked": "?", "base changed": "✕", "base gone": "✕" } as const;
+
+function describeOverride({ target, id, action, place: location, file, state, baseThen, now, ours }: Override): string {
+  const heading = `${stateMarks[state]} ${target} ${id}: ${action === "parameters" ? "custom numbers" : action}`;
   if (state === "fits") return `${heading}\n`;
+  if (state === "not tracked")
+    return `${heading}; changes aren't tracked without ${file === undefined ? "a pin" : "basedOn"} (${location.path}:${location.line})\n`;
   const formatPart = (name: string, text: string | undefined): string =>
     `    ${name}\n${indent(text ?? "(nothing)")}\n`;
   return (
     `${heading}; ${state} (${location.path}:${location.line})\n` +
-    formatPart("pinned text", baseThen) +
+    formatPart("pinned text", file === undefined ? baseThen : (baseThen ?? "(not saved)")) +
     formatPart("current text", now?.text) +
     formatPart("your override", ours)
   );
 }
 
 function describeStatus({ edition, overrides }: EditionBook, dir: string): string {
-  const stale = overrides.filter(({ state }) => state !== "fits").length;
+  const stale = overrides.filter((override) => isOutdated(override)).length;
+  const untracked = overrides.filter(({ state }) => state === "not tracked").length;
+  const currentNote =
+    untracked === 0
+      ? "None of the original text has changed.\n"
+      : `Changes to the original text aren't tracked for ${untracked} of them. To start, run: fieldbook edition pin ${dir}\n`;
   const end =
     stale === 0
-      ? "None of the original text has changed.\n"
+      ? currentNote
       : `The original text has changed for ${stale} of them. Review the changes, update your overrides where needed, then run: fieldbook edition pin ${dir}\n`;
   return `${edition.title}: ${pluralize(overrides.length, "override")}\n${overrides.map(describeOverride).join("")}${end}`;
 }

@@ -32,7 +32,7 @@ jobs:
 
 const formatReadme = (title: string): string => `# ${title.replaceAll(/\s+/g, " ").replaceAll(/[\\`*_[\]<&#]/g, "\\$&")}
 
-Our edition of Fieldbook. To add a page, put a Markdown file in \`pages/\`. To change a chapter, edit \`edition.yaml\`.
+Our edition of Fieldbook. To add a page, put a Markdown file in \`pages/\`. To replace the answer at \`/answers/SLUG/\`, save \`answers/SLUG.md\`. To change a chapter, edit \`edition.yaml\`.
 
 \`\`\`sh
 npm install

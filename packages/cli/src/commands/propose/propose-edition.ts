@@ -19,6 +19,13 @@ export const loadEdition = async (dir: string): Promise<EditionBook> => readEdit
 export const findPage = ({ parts, pages }: EditionBook, id: string): Chapter | undefined =>
   [...parts.flatMap((part) => part.chapters), ...pages].find((page) => page.id === id);
 
+/** Returns the path of the edition's answer or page that has the quote, or `undefined` if the text is the handbook's. */
+export function findOwnFile(book: EditionBook, id: string, quote: string): string | undefined {
+  const page = findPage(book, id);
+  const block = page?.blocks.find(({ text, override }) => override?.file !== undefined && text.includes(quote));
+  return block?.file ?? (page?.isEditionPage === true ? page.path : undefined);
+}
+
 /** @returns The command that applies the patch. */
 function writeEditionPatch(dir: string, file: string, after: string, { output, force }: Output): string {
   const path = join(dir, file);
@@ -49,20 +56,20 @@ export function proposeEditionReviews(
 /** @returns The message to print. */
 export function proposeEditionText(
   book: EditionBook,
-  page: Chapter,
+  path: string,
   quote: string,
   suggestion: string,
   options: Output,
 ): string {
-  const [name, ...rest] = page.path.split("/");
+  const [name, ...rest] = path.split("/");
   const dir = book.edition.chain.findLast((candidate) => basename(candidate) === name);
-  if (dir === undefined) throw new UserError(`${page.path} isn't in this edition.`);
+  if (dir === undefined) throw new UserError(`${path} isn't in this edition.`);
   const file = rest.join("/");
   const before = readTextFile(join(dir, file));
-  const { text, line, tookMarkup, replaced } = applySuggestion(before, quote, suggestion, page.path, true);
+  const { text, line, tookMarkup, replaced } = applySuggestion(before, quote, suggestion, path, true);
   const after = before.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
   const markup = tookMarkup
     ? `It replaces markup: ${replaced}\nMake sure that nothing you need is lost, such as a link.\n`
     : "";
-  return `${page.path}:${line}. ${markup}Apply it: ${writeEditionPatch(dir, file, after, options)}\n`;
+  return `${path}:${line}. ${markup}Apply it: ${writeEditionPatch(dir, file, after, options)}\n`;
 }

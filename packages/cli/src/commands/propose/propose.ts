@@ -10,7 +10,7 @@ import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { completeSuggestion, describeAssumption, describeRemovals } from "./complete-suggestion.ts";
 import { editChapter } from "./edit-chapter.ts";
-import { findPage, loadEdition, proposeEditionText } from "./propose-edition.ts";
+import { findOwnFile, findPage, loadEdition, proposeEditionText } from "./propose-edition.ts";
 import { isReviews, isServiceReviews, proposeReviews, saveServiceReviews } from "./propose-reviews.ts";
 import { writePatch } from "./write-patch.ts";
 
@@ -54,9 +54,9 @@ export function addPropose(program: Command, terminal: Terminal): void {
       const removals = describeRemovals(proposal.quote, proposal.suggestion);
       const assumption = options.replace === undefined ? describeAssumption(proposal.quote, proposal.suggestion) : "";
       const change = `- ${JSON.stringify(proposal.quote)}\n+ ${JSON.stringify(proposal.suggestion)}\n${removals}${assumption}`;
-      const page = edition && findPage(edition, proposal.chapter);
-      if (edition !== undefined && page?.isEditionPage === true) {
-        terminal.out(proposeEditionText(edition, page, proposal.quote, proposal.suggestion, options) + change);
+      const path = edition && findOwnFile(edition, proposal.chapter, proposal.quote);
+      if (edition !== undefined && path !== undefined) {
+        terminal.out(proposeEditionText(edition, path, proposal.quote, proposal.suggestion, options) + change);
         return;
       }
       const { file, before, suggested } = editChapter(bookDir, proposal.chapter, proposal.quote, proposal.suggestion);

@@ -3,7 +3,7 @@
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "./set-language.ts";
 import { formatWarning } from "@fieldbook/content";
-import { failsStrict, formatUnpublished } from "@fieldbook/content/internal";
+import { failsStrict, formatNotices } from "@fieldbook/content/internal";
 import { isUserError, UserError } from "@fieldbook/kernel";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -30,7 +30,7 @@ try {
   const published = values.reuse === undefined ? undefined : readPublishedIds(values.reuse);
   const [scripts, book] = await Promise.all([bundlePageScripts(), readBookForBuild(published)]);
   const warnings = listPageWarnings(book);
-  process.stderr.write(formatUnpublished(book.edition?.drafts));
+  process.stderr.write(formatNotices(book.edition));
   for (const warning of warnings) process.stderr.write(`${formatWarning(warning)}\n`);
   if (values.strict === true && failsStrict(warnings, book.edition?.edition.company))
     throw new UserError("With --strict, a warning fails the build.");

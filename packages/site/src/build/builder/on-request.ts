@@ -48,8 +48,8 @@ async function openBuild(): Promise<SiteBuild> {
       book = await readBookForBuild();
       parser?.stop();
       const { formatWarning } = await import("@fieldbook/content");
-      const { formatUnpublished } = await import("@fieldbook/content/internal");
-      process.stderr.write(formatUnpublished(book.edition?.drafts));
+      const { formatNotices } = await import("@fieldbook/content/internal");
+      process.stderr.write(formatNotices(book.edition));
       for (const warning of book.edition?.warnings ?? []) process.stderr.write(`${formatWarning(warning)}\n`);
     }
     return prepareContent(book);

@@ -19,6 +19,8 @@ const under =
   ({ id }) =>
     id.startsWith(`${dir}/`);
 
+const isChangedAnswer: Condition = (page) => under("answers")(page) && has('class="edition-note"')(page);
+
 /**
  * Every script that a page can load, by its path in `src/features`. A page loads a script if any of its conditions
  * match, in this order.
@@ -70,7 +72,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
 /** Stylesheets that only some pages load, after `site.css`, by their path in `src/features`. */
 const pageStyles: Readonly<Record<string, readonly Condition[]>> = {
   "answers/answers.css": [is("answers"), under("answers")],
-  "pages/pages.css": [is("pages"), ({ chapter }) => chapter?.isEditionPage === true],
+  "pages/pages.css": [is("pages"), isChangedAnswer, ({ chapter }) => chapter?.isEditionPage === true],
   "pages/company-home.css": [has('<div class="company-home')],
   "pages/neighbors.css": [({ neighbors }) => neighbors !== undefined],
   "incident/incident.css": [has('class="incident"')],

@@ -1,5 +1,7 @@
 /** Links to the editor of the Git host that has an edition's files. */
 import { queryGit } from "@fieldbook/content";
+import type { AnswerPage } from "@fieldbook/content";
+import { findBasePin, setBasedOn } from "@fieldbook/content/internal";
 import { posix, resolve } from "node:path";
 import { getRepositoryUrl, repositoryRoot } from "./manuals.ts";
 import type { SiteBook } from "./site-book.ts";
@@ -24,12 +26,14 @@ export function toEditUrl(remote: string, branch: string): string | undefined {
 }
 
 /** Returns the URL that creates a Markdown file in a directory, if `editUrl` has GitHub's or GitLab's form. */
-export function toNewPageUrl(editUrl: string, dir: string): string | undefined {
+export function toNewPageUrl(editUrl: string, dir: string, name = "new-page.md", text = ""): string | undefined {
   const path = encodePath(dir);
-  if (editUrl.includes("/-/edit/")) return `${editUrl.replace("/-/edit/", "/-/new/")}/${path}?file_name=new-page.md`;
+  const prefill = (key: string): string => (text === "" ? "" : `&${key}=${encodeURIComponent(text)}`);
+  if (editUrl.includes("/-/edit/"))
+    return `${editUrl.replace("/-/edit/", "/-/new/")}/${path}?file_name=${name}${prefill("content")}`;
   const [, repository, branch] =
     /^(\w+:\/\/(?:[^/]+\/){3})edit\/(.+)$/.exec(editUrl) ?? /^(.+?\/)edit\/(.+)$/.exec(editUrl) ?? [];
-  return repository && `${repository}new/${branch}?filename=${path}/new-page.md`;
+  return repository && `${repository}new/${branch}?filename=${path}/${name}${prefill("value")}`;
 }
 
 /** GitLab CI checks out a detached HEAD. Its variables only describe the job's own repository. */
@@ -93,4 +97,34 @@ export function findNewPageUrl(book: EditionSource, neighbor = ""): string | und
     base,
     readCheckout(book.edition.edition.dir).prefix + (file === undefined ? "pages" : posix.dirname(file)),
   );
+}
+
+/** Returns the edition's file that has an answer's text, or `undefined` if the text is its base's. */
+export function findOwnAnswerFile(
+  { chapter, heading, body }: AnswerPage,
+  { edition }: EditionSource,
+): string | undefined {
+  if (edition === undefined) return undefined;
+  const { title, dir } = edition.edition;
+  const replacement = body.find(({ override }) => override?.edition === title && override.action === "replace");
+  const override = replacement?.override ?? heading.override;
+  if (override?.edition === title) return override.file ?? "edition.yaml";
+  // An edition's copy of a chapter can still include the handbook's answers.
+  const record = heading.answer === undefined ? edition.records?.get(chapter.id) : undefined;
+  return record?.dir === dir ? record.file : undefined;
+}
+
+const answerTemplate =
+  "<!-- Write your answer below, starting with the default. It replaces the handbook's whole answer. -->\n";
+
+/** Returns the URL that edits the edition's version of an answer, or else creates `answers/SLUG.md`. */
+export function findAnswerEditUrl(page: AnswerPage, book: EditionSource): string | undefined {
+  const base = findEditBase(book);
+  if (base === undefined || book.edition === undefined) return undefined;
+  const { dir, title } = book.edition.edition;
+  const { prefix } = readCheckout(dir);
+  const file = findOwnAnswerFile(page, book);
+  if (file !== undefined) return `${base}/${encodePath(prefix + file)}`;
+  const text = setBasedOn(answerTemplate, findBasePin(page, title));
+  return toNewPageUrl(base, `${prefix}answers`, `${posix.basename(page.id)}.md`, text);
 }

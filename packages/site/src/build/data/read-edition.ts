@@ -1,6 +1,7 @@
 import { bookDir, evidenceDir } from "@fieldbook/book/folder";
 import { assembleEdition, ContentError } from "@fieldbook/content";
 import type { EditionBook, Override, PublishedIds } from "@fieldbook/content";
+import { isOutdated } from "@fieldbook/content/internal";
 import { completeValues, isCurrent, isProved } from "@fieldbook/lab";
 import type { Claim, EngineIdentity, Evidence } from "@fieldbook/lab";
 import { readEvidence } from "@fieldbook/lab/node";
@@ -54,7 +55,7 @@ export function readEditionClaims(
     const current = stored.findLast((candidate) => isCurrent(candidate, claim, engine));
     // A handbook or engine upgrade doesn't break the edition's build. The page says that the claim needs a rerun.
     const evidence =
-      current ?? stored.findLast((candidate) => override.state !== "fits" || hasSameNumbers(candidate, claim));
+      current ?? stored.findLast((candidate) => isOutdated(override) || hasSameNumbers(candidate, claim));
     if (evidence === undefined) {
       throw new ContentError(
         override.place,

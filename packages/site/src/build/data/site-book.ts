@@ -34,7 +34,16 @@ import { assertLeadersPagesHonest } from "./leader-checks.ts";
 import { readEditionClaims, readEditionBook } from "./read-edition.ts";
 import type { EditionClaim } from "./read-edition.ts";
 
-type PageFields = "contents" | "citations" | "records" | "drafts" | "files" | "hasDiagrams" | "siteLinks" | "warnings";
+type PageFields =
+  | "contents"
+  | "citations"
+  | "records"
+  | "drafts"
+  | "notices"
+  | "files"
+  | "hasDiagrams"
+  | "siteLinks"
+  | "warnings";
 
 /** All the data needed to build the pages. */
 export interface SiteBook extends Book {

@@ -1,8 +1,10 @@
+import { listAnswerPages } from "@fieldbook/content";
+import { answerText } from "../../shared/i18n/answer-text.ts";
 import { icon } from "../../features/navigation/icons.ts";
 import type { Navigation, NavigationLink } from "../../features/navigation/navigation-data.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
-import { findEditUrl, findRepositoryPath } from "../data/edit-links.ts";
+import { findAnswerEditUrl, findEditUrl, findOwnAnswerFile, findRepositoryPath } from "../data/edit-links.ts";
 import { buildRepositoryLinks } from "../data/repository-links.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
@@ -106,13 +108,23 @@ function renderDiscussionLink({ id, chapter }: Page): string {
   return `<noscript data-needs-server><p><a href="${url}">${text}</a></p></noscript>`;
 }
 
+function findAnswerEditLink({ id }: Page, book: SiteBook): { title: string; url: string } | undefined {
+  const answer = book.edition && listAnswerPages(book).find((page) => page.id === id);
+  const url = answer && findAnswerEditUrl(answer, book);
+  if (answer === undefined || url === undefined) return undefined;
+  return { title: findOwnAnswerFile(answer, book) === undefined ? answerText.replace : labels.editPage, url };
+}
+
 function renderFooter(page: Page, { footer }: Navigation, book: SiteBook): string {
   const id = page.chapter?.partOf ?? page.id;
   const file = findRepositoryPath(id, book);
   const repository = buildRepositoryLinks(file === undefined ? page : { ...page, chapter: { file } }, process.env);
   const links = [
     ...footer,
-    { title: labels.editPage, url: page.chapter && findEditUrl(id, page.chapter.file, book) },
+    findAnswerEditLink(page, book) ?? {
+      title: labels.editPage,
+      url: page.chapter && findEditUrl(id, page.chapter.file, book),
+    },
     { title: labels.viewSource, url: repository?.source },
     { title: labels.reportIssue, url: repository?.issue },
   ];

@@ -1,5 +1,6 @@
 import { chapterUrl, describeOverride } from "@fieldbook/content";
 import type { Chapter, Override, OverrideTarget } from "@fieldbook/content";
+import { isOutdated } from "@fieldbook/content/internal";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { listChangedParameters } from "../../features/claim/edition-claim.ts";
 import { readEditionDrills } from "../data/drills.ts";
@@ -19,9 +20,9 @@ const renderQuote = (label: string, text: string | undefined): string =>
 function renderDetails(override: Override): string {
   const { why, now, baseThen, state, action } = override;
   const base = action === "add" || action === "parameters" ? "" : renderQuote("The handbook says:", now?.text);
-  const before = state === "fits" ? "" : renderQuote("When this was written, it said:", baseThen);
+  const before = isOutdated(override) ? renderQuote("When this was written, it said:", baseThen) : "";
   return `<details class="edition-note" data-state="${state}"><summary>${escapeHtml(describeOverride(override))}</summary>
-<p>${escapeHtml(why)}</p>${base}${before}</details>`;
+${why === "" ? "" : `<p>${escapeHtml(why)}</p>`}${base}${before}</details>`;
 }
 
 /** Renders the edition changes that can't be shown inline: whole-page changes, ring changes, and removals. */
@@ -117,10 +118,15 @@ export function buildEditionPages(book: SiteBook): readonly Page[] {
     ...(drills.length === 0 ? [] : [pluralize(drills.length, "on-call drill")]),
   ];
   const added = additions.length === 0 ? "" : ` and adds ${additions.join(" and ")}`;
-  const stale = overrides.filter(({ state }) => state !== "fits").length;
+  const stale = overrides.filter((override) => isOutdated(override)).length;
+  const untracked = overrides.filter(({ state }) => state === "not tracked").length;
+  const currentNote =
+    untracked === 0
+      ? "The text they replace hasn't changed since."
+      : `Changes to the original text aren't tracked for ${untracked} of them.`;
   const staleNote =
     stale === 0
-      ? "The text they replace hasn't changed since."
+      ? currentNote
       : `The original text of <strong>${stale}</strong> of them has since changed and hasn't been reviewed yet.`;
   return [
     {

@@ -12,6 +12,7 @@ const english = {
   partlyTested: (tools: string): string => `Parts tested with ${tools}`,
   untested: "No automated test",
   basis: "Basis",
+  replace: "Replace with our own answer",
   changedBy: (company: string): string => `Changed by ${company}`,
 };
 
@@ -26,6 +27,7 @@ const german: typeof english = {
   partlyTested: (tools) => `In Teilen getestet mit ${tools}`,
   untested: "Kein automatischer Test",
   basis: "Grundlage",
+  replace: "Durch eigene Antwort ersetzen",
   changedBy: (company) => `Geändert von ${company}`,
 };
 
