@@ -1,15 +1,18 @@
-import { fileURLToPath } from "node:url";
 import { Option } from "commander";
 import type { AddCommand } from "../../command-line.ts";
-import { readTextFile } from "../../files.ts";
 import { UserError } from "../../terminal.ts";
+import { findSource, parseSiteUrl } from "./find-source.ts";
+import { describeStaleness, loadDocs } from "./load-docs.ts";
+import type { LoadedDocs } from "./load-docs.ts";
 import { listPages, parseId, readSection, searchDocs } from "./look-up.ts";
-import { packageFiles, readOwnDocs } from "./own-docs.ts";
-import { readDocs } from "./read-docs.ts";
+import { readOwnDocs } from "./own-docs.ts";
 import type { Docs } from "./read-docs.ts";
+import { formatEditionSkill, readSkill } from "./skill.ts";
+import { logIn, promptForToken } from "./tokens.ts";
 
 interface DocsOptions {
   readonly from?: string;
+  readonly login?: string;
   readonly skill?: true;
   readonly json?: true;
 }
@@ -66,19 +69,35 @@ export const addDocs: AddCommand = (program, terminal, exitStatus, environment) 
       "[question...]",
       "a question, an error message, or the ID or URL of a page or section (default: list the pages)",
     )
-    .option("--from <dir>", "read a built site or edition (default: FIELDBOOK_DOCS, or the included handbook)")
-    .addOption(new Option("--skill", "print the skill file for coding assistants").conflicts(["from", "json"]))
+    .option(
+      "--from <source>",
+      "an edition's directory, a built site, or a URL (default: FIELDBOOK_DOCS, FIELDBOOK_EDITION, the nearest .fieldbook.yaml or edition.yaml, or the included handbook)",
+    )
+    .addOption(new Option("--login <url>", "save a private server's token, read from stdin").conflicts(["from", "skill", "json"]))
+    .addOption(new Option("--skill", "print the skill file for coding assistants").conflicts("json"))
     .option("--json", "print the result as JSON")
     .addHelpText("after", examples)
     .action(async (words: readonly string[], options: DocsOptions) => {
-      if (options.skill === true) {
-        if (words.length > 0) throw new UserError("--skill doesn't take a question. Remove one of them.");
-        return terminal.out(readTextFile(fileURLToPath(new URL("SKILL.md", packageFiles))));
+      if (words.length > 0 && (options.skill === true || options.login !== undefined))
+        throw new UserError(`--${options.skill ? "skill" : "login"} doesn't take a question. Remove one of them.`);
+      if (options.login !== undefined) {
+        const site = parseSiteUrl(options.login, "--login");
+        return terminal.out(await logIn(site, await promptForToken(site, terminal), environment));
       }
-      const dir = options.from ?? environment["FIELDBOOK_DOCS"] ?? "";
-      const docs = dir === "" ? await readOwnDocs(environment["FIELDBOOK_EDITION"]) : readDocs(dir);
+      const found = findSource(options.from, environment, process.cwd());
+      if (options.skill === true && found === undefined) return terminal.out(readSkill());
+      const { docs, source, stale }: LoadedDocs =
+        found === undefined ? { docs: await readOwnDocs() } : await loadDocs(found, environment, terminal);
+      // An assistant may only read stdout, so the warning goes there unless it would corrupt a file.
+      const warn = options.skill === true || options.json === true ? terminal.err : terminal.out;
+      if (stale !== undefined) warn(`${describeStaleness(stale)}\n\n`);
+      if (options.skill === true) {
+        const from = options.from || environment["FIELDBOOK_DOCS"] || environment["FIELDBOOK_EDITION"] || undefined;
+        return terminal.out(formatEditionSkill(docs.title, from));
+      }
       const { json, text, isEmpty } = respond(docs, words.join(" ").trim());
-      terminal.out(`${options.json === true ? JSON.stringify({ handbook: docs.title, ...json }, null, 2) : text}\n`);
+      if (options.json === true) terminal.out(`${JSON.stringify({ handbook: docs.title, source, stale, ...json }, null, 2)}\n`);
+      else terminal.out(source === undefined ? `${text}\n` : `${text}\n\nEdition: ${docs.title} (${source})\n`);
       if (isEmpty === true) exitStatus.code = 1;
     });
 };

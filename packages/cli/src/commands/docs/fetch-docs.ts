@@ -1,0 +1,66 @@
+import { docsBundleFile, parseDocsBundle } from "@fieldbook/content/internal";
+import { UserError } from "../../terminal.ts";
+import type { Copy } from "./saved-copy.ts";
+
+/** The server responded, and doesn't let this user read the handbook. */
+export class SignInError extends UserError {}
+
+/** With a copy to fall back on, a query doesn't wait long for the response to start. */
+const revalidateTimeoutMs = 3_000;
+const downloadTimeoutMs = 30_000;
+
+function describeStatus({ status, headers }: Response): string {
+  const target = headers.get("Location")?.split("?")[0];
+  if (target !== undefined) return `redirects to ${target}. If the handbook has moved, use its new URL.`;
+  const hint = status === 404 ? " Check the URL. A site from Fieldbook 0.6.0 or earlier needs an upgrade." : "";
+  return `returned ${status}.${hint}`;
+}
+
+function createSignInError(site: string, hasToken: boolean): SignInError {
+  const problem = hasToken ? "rejected your token, which may have expired or been revoked" : "requires a token";
+  return new SignInError(
+    `${site} ${problem}. Create one with the read scope at ${site}account/, and run \`fieldbook docs --login ${site}\`.`,
+  );
+}
+
+/** Returns the header that asks whether a response is still current, as "NAME VALUE". */
+function readValidator(headers: Headers): string {
+  if (headers.has("ETag")) return `If-None-Match ${headers.get("ETag")}`;
+  return headers.has("Last-Modified") ? `If-Modified-Since ${headers.get("Last-Modified")}` : "";
+}
+
+/**
+ * Downloads a site's Markdown with one conditional request.
+ *
+ * @returns `saved` itself if it's current.
+ * @throws UserError
+ */
+export async function fetchDocs(site: string, token: string | undefined, saved?: Copy): Promise<Copy> {
+  const url = site + docsBundleFile;
+  const headers = new Headers(token === undefined ? [] : [["Authorization", `Bearer ${token}`]]);
+  const [, name, value] = /^(If-[\w-]+) ([ -~]+)$/.exec(saved?.version ?? "") ?? [];
+  if (name !== undefined) headers.set(name, value!);
+  const request = new AbortController();
+  const abortAfter = (ms: number) => setTimeout(() => request.abort(new Error(`timed out after ${ms / 1000} s`)), ms);
+  let timer = abortAfter(saved === undefined ? downloadTimeoutMs : revalidateTimeoutMs);
+  try {
+    // Following a redirect would let another server supply the advice.
+    const response = await fetch(url, { headers, redirect: "manual", signal: request.signal });
+    if (response.status === 304 && saved !== undefined) return saved;
+    if (response.status === 401) throw createSignInError(site, token !== undefined);
+    if (!response.ok) throw new UserError(`${url} ${describeStatus(response)}`);
+    clearTimeout(timer);
+    timer = abortAfter(downloadTimeoutMs);
+    const docs = parseDocsBundle(await response.text());
+    if (docs === undefined) throw new UserError(`${url} didn't return a handbook. Check the URL and any proxy.`);
+    return { docs, version: readValidator(response.headers) };
+  } catch (error) {
+    if (error instanceof UserError) throw error;
+    const { message, code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
+    throw new UserError(`Can't reach ${site}: ${message || code}.`);
+  } finally {
+    clearTimeout(timer);
+    // An unread body would keep the process running.
+    request.abort();
+  }
+}
