@@ -4,8 +4,9 @@ import type { Team } from "./accounts/team.ts";
 import { createApi } from "./api/create-api.ts";
 import type { Route } from "./api/route.ts";
 import { createApiRoutes } from "./api/routes.ts";
-import { requireSameOrigin } from "./security/same-site.ts";
+import { isForLocalhost, requireSameOrigin } from "./security/same-site.ts";
 import type { Store } from "./data/store.ts";
+import { serveDocs } from "./docs/serve-docs.ts";
 import type { Subjects } from "./threads/submit-thread.ts";
 import { createFeedRoutes } from "./feeds/feed-routes.ts";
 import type { MailRound } from "./mail/start-mailing.ts";
@@ -76,6 +77,10 @@ export function createDiscussion(options: DiscussionOptions): Hono {
     onError?.(error);
     return sendError(context, await classifyError(store, error), theme);
   });
+  const canReadThreads = async (request: Request): Promise<boolean> =>
+    (!localOnly || isForLocalhost(request)) && (allowAnonymousReads || (await identify(request)) !== undefined);
+  if (siteDir !== undefined)
+    discussion.use(serveDocs({ store, siteDir, publicUrl, company: theme.company, canReadThreads }));
   discussion.route(
     "/api/v1",
     createApi({

@@ -74,7 +74,7 @@ const contentTypes: Readonly<Record<string, string>> = {
 };
 
 /** Looks up the content type by extension. Unknown files are sent as binary. */
-const getContentType = (file: string): string => contentTypes[extname(file)] ?? "application/octet-stream";
+export const getContentType = (file: string): string => contentTypes[extname(file)] ?? "application/octet-stream";
 
 /** Images and search index chunks are already compressed. */
 const isCompressible = (contentType: string): boolean =>

@@ -33,13 +33,17 @@ interface OriginRules {
 
 const localNames = new Set(["localhost", "127.0.0.1", "[::1]"]);
 
+const getHost = (request: Request): string => request.headers.get("Host") ?? new URL(request.url).host;
+
+export const isForLocalhost = (request: Request): boolean =>
+  localNames.has(URL.parse(`http://${getHost(request)}`)?.hostname ?? "");
+
 /** Rejects cross-site writes. With `localOnly`, it also rejects hostnames other than localhost. */
 export const requireSameOrigin =
   ({ publicUrl, localOnly }: OriginRules): MiddlewareHandler =>
   async (context, next) => {
-    const host = context.req.header("Host") ?? new URL(context.req.url).host;
-    const name = URL.parse(`http://${host}`)?.hostname ?? "";
-    if (localOnly && !localNames.has(name)) {
+    const host = getHost(context.req.raw);
+    if (localOnly && !isForLocalhost(context.req.raw)) {
       return sendProblem(
         context,
         403,

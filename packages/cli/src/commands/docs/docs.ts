@@ -4,7 +4,7 @@ import { UserError } from "../../terminal.ts";
 import { findSource, parseSiteUrl } from "./find-source.ts";
 import { describeStaleness, loadDocs } from "./load-docs.ts";
 import type { LoadedDocs } from "./load-docs.ts";
-import { listPages, parseId, readSection, searchDocs } from "./look-up.ts";
+import { findCompany, listPages, parseId, readSection, searchDocs } from "./look-up.ts";
 import { readOwnDocs } from "./own-docs.ts";
 import type { Docs } from "./read-docs.ts";
 import { formatEditionSkill, readSkill } from "./skill.ts";
@@ -26,19 +26,25 @@ Examples:
   fieldbook docs 'robust/overload#backpressure'
   fieldbook docs docs/guides/faults.md`;
 
+const addLabel = (title: string, company: string | undefined): string =>
+  company === undefined ? title : `[${company}] ${title}`;
+
 function respond(docs: Docs, input: string): { json: object; text: string; isEmpty?: boolean } {
   if (input === "") {
     const pages = listPages(docs);
     const width = Math.max(...pages.map(({ id }) => id.length));
     return {
       json: { pages },
-      text: [docs.title, ...pages.map(({ id, title }) => `${id.padEnd(width)}  ${title}`)].join("\n"),
+      text: [
+        docs.title,
+        ...pages.map(({ id, title, company }) => `${id.padEnd(width)}  ${addLabel(title, company)}`),
+      ].join("\n"),
     };
   }
   const id = parseId(docs, input);
   if (id !== undefined) {
     const text = readSection(docs, id);
-    return { json: { id, text }, text: `${text}\n\n(${docs.title}, ${id})` };
+    return { json: { id, company: findCompany(docs, id), text }, text: `${text}\n\n(${docs.title}, ${id})` };
   }
   const { results, isWeak, lacksPhrase } = searchDocs(docs, input, maxResults);
   if (results[0] === undefined) {
@@ -49,7 +55,12 @@ function respond(docs: Docs, input: string): { json: object; text: string; isEmp
     ...(lacksPhrase ? ["No section has that exact phrase, so these results match its words."] : []),
     ...(isWeak ? [`Nothing in ${docs.title} fits well, so it may not cover this. These sections are closest.`] : []),
     ...results.map((result) =>
-      [result.heading, result.id, result.explains && `Explains: ${result.explains}`, ...result.excerpt.split("\n")]
+      [
+        addLabel(result.heading, result.company),
+        result.id,
+        result.explains && `Explains: ${result.explains}`,
+        ...result.excerpt.split("\n"),
+      ]
         .filter(Boolean)
         .join("\n  "),
     ),
@@ -73,7 +84,13 @@ export const addDocs: AddCommand = (program, terminal, exitStatus, environment) 
       "--from <source>",
       "an edition's directory, a built site, or a URL (default: FIELDBOOK_DOCS, FIELDBOOK_EDITION, the nearest .fieldbook.yaml or edition.yaml, or the included handbook)",
     )
-    .addOption(new Option("--login <url>", "save a private server's token, read from stdin").conflicts(["from", "skill", "json"]))
+    .addOption(
+      new Option("--login <url>", "save a private server's token, read from stdin").conflicts([
+        "from",
+        "skill",
+        "json",
+      ]),
+    )
     .addOption(new Option("--skill", "print the skill file for coding assistants").conflicts("json"))
     .option("--json", "print the result as JSON")
     .addHelpText("after", examples)
@@ -96,7 +113,8 @@ export const addDocs: AddCommand = (program, terminal, exitStatus, environment) 
         return terminal.out(formatEditionSkill(docs.title, from));
       }
       const { json, text, isEmpty } = respond(docs, words.join(" ").trim());
-      if (options.json === true) terminal.out(`${JSON.stringify({ handbook: docs.title, source, stale, ...json }, null, 2)}\n`);
+      if (options.json === true)
+        terminal.out(`${JSON.stringify({ handbook: docs.title, source, stale, ...json }, null, 2)}\n`);
       else terminal.out(source === undefined ? `${text}\n` : `${text}\n\nEdition: ${docs.title} (${source})\n`);
       if (isEmpty === true) exitStatus.code = 1;
     });

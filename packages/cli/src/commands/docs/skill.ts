@@ -17,5 +17,8 @@ export function formatEditionSkill(title: string, from: string | undefined): str
   const flag = from === undefined ? "" : ` --from ${quoteForShell(from)}`;
   return readSkill()
     .replaceAll("npx --no -- fieldbook docs", (command) => command + flag)
-    .replace("It may be this organization's edition", () => `It's ${JSON.stringify(title)}, this organization's edition`);
+    .replace(
+      "It may be this organization's edition",
+      () => `It's ${JSON.stringify(title)}, this organization's edition`,
+    );
 }

@@ -1,0 +1,180 @@
+import { formatDocsBundle } from "@fieldbook/content/internal";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { IncomingHttpHeaders, ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { dirname, join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
+import { readEditionDocs } from "./edition-docs.ts";
+import { findSource } from "./find-source.ts";
+import { locatePrivateFile } from "./private-files.ts";
+import { writeCopy } from "./saved-copy.ts";
+import { findToken, logIn } from "./tokens.ts";
+
+const { dir, writeTempFile } = useTempDir();
+const createDocs = (advice: string) => ({
+  title: "Acme Handbook",
+  pages: new Map([["pages/retries", `# Retries\n\n<!-- Company: Acme -->\n\nRetry ${advice}.\n`]]),
+});
+
+function createUser(settings = {}) {
+  const home = mkdtempSync(join(dir, "home-"));
+  const environment = { XDG_CACHE_HOME: home, XDG_CONFIG_HOME: home, ...settings };
+  return {
+    environment,
+    docs: (from: string, ...args: string[]) => runFieldbookWith(environment, "docs", "--from", from, ...args),
+    locateCopy: (from: string) => locatePrivateFile("docs", from, environment),
+  };
+}
+
+type Respond = (response: ServerResponse) => unknown;
+
+async function startSite() {
+  const site = {
+    url: "",
+    advice: "twice",
+    requests: [] as IncomingHttpHeaders[],
+    fail: undefined as Respond | undefined,
+  };
+  const server = createServer(({ headers, url }, response) => {
+    site.requests.push(headers);
+    const ETag = `"${site.advice}"`;
+    if (site.fail !== undefined) site.fail(response);
+    else if (url !== "/handbook/docs.json") response.writeHead(404).end();
+    else if (headers["if-none-match"] === ETag) response.writeHead(304).end();
+    else response.writeHead(200, { ETag }).end(formatDocsBundle(createDocs(site.advice)));
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  site.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/handbook/`;
+  return site;
+}
+
+it("prefers --from, then the environment, then the nearest file", () => {
+  writeTempFile("repo/.fieldbook.yaml", "edition: ../ours\n");
+  writeTempFile("repo/inner/edition.yaml", "");
+  const find = (from: string | undefined, environment = {}, cwd = "repo/src") =>
+    findSource(from, environment, join(dir, cwd))?.location;
+  const both = { FIELDBOOK_DOCS: "/b", FIELDBOOK_EDITION: "/c" };
+  expect(find("https://a.example/x", both)).toBe("https://a.example/x/");
+  expect(find(undefined, both)).toBe("/b");
+  expect(find(undefined, { ...both, FIELDBOOK_DOCS: "" })).toBe("/c");
+  expect(find(undefined)).toBe(join(dir, "ours"));
+  expect(find(undefined, {}, "repo/inner/pages")).toBe(join(dir, "repo/inner"));
+  expect(find(undefined, {}, ".")).toBeUndefined();
+});
+
+it.each([
+  "",
+  "../ours",
+  "editon: a",
+  "edition: [",
+  "edition: a\ntoken: secret",
+  "edition: https://me:secret@a.example",
+])("rejects the .fieldbook.yaml %j without repeating a secret", (text) => {
+  const file = writeTempFile("bad/.fieldbook.yaml", text);
+  expect(() => findSource(undefined, {}, dirname(file))).toThrow(/\.fieldbook\.yaml:(?!.*secret)/);
+});
+
+it("makes one conditional request per query, and replaces an outdated or damaged copy", async () => {
+  const [site, { docs, locateCopy }] = [await startSite(), createUser()];
+  expect((await docs(site.url, "retry")).out).toMatch(/\[Acme\] Retries.*twice.*Edition: Acme Handbook/s);
+  utimesSync(locateCopy(site.url), 0, 0);
+  expect((await docs(site.url, "retry")).out).toContain("twice");
+  expect(statSync(locateCopy(site.url)).mtimeMs).toBeGreaterThan(0);
+  site.advice = "once";
+  expect((await docs(site.url, "retry")).out).toContain("once");
+  writeFileSync(locateCopy(site.url), 'If-None-Match "once"\n{');
+  expect((await docs(site.url, "retry")).out).toContain("once");
+  expect(site.requests.map((headers) => headers["if-none-match"])).toEqual([
+    undefined,
+    '"twice"',
+    '"twice"',
+    undefined,
+  ]);
+});
+
+it.each<[string, Respond]>([
+  ["Can't reach", (response) => response.destroy()],
+  ["returned 503", (response) => response.writeHead(503).end()],
+  ["didn't return a handbook", (response) => response.end("<html>")],
+])("uses the last copy and prints its age, or fails without one: %s", async (problem, fail) => {
+  const [site, { docs, locateCopy }] = [await startSite(), createUser()];
+  await docs(site.url);
+  const checkedAt = new Date(Math.floor(Date.now() / 1000 - 50 * 3_600) * 1000);
+  utimesSync(locateCopy(site.url), checkedAt, checkedAt);
+  site.fail = fail;
+  const reason = expect.stringContaining(problem) as string;
+  expect((await docs(site.url, "retry")).out).toMatch(/^Warning: using a saved copy from 2 days ago.*twice/s);
+  expect(JSON.parse((await docs(site.url, "--json")).out)).toMatchObject({
+    stale: { checkedAt: checkedAt.toISOString(), reason },
+  });
+  expect(await createUser().docs(site.url, "retry")).toEqual({ code: 2, out: "", err: reason });
+});
+
+it("only sends a token to the origin that it's paired with", async () => {
+  const [ours, other] = [await startSite(), await startSite()];
+  const saved = createUser({ FIELDBOOK_TOKEN: "unpaired" });
+  await logIn(ours.url, "paired", saved.environment);
+  ours.fail = (response) => response.writeHead(302, { Location: `${other.url}docs.json` }).end();
+  for (const { docs } of [saved, createUser({ FIELDBOOK_TOKEN: "paired", FIELDBOOK_DOCS: ours.url })]) {
+    expect((await docs(ours.url, "--json")).err).toContain("redirects to");
+    await docs(other.url);
+  }
+  expect(ours.requests.map(({ authorization }) => authorization)).toEqual(Array(3).fill("Bearer paired"));
+  expect(other.requests.map(({ authorization }) => authorization)).toEqual([undefined, undefined]);
+  for (const file of [
+    saved.locateCopy(ours.url),
+    locatePrivateFile("tokens", new URL(ours.url).origin, saved.environment),
+  ])
+    expect([file, dirname(file)].map((path) => statSync(path).mode & 0o777)).toEqual([0o600, 0o700]);
+});
+
+it("deletes only that server's copy when it rejects the token, and doesn't save a rejected token", async () => {
+  const [ours, other, { docs, environment, locateCopy }] = [await startSite(), await startSite(), createUser()];
+  for (const { url } of [ours, other]) await logIn(url, "first", environment);
+  ours.fail = (response) => response.writeHead(401).end();
+  expect(await docs(ours.url)).toEqual({ code: 2, out: "", err: expect.stringContaining("--login") as string });
+  expect([ours, other].map(({ url }) => existsSync(locateCopy(url)))).toEqual([false, true]);
+  await expect(logIn(ours.url, "second", environment)).rejects.toThrow("rejected your token");
+  expect(findToken(ours.url, environment)).toBe("first");
+});
+
+it("answers with a warning if it can't save a copy", async () => {
+  const { docs } = createUser({ XDG_CACHE_HOME: writeTempFile("not-a-directory", "") });
+  const { out, err } = await docs((await startSite()).url, "retry");
+  expect(out + err).toMatch(/twice.*can't update the saved copy/s);
+});
+
+it("names the edition in the skill and in each of its commands", async () => {
+  const { url } = await startSite();
+  const { out } = await createUser().docs(url, "--skill");
+  expect(out).toContain('"Acme Handbook"');
+  expect(new Set(out.match(/fieldbook docs +\S+ \S+/g))).toEqual(new Set([`fieldbook docs --from ${url}`]));
+});
+
+it("renders an edition again only after it or its base changes", async () => {
+  const edition = dirname(writeTempFile("team/edition.yaml", "base: company\n"));
+  writeTempFile("company/edition.yaml", "base: fieldbook\n");
+  const render = async () => createDocs("twice");
+  for (const [change, isRendered] of [
+    [() => writeTempFile("team/dist/index.html", ""), false],
+    [() => writeTempFile("team/pages/a/b.md", "A"), true],
+    [() => writeTempFile("team/pages/a/b.md", "AB"), true],
+    [() => rmSync(join(edition, "pages/a/b.md")), true],
+    [() => writeTempFile("company/answers/a.md", "A"), true],
+  ] as const) {
+    const saved = await readEditionDocs(edition, undefined, render);
+    change();
+    expect((await readEditionDocs(edition, saved, render)) !== saved).toBe(isRendered);
+  }
+});
+
+it("uses the last copy of an edition whose directory is gone", async () => {
+  const [edition, { docs, locateCopy }] = [join(dir, "gone"), createUser()];
+  expect(await docs(edition)).toMatchObject({ code: 2, out: "" });
+  writeCopy(locateCopy(edition), { version: "", docs: createDocs("twice") });
+  expect((await docs(edition, "retry")).out).toMatch(/^Warning: using a saved copy.*doesn't exist.*twice/s);
+});
