@@ -1,7 +1,7 @@
 /** Links to the editor of the Git host that has an edition's files. */
-import { queryGit } from "@fieldbook/content";
+import { queryGit, findBasePin } from "@fieldbook/content";
 import type { AnswerPage } from "@fieldbook/content";
-import { findBasePin, setBasedOn } from "@fieldbook/content/internal";
+import { setBasedOn } from "@fieldbook/content/internal";
 import { posix, resolve } from "node:path";
 import { getRepositoryUrl, repositoryRoot } from "./manuals.ts";
 import type { SiteBook } from "./site-book.ts";
