@@ -150,6 +150,33 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
     expect(await findProblemsInAllLayouts(cy, "main")).toEqual([]);
   });
 
+  it("finds the accepted decision in the dialog, and from another repository", async () => {
+    await cy.goto("/");
+    await cy.keyboard.press("/");
+    await cy.locator("dialog[data-search] input").fill("decided to shorten the queue");
+    await cy.locator(".search-results li").first().getByText("Decided: Shorten the queue").waitFor();
+
+    const cwd = mkdtempSync(join(scratch, "service-"));
+    writeFileSync(join(cwd, ".fieldbook.yaml"), `edition: ${url}\n`);
+    const env = { ...process.env, XDG_CACHE_HOME: scratch, XDG_CONFIG_HOME: scratch };
+    const runDocs = (args: readonly string[], input = "") =>
+      execFileSync(process.execPath, [fieldbookScript, "docs", ...args], {
+        cwd,
+        env,
+        input,
+        encoding: "utf8",
+        stdio: "pipe",
+      });
+    expect(() => runDocs([])).toThrow("requires a token");
+    const created = await cy.request.post("/api/v1/account/tokens", {
+      headers: { Origin: url },
+      data: { name: "Assistant", scope: "read" },
+    });
+    runDocs(["--login", url], ((await created.json()) as { secret: string }).secret);
+    expect(runDocs(["decided to shorten the queue"])).toMatch(/^\[.+\n {2}threads\/.+\n {2}Decided: Shorten the queue/);
+    expect(runDocs(["pages/postmortems/checkout"])).toMatch(/^# .+\n+\*\*Accepted decision:.*Shorten the queue/);
+  });
+
   it("shows a runbook's neighbors and edit link, and copies its command", async () => {
     await bob.goto(runbook);
     expect(await bob.locator(".page > .neighbors [open] a").allInnerTexts()).toEqual([
