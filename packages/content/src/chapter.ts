@@ -52,6 +52,8 @@ export interface AnswerMetadata {
   readonly topic: string | undefined;
   /** The exact error messages that the answer explains. */
   readonly errors: readonly string[];
+  /** The questions that an edition's file adds, for search. */
+  readonly questions?: readonly string[] | undefined;
 }
 
 export interface HeadingBlock extends BlockBase {

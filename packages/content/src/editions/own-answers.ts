@@ -7,7 +7,7 @@ import { listAnswerPages } from "../answers/answer-pages.ts";
 import type { AnswerPage } from "../answers/answer-pages.ts";
 import type { Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
-import type { PageReader } from "../pages/draft-page.ts";
+import type { AnswerDraft, PageReader } from "../pages/draft-page.ts";
 import { describeLimit, sizeLimits } from "../pages/page-files.ts";
 import { isUnpublished } from "../pages/unpublished.ts";
 import { slugify } from "../parse/block-ids.ts";
@@ -40,11 +40,13 @@ export interface OwnAnswerContext {
  * Fits a file's text under the answer's heading. A title rewords that heading, but only a question can replace a
  * question, so "Our queue policy" becomes a subheading of "Should I use Kafka?"
  */
-function fitUnderHeading(title: string, body: readonly RootContent[], page: AnswerPage): RootContent[] {
+function fitUnderHeading({ title, body, errors = [], questions }: AnswerDraft, page: AnswerPage): RootContent[] {
   const { chapter, heading } = page;
   const isNewTitle = title !== "" && title !== heading.text;
+  const isReworded = isNewTitle && (title.endsWith("?") || !heading.text.endsWith("?"));
   const children = [{ type: "text", value: title } as const];
-  const nodes: RootContent[] = isNewTitle ? [{ type: "heading", depth: 4, children }, ...body] : [...body];
+  const nodes: RootContent[] =
+    isNewTitle && !isReworded ? [{ type: "heading", depth: 4, children }, ...body] : [...body];
   visit({ type: "root", children: nodes }, "heading", (node) => {
     const id = slugify(toCanonicalText(node));
     // A subheading such as "Limits" must not take its ID, and so its links and threads, from another section.
@@ -52,18 +54,19 @@ function fitUnderHeading(title: string, body: readonly RootContent[], page: Answ
     node.depth = 4;
     node.data = { ...node.data, isEdition: true, headingId: isTaken ? `${heading.id}-${id}` : id };
   });
-  if (isNewTitle && (title.endsWith("?") || !heading.text.endsWith("?")))
-    nodes[0] = { type: "heading", depth: 3, children, data: { headingId: heading.id, answer: heading.answer } };
-  return nodes;
+  if (!isReworded && errors.length === 0 && questions === undefined) return nodes;
+  const answer = heading.answer && { ...heading.answer, errors: [...new Set([...errors, ...page.errors])], questions };
+  const content = isReworded ? children : structuredClone([...heading.content]);
+  return [{ type: "heading", depth: 3, children: content, data: { headingId: heading.id, answer } }, ...nodes];
 }
 
 /** Returns `undefined` if the file has no text, as when the editor's template is saved unchanged. */
 function readOwnAnswer(file: string, page: AnswerPage, context: OwnAnswerContext): OwnAnswer | undefined {
   const { plan, dir, base, vocabulary, reader } = context;
-  const { title, body } = reader.draftAnswer(dir, file, page, vocabulary);
-  if (body.length === 0) return undefined;
+  const draft = reader.draftAnswer(dir, file, page, vocabulary);
+  if (draft.body.length === 0) return undefined;
   const path = dir.resolvePath(file);
-  const nodes = fitUnderHeading(title, body, page);
+  const nodes = fitUnderHeading(draft, page);
   for (const root of nodes) visit(root, (node) => void (node.data = { ...node.data, file: path }));
   const text = dir.read(file);
   const pin = readBasedOn(text);

@@ -36,6 +36,10 @@ export interface PageLinks {
   readonly anchors: ReadonlyMap<string, string>;
 }
 
+export interface AnswerDraft extends Pick<ChapterDraft["frontMatter"], "title" | "errors" | "questions"> {
+  readonly body: readonly RootContent[];
+}
+
 export type LinkSource = Omit<PageLinks, "facts" | "hash">;
 
 /** Everything that reading the pages of an edition and its bases collects. */
@@ -74,12 +78,7 @@ export class PageReader {
   }
 
   /** Reads a file in `answers/`, whose text goes into the answer's chapter. The title is empty if it has none. */
-  draftAnswer(
-    dir: EditionDir,
-    file: string,
-    { chapter, heading }: AnswerPage,
-    vocabulary: Vocabulary,
-  ): { title: string; body: readonly RootContent[] } {
+  draftAnswer(dir: EditionDir, file: string, { chapter, heading }: AnswerPage, vocabulary: Vocabulary): AnswerDraft {
     const { tree, context, frontMatter } = this.#parse(dir, file, chapter.id, vocabulary);
     const [first] = tree.children;
     const text = first?.type === "heading" ? toCanonicalText(first) : undefined;
@@ -88,7 +87,7 @@ export class PageReader {
     resolveDirectives(tree, context);
     const anchors = new Map<string, string>();
     this.answers.push({ id: chapter.id, source: context.source, dir, links: collectTargets(tree, anchors), anchors });
-    return { title, body: tree.children };
+    return { title, body: tree.children, errors: frontMatter.errors, questions: frontMatter.questions };
   }
 
   #parse(dir: EditionDir, file: string, chapterId: string, vocabulary: Vocabulary) {

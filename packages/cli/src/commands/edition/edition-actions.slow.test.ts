@@ -66,3 +66,17 @@ it("accepts evidence from before a default changed, but not for other numbers", 
   const control = editSample("control", /(?<=ownClaims:[^]*queueSeconds: )20/, "19");
   await expect(readSiteBook(control)).rejects.toThrow("hasn't been verified with these numbers");
 });
+
+it.each([
+  ["", 0, "changes aren't tracked without basedOn"],
+  ["---\nbasedOn: 000000000000\n---\n", 1, "base changed"],
+])("reports the status of an answer that starts with %j", { timeout: 120_000 }, async (frontMatter, code, status) => {
+  const file = "status/answers/should-i-use-kafka-a-message-queue-or-a-database-table.md";
+  mkdirSync(join(dir, "status/answers"), { recursive: true });
+  writeTempFile(file, `${frontMatter}Use SQS.\n`);
+  writeTempFile("status/edition.yaml", "title: Ours\nowner: Us\nbase: fieldbook\n");
+  const result = await runFieldbook("edition", "status", join(dir, "status"));
+  expect(result.out).toContain(`${status} (${file}:1)`);
+  expect(result.out).not.toContain("None of the original text has changed");
+  expect(result.code).toBe(code);
+});

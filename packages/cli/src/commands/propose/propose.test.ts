@@ -156,6 +156,13 @@ it("patches an edition's own ledger and pages, in its own repository", async () 
   expect(chapters.map((id) => findPage(book, id)?.review?.by)).toEqual(["Ops", "Ops"]);
   expect(book.pages[0]?.blocks[0]?.text).toBe("It began at 09:15. Restart it.");
   expect(book.overrides).toEqual([]);
+  mkdirSync(join(dir, "answers"));
+  const answer = writeTempFile(
+    "ours/answers/should-i-use-kafka-a-message-queue-or-a-database-table.md",
+    "It began at 09:12.\n",
+  );
+  await apply({ thread: { ...thread, chapter: "physics/logs-and-queues" }, posts });
+  expect(readFileSync(answer, "utf8")).toBe("It began at 09:15.\n");
 });
 
 it("fixes one word of a step, and overwrites nothing but a patch with --force", async () => {

@@ -16,6 +16,18 @@ import type { SiteBook } from "./site-book.ts";
 /** Returns the name that labels an edition's own text. */
 const getCompanyName = (book: SiteBook): string => book.edition?.edition.company ?? getBookTitle(book);
 
+/** Adds the `questions` of an edition's page or answers to the handbook's. */
+function addOwnQuestions(chapter: Chapter, book: SiteBook): SiteBook["questions"] {
+  const questions = new Map(book.questions);
+  if (chapter.questions !== undefined) questions.set(chapter.id, chapter.questions);
+  for (const block of chapter.blocks) {
+    if (block.kind !== "heading" || block.answer?.questions === undefined) continue;
+    const id = `${chapter.id}#${block.id}`;
+    questions.set(id, [...block.answer.questions, ...(questions.get(id) ?? [])]);
+  }
+  return questions;
+}
+
 function formatChapter(chapter: Chapter, book: SiteBook): string {
   const describeClaim = (id: string) => {
     const { says, control, leavesOut, experiment } = book.claims.get(id)!;
@@ -41,8 +53,7 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
   const paths = listAnswerPages(book)
     .filter((page) => page.chapter.id === chapter.id)
     .map(({ id, heading }) => formatFormerId(id, heading.id));
-  const questions = chapter.questions ? new Map([...book.questions, [chapter.id, chapter.questions]]) : book.questions;
-  return addQuestions(chapter.id, markdown, questions) + [...renames, ...paths].join("");
+  return addQuestions(chapter.id, markdown, addOwnQuestions(chapter, book)) + [...renames, ...paths].join("");
 }
 
 const listChapters = (book: SiteBook): readonly Chapter[] =>
