@@ -109,6 +109,9 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
     await cy.locator(".answer-list a:has(.own-default)").click();
     await cy.waitForURL(/answers\/should-i-use-kafka/);
     expect(await cy.locator(".answer").textContent()).toMatch(/Lark & Spur’s default.*Use SQS/s);
+    await cy.goto("/answers/a-manual-failover/");
+    const editorUrl = await cy.getByRole("link", { name: "Replace with our own answer" }).getAttribute("href");
+    expect(editorUrl).toMatch(/a-manual-failover\.md&.*basedOn/);
     await cy.goto("/edition/");
     expect(await cy.innerText("main")).toContain("1 change and adds 5 pages");
     const index = (await (await cy.request.get("/search-index.json")).json()) as { handbook: unknown };

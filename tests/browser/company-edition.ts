@@ -57,7 +57,8 @@ reviewed: 2020-01-01
 1. Turn off retries:
 
    ${fence}sh title="Run on the replica only"
-   larkctl set checkout.retries 0
+   $ larkctl set checkout.retries 0
+   retries -> 0
    ${fence}
 
 2. Cancel any migration.
