@@ -1,3 +1,13 @@
+import { extractSuggestion, replaceSuggestion } from "@fieldbook/content/discussion";
+
+/** Returns the default title for a thread's first post. A suggestion goes by its comment, or else by its new text. */
+export function toTitle(body: string): string | null {
+  const comment = toExcerpt(replaceSuggestion(body, ""));
+  const suggestion = extractSuggestion(body);
+  if (comment !== null || suggestion === undefined) return comment;
+  return suggestion === "" ? "Suggested deletion" : toExcerpt(`Suggested edit: ${suggestion}`);
+}
+
 /** Returns roughly the first 80 characters of a post, without Markdown and ending on a whole word. */
 export function toExcerpt(body: string): string | null {
   const line = body.split("\n").find((candidate) => /[\p{L}\p{N}]/u.test(candidate)) ?? "";

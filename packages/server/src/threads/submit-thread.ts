@@ -6,7 +6,7 @@ import { withFieldError } from "../anchors/anchor-resolver.ts";
 import type { AnchorResolver, UserSelection } from "../anchors/anchor-resolver.ts";
 import type { Counterexamples } from "../counterexamples/counterexamples.ts";
 import type { Store } from "../data/store.ts";
-import { toExcerpt } from "./excerpt.ts";
+import { toTitle } from "./excerpt.ts";
 import { findStoredResult, toIdempotentRequest } from "./idempotency.ts";
 import { canPost } from "./permissions.ts";
 import { ThreadError } from "./thread-error.ts";
@@ -65,7 +65,7 @@ export async function submitThread(
     throw new ThreadError("invalid", `The claim "${claim}" isn't in the chapter "${chapter}".`, "chapter");
   }
   // Untitled threads would be indistinguishable in lists.
-  const title = fields.title ?? toExcerpt(fields.body);
+  const title = fields.title ?? toTitle(fields.body);
   const addRelated: Parameters<typeof startThread>[3] = async (tx, threadId) => {
     const untyped = tx as unknown as Kysely<unknown>;
     if (anchor !== undefined) await resolver?.add(untyped, threadId, anchor);

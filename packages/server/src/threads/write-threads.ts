@@ -6,7 +6,7 @@ import type { Tables } from "../data/schema.ts";
 import { incrementId } from "../data/id-generator.ts";
 import type { Store } from "../data/store.ts";
 import { listChapterRecipients } from "./chapter-followers.ts";
-import { toExcerpt } from "./excerpt.ts";
+import { toTitle } from "./excerpt.ts";
 import { findFirstPostId, guardMemo } from "./first-post.ts";
 import { readOptionName, syncOption } from "./memo-options.ts";
 import { findMentions, normalizeForSearch } from "./mentions.ts";
@@ -286,9 +286,9 @@ export async function syncThread(
 ): Promise<void> {
   if ((await findFirstPostId(tx, threadId)) !== postId) return;
   await syncOption(tx, threadId, body, newBody);
-  const oldTitle = toExcerpt(body);
+  const oldTitle = toTitle(body);
   if (oldTitle === null) return;
-  const title = toExcerpt(newBody);
+  const title = toTitle(newBody);
   await tx
     .updateTable("thread")
     .set({ title, search_text: normalizeForSearch(title ?? "") })

@@ -84,7 +84,10 @@ export function createComposer(options: ComposerOptions): HTMLFormElement {
     onSent: async ({ id: threadId }) => onDone(threadId),
   });
   if (selection === undefined || selection.kind === "claim") return form;
-  const { prefill, discard } = addSuggestEdit(form, async () => fetchQuote(chapter, selection));
+  const preferCorrection = (): void => {
+    if (select.value === "question") select.value = "correction";
+  };
+  const { prefill, discard } = addSuggestEdit(form, async () => fetchQuote(chapter, selection), preferCorrection);
   select.addEventListener("change", () => {
     if (select.value === "correction") void prefill();
     else discard();

@@ -25,8 +25,14 @@ function renderPreview(quote: string, suggestion: string): readonly HTMLElement[
 
 /**
  * Adds a button that starts a suggestion from the text that it replaces, and previews the form's suggestion as a diff.
+ *
+ * @param onStart Called when the form gains a suggestion, including one that was typed or restored from a draft.
  */
-export function addSuggestEdit(form: HTMLFormElement, getQuote: () => Promise<string>): SuggestEdit {
+export function addSuggestEdit(
+  form: HTMLFormElement,
+  getQuote: () => Promise<string>,
+  onStart?: () => void,
+): SuggestEdit {
   const textarea = form.querySelector("textarea")!;
   const preview = make("div", { role: "group", "aria-label": "Suggested change", hidden: true });
   let request: Promise<string> | undefined;
@@ -61,8 +67,11 @@ export function addSuggestEdit(form: HTMLFormElement, getQuote: () => Promise<st
     textarea.focus();
     void prefill();
   });
+  let hadSuggestion = false;
   const update = (): void => {
     const suggestion = extractSuggestion(textarea.value);
+    if (suggestion !== undefined && !hadSuggestion) onStart?.();
+    hadSuggestion = suggestion !== undefined;
     preview.hidden = suggestion === undefined;
     if (suggestion !== undefined)
       void withQuote((quote) => preview.replaceChildren(...renderPreview(quote, suggestion)));
