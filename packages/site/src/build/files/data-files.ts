@@ -22,6 +22,7 @@ import { readSiteUrl } from "../data/site-url.ts";
 import { readSiteLanguage } from "../data/site-language.ts";
 import { languages } from "../../shared/i18n/ui-text.ts";
 import { createTitleLookup } from "../pages/changes-page.ts";
+import { listEditLinks, listOutdatedAnswers } from "./editing-data.ts";
 
 /** Records the build's settings, so the server can reject settings that don't match. */
 const formatBuildSettings = (environment: Readonly<Record<string, string | undefined>>): string => {
@@ -65,7 +66,8 @@ function buildPublishedText(book: SiteBook) {
     const history = { origin, otherOrigins, predecessors, formerIds };
     return [{ id, title, file, hash, ...history, owner, reviewed: review?.day, reviewEveryDays }];
   });
-  return { revision, chapters, titles, claims: statements, ...(book.edition !== undefined && { pages }) };
+  const edition = book.edition && { pages, outdatedAnswers: listOutdatedAnswers(book) };
+  return { revision, chapters, titles, claims: statements, editLinks: listEditLinks(book), ...edition };
 }
 
 /**

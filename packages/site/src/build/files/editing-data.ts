@@ -1,0 +1,30 @@
+/** The data that lets the server point an edition's authors to the file that they need to edit. */
+import { listAnswerPages } from "@fieldbook/content";
+import { findAnswerEditUrl, findEditUrl } from "../data/edit-links.ts";
+import { listAllPages } from "../data/site-book.ts";
+import type { SiteBook } from "../data/site-book.ts";
+
+/** Answers come first, because their passages also belong to a chapter. */
+export function listEditLinks(book: SiteBook) {
+  const answers = listAnswerPages(book).map((page) => ({
+    chapter: page.chapter.id,
+    blocks: [page.heading, ...page.body].map(({ id }) => id),
+    url: findAnswerEditUrl(page, book) ?? findEditUrl(page.chapter.id, page.heading.file ?? page.chapter.path, book),
+  }));
+  const pages = listAllPages(book).map(({ id, path }) => ({ chapter: id, url: findEditUrl(id, path, book) }));
+  return [...answers, ...pages].filter(({ url }) => url !== undefined);
+}
+
+/** Lists the edition's own `answers/` files whose `basedOn` is out of date. */
+export function listOutdatedAnswers(book: SiteBook) {
+  if (book.edition === undefined) return [];
+  const { title, owner } = book.edition.edition;
+  return listAnswerPages(book).flatMap(({ heading, body, url }) => {
+    const { file, now } =
+      [heading, ...body].find(
+        ({ override }) =>
+          override?.edition === title && override.state === "base changed" && override.file !== undefined,
+      )?.override ?? {};
+    return file === undefined || now === undefined ? [] : [{ file, baseHash: now.hash, url, owner }];
+  });
+}
