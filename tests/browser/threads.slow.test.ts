@@ -87,6 +87,7 @@ describe.skipIf(whyNoChromium !== undefined)(
       await panel.getByRole("button", { name: "Suggest an edit" }).click();
       await text.fill((await text.inputValue()).replace("retype", "<b>redo"));
       expect(await panel.locator(".threads-diff :is(del, ins)").allTextContents()).toEqual(["retype", "<b>redo"]);
+      expect(await panel.getByLabel("Kind").inputValue()).toBe("correction");
       expect(await findViolations(bob)).toEqual([]);
       await text.fill("");
     });
@@ -155,7 +156,8 @@ describe.skipIf(whyNoChromium !== undefined)(
       await bob.locator(".threads-footer").getByRole("link", { name: "Edit" }).click();
       await bob.getByRole("heading", { name: "Edit your post" }).waitFor();
       await ada.goto(server.url + chapter);
-      await ada.getByRole("link", { name: /^Notifications: \d+$/ }).click();
+      await ada.getByRole("button", { name: /^Account menu, \d+ unread$/ }).press("Enter");
+      await ada.getByRole("link", { name: /^Notifications \d+$/ }).click();
       await ada.getByText("Bob mentioned you").first().waitFor();
     });
 

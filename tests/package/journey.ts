@@ -101,6 +101,9 @@ function testServing(project: Project): void {
     onTestFinished(() => fs.writeFileSync(config, valid));
     fs.appendFileSync(config, "titel: Theirs\n");
     await server.waitFor(/edition\.yaml:\d+.*Serving the previous build/s);
+    await expect
+      .poll(async () => (await page.request.get(server.url)).text())
+      .toMatch(/<samp lang="en">\S*edition\.yaml:\d+/);
     expect(await readComment(page, `${server.url}/pages/failover/`, "Promote")).toContain("Which one?");
     expect(project.run("data", "backup", "-o", "first.backup")).toContain("Backed up 1 thread");
     expect(project.run("data", "owner-link")).toContain(server.url);

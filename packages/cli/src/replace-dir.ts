@@ -1,6 +1,6 @@
 // The only code that replaces a directory that the user named.
 import * as fs from "node:fs";
-import { dirname, join, relative, resolve, sep } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { UserError } from "./terminal.ts";
 
 const repositoryNames = new Set([".git", ".hg", ".jj", ".svn"]);
@@ -99,29 +99,87 @@ function copyPermissions(target: string, next: string): void {
   fs.chmodSync(next, mode);
 }
 
+/** The name is hidden, so that an edition doesn't read a build inside it as pages. */
+const getStagingPrefix = (target: string): string => `.${basename(target)}.building-`;
+
+/** A workspace next to a directory. It's on the same file system, so replacing the directory only takes two renames. */
+export interface Staging {
+  readonly root: string;
+  /** The path to build in. */
+  readonly next: string;
+  /** The path that the replaced directory moves to. */
+  readonly previous: string;
+}
+
+const toStaging = (root: string): Staging => ({ root, next: join(root, "next"), previous: join(root, "previous") });
+
+export function createStaging(dir: string): Staging {
+  const target = locateTarget(dir);
+  fs.mkdirSync(dirname(target), { recursive: true });
+  return toStaging(fs.mkdtempSync(join(dirname(target), getStagingPrefix(target))));
+}
+
+/** Deletes one file at a time, because thousands at once would queue ahead of a server's reads in the thread pool. */
+async function removeGradually(dir: string): Promise<void> {
+  for (const entry of await fs.promises.readdir(dir, { withFileTypes: true })) {
+    const path = join(dir, entry.name);
+    await (entry.isDirectory() ? removeGradually(path) : fs.promises.unlink(path));
+  }
+  await fs.promises.rmdir(dir);
+}
+
+export async function removeStaging({ root }: Staging): Promise<void> {
+  if (fs.existsSync(root)) await removeGradually(root);
+}
+
 /**
- * Replaces a directory with a finished build. Call `assertReplaceable` before building too, to fail early.
+ * Replaces a directory with the staged build. It's synchronous, so this process never finds the directory missing. Call
+ * `assertReplaceable` before building too, to fail early.
  *
  * @param inputs The files and directories that the command reads.
  */
-export function moveIntoPlace(buildDir: string, dir: string, inputs: readonly string[]): void {
+export function swapIntoPlace({ next, previous }: Staging, dir: string, inputs: readonly string[]): void {
   const target = locateTarget(dir);
-  fs.mkdirSync(dirname(target), { recursive: true });
-  // The target may be on another file system, so copy the site next to it first.
-  const stagingDir = fs.mkdtempSync(`${target}.building-`);
-  const next = join(stagingDir, "next");
-  try {
-    fs.cpSync(buildDir, next, { recursive: true });
-    assertReplaceable(dir, inputs);
-    if (fs.existsSync(target)) {
-      for (const name of fs.readdirSync(target).filter((entry) => placeholderNames.has(entry))) {
-        fs.cpSync(join(target, name), join(next, name), { recursive: true });
-      }
-      copyPermissions(target, next);
-      fs.renameSync(target, join(stagingDir, "previous"));
+  assertReplaceable(dir, inputs);
+  if (fs.existsSync(target)) {
+    for (const name of fs.readdirSync(target).filter((entry) => placeholderNames.has(entry))) {
+      fs.cpSync(join(target, name), join(next, name), { recursive: true });
     }
+    copyPermissions(target, next);
+    fs.renameSync(target, previous);
+  }
+  try {
     fs.renameSync(next, target);
+  } catch (error) {
+    if (fs.existsSync(previous)) fs.renameSync(previous, target);
+    throw error;
+  }
+}
+
+/**
+ * Restores a directory after a crash between the two renames. No other process may be replacing it.
+ *
+ * @returns The workspaces that crashes left behind, for the caller to remove.
+ */
+export function recoverFromCrash(dir: string): readonly Staging[] {
+  const target = locateTarget(dir);
+  const abandoned = fs
+    .readdirSync(dirname(target), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && entry.name.startsWith(getStagingPrefix(target)))
+    .map(({ name }) => toStaging(join(dirname(target), name)));
+  // Without `next`, the swap had finished, and `previous` may be partly deleted.
+  const interrupted = abandoned.find(({ next, previous }) => fs.existsSync(next) && fs.existsSync(previous));
+  if (interrupted !== undefined && !fs.existsSync(target)) fs.renameSync(interrupted.previous, target);
+  return abandoned;
+}
+
+/** Replaces a directory with a copy of a finished build, which may be on another file system. */
+export function moveIntoPlace(buildDir: string, dir: string, inputs: readonly string[]): void {
+  const staging = createStaging(dir);
+  try {
+    fs.cpSync(buildDir, staging.next, { recursive: true });
+    swapIntoPlace(staging, dir, inputs);
   } finally {
-    fs.rmSync(stagingDir, { recursive: true, force: true });
+    fs.rmSync(staging.root, { recursive: true, force: true });
   }
 }

@@ -3,6 +3,7 @@ import type { Context, MiddlewareHandler } from "hono";
 import { addHeaders } from "./add-headers.ts";
 import { chooseEncoding } from "./content-encoding.ts";
 import { matchesEntityTag } from "./entity-tags.ts";
+import { getUserAdditions } from "./header/user-additions.ts";
 import { buildFramedHeaders, securityHeaders } from "./security-headers.ts";
 import { SiteFiles } from "./site-files.ts";
 import type { Additions, SiteFile } from "./site-files.ts";
@@ -67,6 +68,8 @@ export function createApp(
   if (discussion !== undefined) app.route("/", discussion);
   app.get("*", async (context) => {
     const { pathname, search } = new URL(context.req.url);
+    // The site can be replaced during any `await`, so there's none between finding a file and opening it.
+    const pageAdditions = await additions?.();
     const match = files.find(pathname);
     if (match === undefined) return sendNotFound(context, files);
     if ("dir" in match) return context.redirect(`${match.dir}${search}`, 308);
@@ -74,7 +77,7 @@ export function createApp(
     // Claim pages set their own canonical URL, because some are also served at an old URL.
     if (publicUrl !== undefined && pathname.endsWith("/") && !pathname.startsWith(claimPagesPrefix))
       context.header("Link", `<${publicUrl}${pathname}>; rel="canonical"`);
-    return send(context, files, match.file, 200, await additions?.());
+    return send(context, files, match.file, 200, pageAdditions);
   });
 
   app.all("*", (context) => context.text("Only GET and HEAD are supported here.\n", 405, { Allow: "GET, HEAD" }));
@@ -88,7 +91,8 @@ async function send(
   status: 200 | 404,
   additions?: Additions,
 ): Promise<Response> {
-  const representation = await files.read(file, chooseEncoding(context.req.header("Accept-Encoding")), additions);
+  const accepted = chooseEncoding(context.req.header("Accept-Encoding"));
+  const representation = await files.read(file, accepted, additions, getUserAdditions(context));
   const { content, contentType, encoding, varies, entityTag } = representation;
   context.header("ETag", entityTag);
   if (varies) context.header("Vary", "Accept-Encoding");

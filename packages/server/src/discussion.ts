@@ -8,6 +8,7 @@ import { isForLocalhost, requireSameOrigin } from "./security/same-site.ts";
 import type { Store } from "./data/store.ts";
 import { serveDocs } from "./docs/serve-docs.ts";
 import type { Subjects } from "./threads/submit-thread.ts";
+import type { BuildStatus } from "./edition/build-status.ts";
 import { createFeedRoutes } from "./feeds/feed-routes.ts";
 import type { MailRound } from "./mail/start-mailing.ts";
 import { createOperationsPage } from "./operations/operations-page.ts";
@@ -58,6 +59,8 @@ export interface DiscussionOptions {
   readonly siteDir?: string;
   /** The organization's services. Default: `/services/` shows setup instructions. */
   readonly services?: ServicesFeature;
+  /** The latest build's result, for the notifications page. */
+  readonly builds?: BuildStatus;
   /** Called with server errors. */
   readonly onError?: (error: unknown) => void;
 }
@@ -102,6 +105,7 @@ export function createDiscussion(options: DiscussionOptions): Hono {
       subjects,
       theme,
       onError,
+      builds: options.builds,
       extraNotifications: services?.notifications,
     }),
   );

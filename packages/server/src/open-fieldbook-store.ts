@@ -9,6 +9,7 @@ import { workMigrations } from "./saved-work/work-tables.ts";
 import { chapterMigrations } from "./threads/chapter-followers.ts";
 import { openStore } from "./data/store.ts";
 import type { Store, StoreSettings } from "./data/store.ts";
+import { noticeMigration } from "./edition/notice-tables.ts";
 import { pageMigrations } from "./edition/page-tables.ts";
 
 /** Every migration except the thread migrations, which `openStore` always applies. */
@@ -23,6 +24,7 @@ export const allMigrations = [
   ...removalMigrations,
   ...workMigrations,
   ...pageMigrations,
+  noticeMigration,
 ];
 
 /**

@@ -1,9 +1,11 @@
 import { createHash } from "node:crypto";
-import { statSync } from "node:fs";
-import { readFile } from "node:fs/promises";
+import { closeSync, openSync, readFile, statSync } from "node:fs";
 import { extname, join } from "node:path";
+import { promisify } from "node:util";
 import { encode } from "./content-encoding.ts";
 import type { Encoding } from "./content-encoding.ts";
+import type { UserAdditions } from "./header/user-additions.ts";
+import { VersionedCache } from "./versioned-cache.ts";
 
 /** An encoded file, ready to send. */
 export interface Representation {
@@ -80,16 +82,22 @@ export const getContentType = (file: string): string => contentTypes[extname(fil
 const isCompressible = (contentType: string): boolean =>
   /^(text\/|application\/(json|xml|atom|wasm|manifest)|image\/svg)/.test(contentType);
 
+/** Opens the file synchronously, so that the read succeeds even if the site is replaced in the meantime. */
+function openAndRead(path: string): Promise<Buffer> {
+  const descriptor = openSync(path, "r");
+  return promisify(readFile)(descriptor).finally(() => closeSync(descriptor));
+}
+
+/** Measured before compression. The whole handbook is about half of this. */
+const maxCachedBytes = 128_000_000;
+
 /**
  * Serves a built site's files. Each request checks the disk, so the directory can be replaced while the server runs.
  */
 export class SiteFiles {
   readonly #dir: string;
-  /** One entry per file and encoding, replaced when the file changes. */
-  readonly #cache = new Map<
-    string,
-    { readonly fingerprint: string; readonly representation: Promise<Representation> }
-  >();
+  /** One entry per file, encoding, and user additions, replaced when the file changes. */
+  readonly #cache = new VersionedCache<Promise<Representation>>(maxCachedBytes);
 
   constructor(dir: string) {
     this.#dir = dir;
@@ -118,21 +126,27 @@ export class SiteFiles {
 
   /**
    * @param accepted The client's preferred encoding. Small and incompressible files are sent as is.
-   * @param additions Applied only to HTML.
+   * @param additions Applied only to HTML, as are `userAdditions`.
    */
-  async read({ path, size, changedAt }: SiteFile, accepted: Encoding, additions?: Additions): Promise<Representation> {
+  async read(
+    { path, size, changedAt }: SiteFile,
+    accepted: Encoding,
+    additions?: Additions,
+    userAdditions?: UserAdditions,
+  ): Promise<Representation> {
     const contentType = getContentType(path);
     const varies = isCompressible(contentType) && size >= minCompressedBytes;
     const encoding = varies ? accepted : "identity";
-    const pageAdditions = contentType.startsWith("text/html") ? additions : undefined;
+    const [pageAdditions, forUser] = contentType.startsWith("text/html") ? [additions, userAdditions] : [];
     const fingerprint = `${changedAt} ${size} ${pageAdditions?.fingerprint ?? pageAdditions?.stamp ?? ""}`;
-    const key = `${encoding} ${path}`;
-    const cached = this.#cache.get(key);
-    if (cached?.fingerprint === fingerprint) return cached.representation;
+    const key = `${encoding} ${path} ${forUser?.key ?? ""}`;
+    const cached = this.#cache.get(key, fingerprint);
+    if (cached !== undefined) return cached;
     const buildRepresentation = async (): Promise<Representation> => {
-      const original = await readFile(path);
-      const uncompressed =
-        pageAdditions === undefined ? original : Buffer.from(pageAdditions.addTo(original.toString()));
+      let uncompressed = await openAndRead(path);
+      for (const extra of [pageAdditions, forUser]) {
+        if (extra !== undefined) uncompressed = Buffer.from(extra.addTo(uncompressed.toString()));
+      }
       const hash = createHash("sha256").update(uncompressed).digest("base64url").slice(0, 22);
       const content = Uint8Array.from(await encode(uncompressed, encoding));
       const entityTag = encoding === "identity" ? `"${hash}"` : `"${hash}-${encoding}"`;
@@ -140,11 +154,11 @@ export class SiteFiles {
     };
     // Cache the promise, so that the burst of requests after startup compresses each page only once.
     const representation = buildRepresentation();
-    this.#cache.set(key, { fingerprint, representation });
+    this.#cache.set(key, fingerprint, representation, size);
     try {
       return await representation;
     } catch (error) {
-      if (this.#cache.get(key)?.representation === representation) this.#cache.delete(key);
+      if (this.#cache.get(key, fingerprint) === representation) this.#cache.delete(key);
       throw error;
     }
   }

@@ -1,15 +1,23 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { createServeApp, listenWith } from "./serve.ts";
 import type { FetchHandler, serve, ServeOptions } from "./serve.ts";
-import type { StartedServer } from "./start.ts";
+import type { Publishing, StartedServer } from "./start.ts";
 
-export interface ReloadableServer extends StartedServer {
-  /** Opens the discussion again, which moves its comments to the site's new text. Requests wait until it's done. */
-  reload(): Promise<void>;
+export interface ReloadableServer extends StartedServer, Pick<Publishing, "reportBuild"> {
+  /**
+   * Switches to the site that has just replaced the served directory. Until its comments have moved to the new text,
+   * reads get the previous site. Writes wait, so that a comment can't land on a page that has just been renamed.
+   *
+   * @param previousDir The replaced site, which can be deleted once this returns.
+   */
+  reload(previousDir: string): Promise<void>;
 }
 
-/** A client that stalls in the middle of a request can't hold up everyone else for longer than this. */
+/** A client that stalls in the middle of a request can't hold up a reload for longer than this. */
 const drainTimeoutMs = 10_000;
+
+const drain = (responses: Iterable<Promise<Response>>): Promise<unknown> =>
+  Promise.race([Promise.allSettled(responses), wait(drainTimeoutMs, undefined, { ref: false })]);
 
 /**
  * Starts a server that can pick up a new build without closing its port.
@@ -20,38 +28,42 @@ export async function startReloadable(
   options: ServeOptions,
   openDiscussion: (listen: typeof serve) => Promise<StartedServer>,
 ): Promise<ReloadableServer> {
-  const open = async () => {
-    let fetch!: FetchHandler;
-    const discussion = await openDiscussion(async (complete) => {
-      ({ fetch } = createServeApp(complete));
-      return { url: server.url, close: async () => {} };
-    });
-    return { fetch, discussion, inFlight: new Set<Promise<Response>>() };
+  let site: ServeOptions;
+  let fetch: FetchHandler;
+  const switchTo = (next: ServeOptions): void => {
+    site = next;
+    ({ fetch } = createServeApp(next));
   };
+  const reads = new Set<Promise<Response>>();
+  const writes = new Set<Promise<Response>>();
   // The port opens first, so that a second server fails before it touches the data.
   const server = await listenWith(async (request, environment) => {
-    const { fetch, inFlight } = await current;
+    const isRead = request.method === "GET" || request.method === "HEAD";
+    await (isRead ? opened : writable);
+    const inFlight = isRead ? reads : writes;
     const response = Promise.resolve(fetch(request, environment));
     inFlight.add(response);
     return response.finally(() => inFlight.delete(response));
   }, options);
-  let current = open();
-  const stop = async (): Promise<void> => {
+  const opened = openDiscussion(async (complete) => {
+    switchTo(complete);
+    return server;
+  });
+  let writable: Promise<unknown> = opened;
+  const started = await opened.catch(async (error: unknown) => {
     await server.close();
-    // The caller of `reload` has the failure.
-    await (await current.catch(() => undefined))?.discussion.stop();
-  };
-  const reload = async (): Promise<void> => {
-    current = current.then(async ({ discussion, inFlight }) => {
-      await Promise.race([Promise.allSettled(inFlight), wait(drainTimeoutMs, undefined, { ref: false })]);
-      await discussion.stop();
-      return open();
-    });
-    await current;
-  };
-  await current.catch(async (error: unknown) => {
-    await stop();
     throw error;
   });
-  return { server, reload, stop };
+  const { publishing } = started;
+  return {
+    ...started,
+    reportBuild: async (failure) => publishing?.reportBuild(failure),
+    reload: async (previousDir) => {
+      if (publishing === undefined) return;
+      switchTo({ ...site, folder: previousDir });
+      writable = drain(writes).then(async () => switchTo(await publishing.reopenSite()));
+      await writable;
+      await drain(reads);
+    },
+  };
 }

@@ -11,6 +11,8 @@ import { tableHasRows } from "./data/store.ts";
 import type { Store } from "./data/store.ts";
 import { createDiscussion } from "./discussion.ts";
 import type { ServicesFeature } from "./discussion.ts";
+import { BuildStatus } from "./edition/build-status.ts";
+import { createHeaderRoutes } from "./header/header-routes.ts";
 import { describeTeamData } from "./local-data.ts";
 import { openFieldbookStore } from "./open-fieldbook-store.ts";
 import { createHealthRoutes } from "./operations/health-routes.ts";
@@ -25,7 +27,17 @@ import type { Subjects } from "./threads/submit-thread.ts";
 import { createPageRedirects } from "./edition/moved-pages.ts";
 import { startReminders } from "./edition/review-reminders.ts";
 
+/** The operations for a site that's rebuilt while the server runs. */
+export interface Publishing {
+  /** Reads the site's directory again, moves comments to its text, and returns its routes. */
+  reopenSite(): Promise<ServeOptions>;
+  /** Records the latest build's errors, or `undefined` if it succeeded. */
+  reportBuild(failure: string | undefined): Promise<void>;
+}
+
 export interface StartedServer {
+  /** Absent if the server has no discussion. */
+  readonly publishing?: Publishing;
   readonly server: RunningServer;
   /** Drains in-flight requests and closes the store. */
   stop(): Promise<void>;
@@ -70,52 +82,37 @@ export async function start(
   listen = serve,
 ): Promise<StartedServer> {
   const options = { ...serveOptions, publicUrl: settings.publicUrl, framedBy: settings.framedBy };
-  const { folder, host } = options;
-  if (teamSettings === undefined && !isLoopback(host)) {
+  if (teamSettings === undefined && !isLoopback(options.host)) {
     log.print("Discussion is disabled. Without accounts, it's only available on localhost.");
     const server = await listen({ ...options, discussion: createHealthRoutes({ ping: async () => {} }) });
     return { server, stop: () => server.close() };
   }
   const store = await openFieldbookStore(settings);
   try {
-    const people =
-      teamSettings === undefined
-        ? await createLocalUsers(store, settings, log)
-        : // Load the account code only if accounts are enabled.
-          await (
-            await import("./accounts/open-team.ts")
-          ).openTeam(store, { settings, teamSettings, siteDir: folder, log });
-    const { counterexamples, replayed, ...subjects } = await openSubjects(store, folder, log.error);
-    const services = await openServices(settings, folder, store);
-    const discussion = createDiscussion({
-      store,
-      subjects: { ...subjects, counterexamples },
-      services,
-      identify: people.identify,
-      localOnly: teamSettings === undefined,
-      publicUrl: settings.publicUrl,
-      siteDir: folder,
-      onError: log.error,
-      team: people.team,
-      sendsMail: people.team !== undefined && store.sendsMail,
-    });
-    const text = subjects.resolver?.text;
-    const redirects = await createPageRedirects(store, text);
-    const routes = new Hono().route("/", people.routes).route("/", redirects).route("/", discussion);
-    const marks = createDisputeMarkLoader(counterexamples, log.error);
-    const linked = services === undefined ? marks : withServicesLink(marks);
-    const additions = teamSettings === undefined ? linked : withAccountMark(linked);
-    const server = await listen({ ...options, discussion: routes, additions });
-    const stopJobs = people.start(services, text?.titles);
-    const stopReminders = startReminders(store, text?.pages ?? [], log.error);
+    const builds = new BuildStatus(store);
+    const open = () => openSite(options, { store, settings, teamSettings, log, builds });
+    let site = await open();
+    const server = await listen(site.options);
+    let jobs = Promise.resolve(site.startJobs());
     const stopSweeping = startSweeping(store, teamSettings?.sessionLimits, log.error);
+    const reopenSite = async (): Promise<ServeOptions> => {
+      await site.retire();
+      site = await open();
+      // A slow mail server can delay the old jobs, and requests shouldn't wait for that.
+      jobs = jobs
+        .then((stopJobs) => stopJobs())
+        .catch(log.error)
+        .then(site.startJobs);
+      await builds.report(undefined).catch(log.error);
+      return site.options;
+    };
     return {
       server,
+      publishing: { reopenSite, reportBuild: (failure) => builds.report(failure).catch(log.error) },
       stop: async () => {
         await server.close();
-        await replayed;
-        await stopReminders();
-        await stopJobs();
+        await site.retire();
+        await jobs.then((stopJobs) => stopJobs());
         await stopSweeping();
         await store.close();
       },
@@ -124,6 +121,63 @@ export async function start(
     await store.close();
     throw error;
   }
+}
+
+/** The parts of a server that outlast a build. */
+interface ServerContext {
+  readonly store: Store;
+  readonly settings: StartSettings;
+  readonly teamSettings: TeamSettings | undefined;
+  readonly log: Log;
+  readonly builds: BuildStatus;
+}
+
+/** Creates the routes and background jobs for one build of the site. */
+async function openSite(options: ServeOptions, { store, settings, teamSettings, log, builds }: ServerContext) {
+  const { folder } = options;
+  const people =
+    teamSettings === undefined
+      ? await createLocalUsers(store, settings, log)
+      : // Load the account code only if accounts are enabled.
+        await (
+          await import("./accounts/open-team.ts")
+        ).openTeam(store, { settings, teamSettings, siteDir: folder, log, builds });
+  const { counterexamples, replayed, ...subjects } = await openSubjects(store, folder, log.error);
+  const services = await openServices(settings, folder, store);
+  const discussion = createDiscussion({
+    store,
+    subjects: { ...subjects, counterexamples },
+    services,
+    builds,
+    identify: people.identify,
+    localOnly: teamSettings === undefined,
+    publicUrl: settings.publicUrl,
+    siteDir: folder,
+    onError: log.error,
+    team: people.team,
+    sendsMail: people.team !== undefined && store.sendsMail,
+  });
+  const text = subjects.resolver?.text;
+  const redirects = await createPageRedirects(store, text);
+  const header = createHeaderRoutes({ store, identify: people.identify, text, builds, onError: log.error });
+  const routes = new Hono().route("/", header).route("/", people.routes).route("/", redirects).route("/", discussion);
+  const marks = createDisputeMarkLoader(counterexamples, log.error);
+  const linked = services === undefined ? marks : withServicesLink(marks);
+  const additions = teamSettings === undefined ? linked : withAccountMark(linked);
+  const stopReminders = startReminders(store, text ?? {}, log.error);
+  return {
+    options: { ...options, discussion: routes, additions },
+    /** Returns a function that stops them. */
+    startJobs: () => {
+      const stopMailing = people.start(services, text);
+      return async (): Promise<void> => void (await Promise.all([replayed, stopMailing()]));
+    },
+    /** Stops the writes that use this build's page IDs, which the next build may change. */
+    retire: async (): Promise<void> => {
+      await subjects.resolver?.retire();
+      await stopReminders();
+    },
+  };
 }
 
 /**

@@ -24,17 +24,17 @@ export class VersionedCache<Value> {
   }
 
   set(key: string, version: string | number, value: Value, length: number): void {
-    this.#evict(key);
+    this.delete(key);
     const size = length + overhead;
     this.#cache.set(key, { version, value, size });
     this.#size += size;
     for (const oldest of this.#cache.keys()) {
       if (this.#size <= this.#maxSize) break;
-      this.#evict(oldest);
+      this.delete(oldest);
     }
   }
 
-  #evict(key: string): void {
+  delete(key: string): void {
     this.#size -= this.#cache.get(key)?.size ?? 0;
     this.#cache.delete(key);
   }

@@ -1,6 +1,9 @@
 import type { Hono } from "hono";
+import type { PublishedText } from "../anchors/published-text.ts";
 import type { Store } from "../data/store.ts";
 import type { ServicesFeature } from "../discussion.ts";
+import type { BuildStatus } from "../edition/build-status.ts";
+import { mailBuildNotices } from "../edition/mail-build-notices.ts";
 import { openMailServer } from "../mail/mail-server.ts";
 import { startMailing } from "../mail/start-mailing.ts";
 import type { MailRound } from "../mail/start-mailing.ts";
@@ -25,7 +28,7 @@ export interface Users {
    * Starts background work once the server is listening.
    * @returns A function that stops it.
    */
-  start(services: ServicesFeature | undefined, titles?: ReadonlyMap<string, string>): () => Promise<void>;
+  start(services: ServicesFeature | undefined, text?: PublishedText): () => Promise<void>;
 }
 
 export interface OpenTeamOptions {
@@ -33,12 +36,13 @@ export interface OpenTeamOptions {
   readonly teamSettings: TeamSettings;
   readonly siteDir: string;
   readonly log: Log;
+  readonly builds: BuildStatus;
 }
 
 /** Sets up accounts and email for a team. Until there's an owner, every start prints the setup link. */
 export async function openTeam(
   store: Store,
-  { settings, teamSettings, siteDir, log }: OpenTeamOptions,
+  { settings, teamSettings, siteDir, log, builds }: OpenTeamOptions,
 ): Promise<Users> {
   const { publicUrl } = teamSettings;
   const theme = readSiteTheme(siteDir);
@@ -58,7 +62,7 @@ export async function openTeam(
     identify: team.identify,
     routes: team.routes,
     team,
-    start: (services, titles) => {
+    start: (services, text) => {
       if (secret !== undefined) {
         const link = buildSecretUrl(publicUrl, "invitation", secret);
         log.print(`There's no owner yet. Open this link to become the owner: ${link}`);
@@ -66,13 +70,14 @@ export async function openTeam(
       const sendAccountMail: MailRound = async (round) => {
         await team.mailer.sendUnsent();
         await team.invitations.send(round);
+        await mailBuildNotices(store, builds, round);
         await services?.mail(round);
       };
       const lookUpEmail = (id: string) => findEmail(store, id);
       const mailing = startMailing(store, settings, {
         site: publicUrl,
         company,
-        titles,
+        text,
         lookUpEmail,
         extraRound: sendAccountMail,
         onError: log.error,

@@ -17,6 +17,7 @@ import type {
 } from "@fieldbook/content/anchors";
 import type { PageSelection } from "@fieldbook/content/discussion";
 import type { Kysely, Transaction } from "kysely";
+import { setImmediate } from "node:timers/promises";
 import type { Actor } from "../accounts/actor.ts";
 import type { Store } from "../data/store.ts";
 import { canEditThread } from "../threads/permissions.ts";
@@ -55,6 +56,8 @@ export class AnchorResolver {
   readonly #store: Store;
   readonly #db: Kysely<AnchorTables>;
   readonly text: PublishedText;
+  readonly #resolving = new Set<Promise<number>>();
+  #isRetired = false;
 
   constructor(store: Store, text: PublishedText) {
     this.#store = store;
@@ -88,6 +91,19 @@ export class AnchorResolver {
 
   /** Resolves anchors with no location in this revision, such as those created by a process serving another one. */
   async resolveMissing(): Promise<number> {
+    if (this.#isRetired) return 0;
+    const count = this.#resolveMissing();
+    this.#resolving.add(count);
+    return count.finally(() => this.#resolving.delete(count));
+  }
+
+  /** Stops resolving anchors, so that a read can't move a thread back while the next revision is published. */
+  async retire(): Promise<void> {
+    this.#isRetired = true;
+    await Promise.allSettled(this.#resolving);
+  }
+
+  async #resolveMissing(): Promise<number> {
     const missing = await this.#db
       .selectFrom("anchor_base")
       .innerJoin("thread", "thread.id", "anchor_base.thread_id")
@@ -114,6 +130,8 @@ export class AnchorResolver {
   }
 
   async #resolve(bases: readonly BaseAnchor[], previous: Revision | undefined): Promise<void> {
+    // Indexing a revision takes a while, so handle requests between the previous one and this one.
+    await setImmediate();
     const anchors = bases.map(({ anchor }) => readAnchor(JSON.parse(anchor)));
     const resolved = resolveAnchors(anchors, this.text.index, previous).map((found, index) => {
       const { chapter } = bases[index]!;

@@ -17,7 +17,7 @@ const serializeActor = (actor: Actor | undefined) =>
   actor === undefined ? null : { id: actor.id, name: actor.name, role: actor.role, mayPost: canPost(actor) };
 
 /** Counts a user's unread notifications and unconfirmed anchors. */
-const countPending = async (store: Store, text: PublishedText | undefined, actor: Actor): Promise<number> =>
+export const countPending = async (store: Store, text: PublishedText | undefined, actor: Actor): Promise<number> =>
   (await countUnread(store.db, actor.id)) + (await readUnconfirmedThreads(store, text, actor)).length;
 
 /** Whether the chapter contains the disputed claim. */

@@ -17,7 +17,27 @@ export interface PublishedText {
   readonly claims: ReadonlyMap<string, string>;
   /** The pages that an edition wrote. Absent for the handbook, and for a site that an older version built. */
   readonly pages?: readonly PublishedPage[] | undefined;
+  /** Links to the Git host's editor. The first one that matches a passage applies. */
+  readonly editLinks?: readonly v.InferOutput<typeof editLinkSchema>[] | undefined;
+  readonly outdatedAnswers?: readonly OutdatedAnswer[] | undefined;
 }
+
+const outdatedAnswerSchema = v.object({
+  file: v.string(),
+  baseHash: v.string(),
+  url: v.string(),
+  owner: v.optional(v.string()),
+});
+
+/** An edition's replacement for an answer that has since changed in the handbook. `owner` is the edition's. */
+export type OutdatedAnswer = v.InferOutput<typeof outdatedAnswerSchema>;
+
+const editLinkSchema = v.object({
+  chapter: v.string(),
+  /** The IDs of an answer's blocks. Absent for a whole chapter or page. */
+  blocks: v.optional(v.array(v.string())),
+  url: v.string(),
+});
 
 const pageSchema = v.object({
   id: v.string(),
@@ -63,6 +83,8 @@ const textSchema = v.object({
   revision: v.pipe(v.string(), v.regex(/^[0-9a-f]{12}$/)),
   chapters: chaptersSchema,
   pages: v.optional(v.array(pageSchema)),
+  editLinks: v.optional(v.array(editLinkSchema)),
+  outdatedAnswers: v.optional(v.array(outdatedAnswerSchema)),
   titles: v.record(v.string(), v.string()),
   claims: v.record(v.string(), v.string()),
 });
@@ -90,13 +112,13 @@ export function readPublishedText(siteDir: string): PublishedText | undefined {
     throw error;
   }
   try {
-    const { revision, chapters, titles, claims, pages } = v.parse(textSchema, JSON.parse(json));
+    const { revision, chapters, titles, claims, ...edition } = v.parse(textSchema, JSON.parse(json));
     const parsed = withSections(chapters);
     let index: Revision | undefined;
     return {
       revision,
       chapters: parsed,
-      pages,
+      ...edition,
       // Built lazily. It adds 20% to startup, and isn't needed without new threads or text.
       get index() {
         return (index ??= indexRevision(parsed));

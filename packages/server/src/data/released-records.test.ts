@@ -41,9 +41,8 @@ describeEachStore(({ migratedSettings }) => {
     expect(before.reviews).toMatchObject([{ resetsClock: true }]);
     await old.db.schema.alterTable("thread").dropColumn("option_name").execute();
     await old.db.schema.alterTable("signed_review").dropColumn("resets_clock").execute();
-    await sql`delete from fieldbook_migration where name in ('0700-memo-options', '0701-review-effects')`.execute(
-      old.db,
-    );
+    for (const table of ["build_notice", "answer_notice"]) await old.db.schema.dropTable(table).execute();
+    await sql`delete from fieldbook_migration where name like '07%'`.execute(old.db);
     const backup = join(upgraded.dataDir, "backup");
     await backUp(old, backup);
     await old.close();

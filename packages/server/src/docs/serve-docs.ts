@@ -3,8 +3,7 @@ import { docsBundleFile, formatDocsBundle, listSearchEntries, parsePageList } fr
 import type { SearchEntry } from "@fieldbook/content/internal";
 import type { MiddlewareHandler } from "hono";
 import { createHash } from "node:crypto";
-import { existsSync, statSync } from "node:fs";
-import { readFile } from "node:fs/promises";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { chooseEncoding, encode } from "../content-encoding.ts";
 import type { Store } from "../data/store.ts";
@@ -39,23 +38,24 @@ function needsRendering(file: string, decisions: readonly AcceptedDecision[], si
   return isAffected && existsSync(join(siteDir, file));
 }
 
-async function renderFile(file: string, decisions: readonly AcceptedDecision[], options: DocsOptions): Promise<string> {
-  const read = (name: string): Promise<string> => readFile(join(options.siteDir, name), "utf8");
-  const list = await read(listFile);
+/** It's synchronous, so that a new build can't replace the site between two reads. */
+function renderFile(file: string, decisions: readonly AcceptedDecision[], options: DocsOptions): string {
+  const read = (name: string): string => readFileSync(join(options.siteDir, name), "utf8");
+  const list = read(listFile);
   const { title = "Fieldbook", files } = parsePageList(list, (name) => existsSync(join(options.siteDir, name)));
   const company = options.company ?? title;
   if (file === listFile) return addDecisionList(list, decisions, company, options.publicUrl);
   const pages = new Map(decisions.map((item) => [getDecisionId(item), formatDecisionPage(item, company)]));
   if (file === indexFile) {
-    const index = JSON.parse(await read(file)) as { readonly handbook: readonly SearchEntry[] };
+    const index = JSON.parse(read(file)) as { readonly handbook: readonly SearchEntry[] };
     return JSON.stringify({ ...index, handbook: [...listSearchEntries(pages), ...index.handbook] });
   }
   if (file === docsBundleFile) {
-    for (const [id, name] of files) pages.set(id, addOutcomes(id, await read(name), decisions));
+    for (const [id, name] of files) pages.set(id, addOutcomes(id, read(name), decisions));
     return formatDocsBundle({ title, pages });
   }
   const page = file.replace(/\.md$/, "");
-  return pages.get(page) ?? addOutcomes(page, await read(file), decisions);
+  return pages.get(page) ?? addOutcomes(page, read(file), decisions);
 }
 
 /** Decisions are read on every request, because another server process may have accepted or reopened one. */
@@ -77,7 +77,7 @@ export function serveDocs(options: DocsOptions): MiddlewareHandler {
     const version = hashText(JSON.stringify([build.ino, build.ctimeMs, decisions]));
     let response = cache.get(key, version);
     if (response === undefined) {
-      const text = await renderFile(file, decisions, options);
+      const text = renderFile(file, decisions, options);
       const content = new Uint8Array(await encode(Buffer.from(text), encoding));
       response = { content, entityTag: `"${hashText(text)}-${encoding}"` };
       cache.set(key, version, response, content.length);

@@ -17,6 +17,7 @@ import type { Mail } from "../mail/mail-server.ts";
 import { sendNotifications } from "../mail/send-notifications.ts";
 import { openFieldbookStore } from "../open-fieldbook-store.ts";
 import { listReviews, signReview } from "../reviews/reviews.ts";
+import { announceOutdatedAnswers } from "./outdated-answers.ts";
 import { followChapter, readNotificationLevel } from "../threads/chapter-followers.ts";
 import { submitThread } from "../threads/submit-thread.ts";
 import { createPageRedirects } from "./moved-pages.ts";
@@ -184,13 +185,25 @@ describeEachStore(({ open, newSettings }) => {
       await sendNotifications(store, {
         site: "",
         lookUpEmail,
-        titles: new Map([["pages/a", "Kafka"]]),
+        text: { ...buildPublishedText({}), titles: new Map([["pages/a", "Kafka"]]) },
         deliver: async (mail) => void sent.push(mail),
       });
       return sent.map(({ to, subject }) => `${to}: ${subject}`);
     };
     return { store, ben, readMail };
   }
+
+  it("announces each change to a replaced answer once, to the edition's owner or else the editors", async () => {
+    const { store, readMail } = await openTeam();
+    const announce = async (baseHash: string, owner: string) => {
+      await announceOutdatedAnswers(store, [{ file: "answers/kafka.md", url: "/answers/kafka/", baseHash, owner }]);
+      return readMail();
+    };
+    const subject = "[Fieldbook] The handbook's advice changed: answers/kafka.md";
+    expect(await announce("a", "Ben")).toEqual([`Ben: ${subject}`]);
+    expect(await announce("a", "Ben")).toEqual([]);
+    expect(await announce("b", "Platform group")).toEqual([`Ada: ${subject}`]);
+  });
 
   it("sends a question to the page's owner, or to the editors if the owner has no account", async () => {
     const { store, ben, readMail } = await openTeam();

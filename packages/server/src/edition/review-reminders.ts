@@ -1,11 +1,12 @@
 /** Reminds a page's owner of an overdue review. A reminder is a thread, so it's delivered and retried like any other. */
 import { reminderAuthor } from "../accounts/actor.ts";
-import type { PublishedPage } from "../anchors/published-text.ts";
+import type { PublishedPage, PublishedText } from "../anchors/published-text.ts";
 import type { Store } from "../data/store.ts";
 import { listReviews } from "../reviews/reviews.ts";
 import { ThreadError } from "../threads/thread-error.ts";
 import { updateThread } from "../threads/update-thread.ts";
 import { startThread } from "../threads/write-threads.ts";
+import { announceOutdatedAnswers } from "./outdated-answers.ts";
 import { findOwners } from "./page-owners.ts";
 import { toPageDatabase } from "./page-tables.ts";
 
@@ -69,11 +70,14 @@ export async function sendReminders(store: Store, pages: readonly PublishedPage[
 /** Checks now, and then every hour. Returns a function that stops it. */
 export function startReminders(
   store: Store,
-  pages: readonly PublishedPage[],
+  { pages = [], outdatedAnswers = [] }: Pick<PublishedText, "pages" | "outdatedAnswers">,
   onError: (error: unknown) => void,
 ): () => Promise<void> {
-  if (pages.length === 0) return async () => {};
-  const check = (): Promise<void> => sendReminders(store, pages).catch(onError);
+  if (pages.length === 0 && outdatedAnswers.length === 0) return async () => {};
+  const check = (): Promise<void> =>
+    sendReminders(store, pages)
+      .then(() => announceOutdatedAnswers(store, outdatedAnswers))
+      .catch(onError);
   let inFlight = check();
   const timer = setInterval(() => void (inFlight = inFlight.then(check)), hourMs).unref();
   return () => {

@@ -1,8 +1,9 @@
-import { kindNames } from "@fieldbook/content/discussion";
+import { kindNames, replaceSuggestion } from "@fieldbook/content/discussion";
 import type { ThreadKind } from "@fieldbook/content/discussion";
 import { describeStateChange } from "../threads/notifications.ts";
 import type { NotificationDetails } from "../threads/notifications.ts";
 import { sanitizeName } from "../threads/sanitize-name.ts";
+import { findSuggestedChange } from "../threads/suggestions.ts";
 import type { Mail } from "./mail-server.ts";
 
 /** A post or state change to include in an email. */
@@ -20,15 +21,27 @@ export interface MailedThread {
   readonly title: string | null;
   readonly chapter: string;
   readonly pageTitle?: string | undefined;
+  /** The passage that the thread is about, and the URL of its editor. */
+  readonly quote?: string | undefined;
+  readonly editUrl?: string | undefined;
 }
 
 /** Mail servers reject much larger messages, so link to the thread for the rest. */
 const maxTextLength = 50_000;
 
-function formatNotification(item: MailedNotification): string {
+/** Replaces a post's suggestion with a diff. */
+function formatBody(body: string, { quote, editUrl }: MailedThread): string {
+  const change = findSuggestedChange(quote, body);
+  if (change === undefined) return body;
+  const diff = `${change.before.replaceAll(/^/gm, "- ")}\n${change.after.replaceAll(/^/gm, "+ ")}`;
+  const text = replaceSuggestion(body, `Suggested change:\n\n${diff}`).trimEnd();
+  return editUrl === undefined ? text : `${text}\n\nTo apply it, open the file on your Git host: ${editUrl}`;
+}
+
+function formatNotification(item: MailedNotification, thread: MailedThread): string {
   if (item.reason === "state") return describeStateChange(item, "this thread");
   const author = sanitizeName(item.author ?? "Someone");
-  return `${author} ${item.reason === "mention" ? "mentioned you" : "wrote"}:\n\n${item.body ?? ""}`;
+  return `${author} ${item.reason === "mention" ? "mentioned you" : "wrote"}:\n\n${formatBody(item.body ?? "", thread)}`;
 }
 
 /**
@@ -54,7 +67,7 @@ export function formatNotificationMail(
   const parts: string[] = [];
   let length = 0;
   for (const item of items) {
-    const part = `${formatNotification(item)}\n\n${url}${item.post_id === null ? "" : `#post-${item.post_id}`}`;
+    const part = `${formatNotification(item, thread)}\n\n${url}${item.post_id === null ? "" : `#post-${item.post_id}`}`;
     length += part.length;
     if (parts.length > 0 && length > maxTextLength) break;
     parts.push(part);

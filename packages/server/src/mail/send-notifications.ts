@@ -1,5 +1,7 @@
+import type { PublishedText } from "../anchors/published-text.ts";
 import type { Store } from "../data/store.ts";
 import { selectNotifications } from "../threads/notifications.ts";
+import { findEditUrl, findQuote } from "../threads/suggestions.ts";
 import { mailLeaseMs } from "./mail-server.ts";
 import { getMailDatabase, readMailChoice } from "./mail-tables.ts";
 import { computeNextMailState, maxMailAttempts, stopsRound, tryToSend } from "./retry.ts";
@@ -7,8 +9,8 @@ import type { DeliveryOptions, DeliveryResult } from "./retry.ts";
 import { formatNotificationMail } from "./notification-mail.ts";
 
 export interface SendOptions extends DeliveryOptions {
-  /** Page titles by ID. */
-  readonly titles?: ReadonlyMap<string, string> | undefined;
+  /** The source of page titles and editor links. */
+  readonly text?: PublishedText | undefined;
   readonly lookUpEmail: (personId: string) => Promise<string | undefined>;
 }
 
@@ -123,7 +125,7 @@ async function attempt(store: Store, due: Due, leasedRows: LeaseResult, options:
   if (to === undefined) return "not-wanted";
   const ids = eligible.map(({ id }) => id);
   const items = await selectNotifications(store.db)
-    .select(["notification.thread_id", "notification.post_id", "thread.chapter", "post.body"])
+    .select(["notification.thread_id", "notification.post_id", "thread.chapter", "thread.anchor", "post.body"])
     .where("notification.id", "in", ids)
     .where(({ or, eb }) =>
       or([eb("notification.post_id", "is", null), eb("post.id", "is not", null).and("post.deleted_at", "is", null)]),
@@ -133,7 +135,12 @@ async function attempt(store: Store, due: Due, leasedRows: LeaseResult, options:
   const [first] = items;
   if (first === undefined) return "not-wanted";
   const key = items.map(({ id }) => id).join();
-  const thread = { ...first, pageTitle: options.titles?.get(first.chapter) };
+  const thread = {
+    ...first,
+    pageTitle: options.text?.titles.get(first.chapter),
+    quote: findQuote(JSON.parse(first.anchor ?? "null")),
+    editUrl: await findEditUrl(store, options.text, first.thread_id),
+  };
   return tryToSend({ ...formatNotificationMail(thread, items, due.token, site, to), key }, options);
 }
 

@@ -1,3 +1,4 @@
+import type { PublishedText } from "../anchors/published-text.ts";
 import type { Store } from "../data/store.ts";
 import type { Settings } from "../settings.ts";
 import { withoutReply } from "./mail-error.ts";
@@ -13,8 +14,8 @@ export interface MailingOptions {
   /** The handbook's URL, without a trailing slash. */
   readonly site: string;
   readonly company?: string | undefined;
-  /** Page titles by ID. */
-  readonly titles?: ReadonlyMap<string, string> | undefined;
+  /** The source of page titles and editor links. */
+  readonly text?: PublishedText | undefined;
   /** Returns a user's email address, if they have one. Without this, nothing is sent. */
   readonly lookUpEmail?: (personId: string) => Promise<string | undefined>;
   /** Runs after the notifications in each round. */
@@ -36,7 +37,7 @@ export function startMailing(store: Store, { mail }: Pick<Settings, "mail">, opt
   if (mail === undefined || options.lookUpEmail === undefined) {
     return { sendNow: async () => {}, stop: async () => {} };
   }
-  const { lookUpEmail, site, company, titles, extraRound, onError, intervalMs = 10_000 } = options;
+  const { lookUpEmail, site, company, text, extraRound, onError, intervalMs = 10_000 } = options;
   const { deliver, close } = openMailServer({ ...mail, publicUrl: site, company });
   let inFlight = cancelLegacyBacklog(store).catch(onError);
   let lastProblem: string | undefined;
@@ -54,7 +55,7 @@ export function startMailing(store: Store, { mail }: Pick<Settings, "mail">, opt
       );
     }
     let hasMore = true;
-    while (hasMore) hasMore = await sendNotifications(store, { ...delivery, lookUpEmail, titles });
+    while (hasMore) hasMore = await sendNotifications(store, { ...delivery, lookUpEmail, text });
   };
   const sendNow = (): Promise<void> => {
     inFlight = inFlight

@@ -38,6 +38,7 @@ export const personalTables: readonly PersonalTable[] = [
   { table: "numbers_consent", column: "user_id", removal: "deleted" },
   { table: "failed_sign_in", column: "user_id", removal: "deleted" },
   { table: "notification", column: "person_id", removal: "deleted" },
+  { table: "build_notice", column: "person_id", removal: "deleted" },
   { table: "subscription", column: "person_id", omittedColumns: ["token"], removal: "deleted" },
   { table: "chapter_follower", column: "person_id", removal: "deleted" },
   { table: "mail_choice", column: "person_id", removal: "deleted" },

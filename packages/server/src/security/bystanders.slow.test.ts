@@ -49,6 +49,7 @@ async function populate(store: Store, accounts: Accounts, owner: Actor, name: st
   for (const [table, row] of Object.entries({
     sso_approval: { user_id: id, approved_by: owner.id, expires_at: store.now() + 3_600_000 },
     blocked_identity: { user_id: id, identity_hash: hashIdentity(getIdentity(profile)) },
+    build_notice: { id, person_id: id, created_at: 0, mail_state: "sent", mail_attempts: 1, mail_after: 0 },
     ending_mail: { person_id: id, token: name, active: 1, told: "[]", next_at: 0, attempts: 0 },
   }))
     await db.insertInto(table).values(row).execute();

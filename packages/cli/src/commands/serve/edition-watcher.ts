@@ -18,13 +18,18 @@ export class EditionWatcher {
     this.#followDirs();
   }
 
-  /** Waits for changes since the last call, and then for them to end. Returns false if the signal aborts first. */
-  async waitForChange(signal: AbortSignal): Promise<boolean> {
+  /**
+   * Waits for changes since the last call, and then for them to end. Returns false if the signal aborts first.
+   *
+   * @param timeoutMs How long to wait before returning true without a change.
+   */
+  async waitForChange(signal: AbortSignal, timeoutMs = Infinity): Promise<boolean> {
+    const deadline = performance.now() + timeoutMs;
     let isPending = false;
     while (!signal.aborted) {
       const isChanging = this.#followDirs() || this.#hasChanged;
       this.#hasChanged = false;
-      if (isPending && !isChanging) return true;
+      if ((isPending || performance.now() >= deadline) && !isChanging) return true;
       isPending = isChanging;
       await wait(this.#quietMs);
     }

@@ -116,6 +116,7 @@ it("notices edits to a base, and keeps watching a directory that was replaced", 
   for (const path of ["dist/index.html", ".git/index", "node_modules/a.js", "nohup.out", "serve.log"])
     writeTempFile(`unit/${path}`, "");
   expect(await watcher.waitForChange(AbortSignal.timeout(150))).toBe(false);
+  expect(await watcher.waitForChange(AbortSignal.timeout(30_000), 1)).toBe(true);
   for (const change of [
     () => writeTempFile("company/pages/a.md", "# A"),
     () => (renameSync(edition, `${edition}-old`), createEdition("unit")),

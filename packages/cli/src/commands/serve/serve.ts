@@ -1,7 +1,7 @@
 import { shippedSite } from "@fieldbook/lab/installation";
 import { readAllSettings, readSettings, startServer } from "@fieldbook/server/run";
+import type { ReloadableServer } from "@fieldbook/server/run";
 import { listenWith } from "@fieldbook/server/serve";
-import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
 import type { AddCommand, Environment } from "../../command-line.ts";
@@ -9,14 +9,14 @@ import { assertServerNode, findSqliteWarning } from "../../requirements.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { withUserErrors } from "../data/data-store.ts";
-import { buildPages } from "../edition/build-pages.ts";
+import { runBuilder } from "../edition/build-pages.ts";
 import { EditionWatcher } from "./edition-watcher.ts";
-import { withStopSignal } from "./lifetime.ts";
+import { untilAborted, withStopSignal } from "./lifetime.ts";
+import { Publisher } from "./publisher.ts";
 import {
   addTeamDefaults,
   assertSameEdition,
   createStateDir,
-  isLastEdition,
   locateState,
   lockState,
   writeState,
@@ -87,42 +87,33 @@ async function planServer(
   return { built, edition, environment, address: { folder: built ?? locateState(given, "site"), host, port } };
 }
 
-/** Returns false if the build failed and the same edition's previous site is still there. */
-async function build(
-  { edition, address, environment }: Plan,
-  terminal: Terminal,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const path = edition && resolve(edition);
-  terminal.out(`Building ${edition ?? "the handbook"}...\n`);
-  try {
-    terminal.err(await buildPages(edition, address.folder, { force: true, signal }));
-  } catch (error) {
-    if (signal.aborted || !existsSync(address.folder) || !isLastEdition(environment, edition)) throw error;
-    terminal.err(`${error instanceof Error ? error.message : String(error)}\nServing the previous build instead.\n`);
-    return false;
-  }
-  writeState(environment, "edition", path ?? "");
-  return true;
-}
-
-async function runServer(plan: Plan, watcher: EditionWatcher, terminal: Terminal, signal: AbortSignal): Promise<void> {
-  const { address, environment } = plan;
-  if (plan.built === undefined) await build(plan, terminal, signal);
-  else if (plan.built !== shippedSite) writeState(environment, "edition", resolve(plan.built));
+async function listen({ built, edition, address, environment }: Plan, terminal: Terminal): Promise<ReloadableServer> {
+  if (built === undefined) writeState(environment, "edition", edition === undefined ? "" : resolve(edition));
+  else if (built !== shippedSite) writeState(environment, "edition", resolve(built));
   const { dataDir, databaseUrl, publicUrl } = readSettings(environment);
   writeState(environment, "url", publicUrl!);
   const started = await startServer(address, environment);
-  try {
-    terminal.out(
-      `The data is in ${databaseUrl === undefined ? dataDir : "PostgreSQL"}.\nFieldbook is open at ${started.server.url}\n`,
-    );
-    while (await watcher.waitForChange(signal)) {
-      if (!(await build(plan, terminal, signal))) continue;
-      await started.reload();
-      terminal.out(`Published the new version of ${plan.edition}.\n`);
-    }
-  } finally {
-    await started.stop();
+  terminal.out(
+    `The data is in ${databaseUrl === undefined ? dataDir : "PostgreSQL"}.\nFieldbook is open at ${started.server.url}\n`,
+  );
+  return started;
+}
+
+async function runServer(plan: Plan, watcher: EditionWatcher, terminal: Terminal, signal: AbortSignal): Promise<void> {
+  const { built, edition, address, environment } = plan;
+  if (built !== undefined) {
+    const started = await listen(plan, terminal);
+    await untilAborted(signal);
+    return started.stop();
   }
+  const build = (dir: string) => runBuilder(edition, dir, resolve(address.folder), { signal, detached: true });
+  return new Publisher({
+    edition,
+    environment,
+    terminal,
+    watcher,
+    signal,
+    build,
+    listen: () => listen(plan, terminal),
+  }).run();
 }

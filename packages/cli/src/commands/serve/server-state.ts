@@ -50,9 +50,8 @@ export function createStateDir(environment: Environment, publishedDirs: readonly
   addLines(file, ["/fieldbook.sqlite*", "/personal/", "/serve/"]);
 }
 
-/** Whether this is the edition that was served last, even through a symlink or in other letter case. */
-export function isLastEdition(environment: Environment, edition: string | undefined): boolean {
-  const previous = readState(environment, "edition");
+/** Whether two paths name one edition, even through a symlink or in other letter case. The handbook has no path. */
+export function isSameEdition(previous: string | undefined, edition: string | undefined): boolean {
   if (previous === undefined || edition === undefined) return previous === edition;
   if (previous === resolve(edition)) return true;
   if (!existsSync(previous) || !existsSync(edition)) return false;
@@ -64,7 +63,7 @@ export function isLastEdition(environment: Environment, edition: string | undefi
 export function assertSameEdition(environment: Environment, edition: string | undefined): void {
   const previous = readState(environment, "edition");
   const isChosen = createSettingReader(environment)("FIELDBOOK_DATA") !== undefined;
-  if (isChosen || previous === undefined || isLastEdition(environment, edition)) return;
+  if (isChosen || previous === undefined || isSameEdition(previous, edition)) return;
   const { dataDir } = readSettings(environment);
   throw new UserError(
     `${dataDir} has the accounts and comments of ${previous}. Set FIELDBOOK_DATA to a new directory, or to that one to keep using them.`,

@@ -12,7 +12,7 @@ export interface SiteSource {
 }
 
 /** The settings that the package's site was built without. */
-const buildSettings = ["FIELDBOOK_LANGUAGE", "FIELDBOOK_EDIT_URL", "FIELDBOOK_REPOSITORY_URL", "FIELDBOOK_URL"];
+export const buildSettings = ["FIELDBOOK_LANGUAGE", "FIELDBOOK_EDIT_URL", "FIELDBOOK_REPOSITORY_URL", "FIELDBOOK_URL"];
 
 /** @throws UserError if the directory is neither an edition nor a built site. */
 export function findSiteSource(argument: string | undefined, environment: Environment): SiteSource {

@@ -2,6 +2,7 @@ import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { localUser } from "../../accounts/actor.ts";
 import type { Actor } from "../../accounts/actor.ts";
+import { getUserAdditions } from "../../header/user-additions.ts";
 import { Html, markup } from "./html.ts";
 import { renderPlainHeader } from "./site-theme.ts";
 import type { SiteTheme } from "./site-theme.ts";
@@ -68,8 +69,9 @@ export function sendPage(
   main: Html | readonly PagePart[],
   status: ContentfulStatusCode = 200,
 ): Response {
+  const { text: start } = renderDocumentStart(layout, context.req.method === "POST");
   const parts = [
-    renderDocumentStart(layout, context.req.method === "POST"),
+    Buffer.from(getUserAdditions(context)?.addTo(start) ?? start),
     ...(main instanceof Html ? [main] : main),
     renderDocumentEnd(layout),
   ];

@@ -2,26 +2,25 @@ import { Hono } from "hono";
 import type { Context } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import * as v from "valibot";
-import type { Actor } from "../../accounts/actor.ts";
 import { listQuery, newThreadBody, postBody, threadChangeBody } from "../../api/schemas.ts";
 import { sendError, createTooLargeResponse } from "../../error-responses.ts";
 import { countThreads, listThreads, readPost, readPostVersions } from "../read-threads.ts";
 import { getThreadCache } from "../thread-cache.ts";
-import { markRead, readNotificationDetails } from "../notifications.ts";
 import type { PostRenderer } from "../render-post.ts";
 import { createMissingTextError, ThreadError } from "../thread-error.ts";
 import { updateThread } from "../update-thread.ts";
 import { deletePost, deleteThread } from "../delete-content.ts";
 import { editPost, reply, setSubscription, unsubscribeByToken } from "../write-threads.ts";
 import { submitThread } from "../submit-thread.ts";
-import type { Subjects } from "../submit-thread.ts";
-import { readUnconfirmedThreads } from "../../anchors/read-locations.ts";
 import { followChapter, readNotificationLevel } from "../chapter-followers.ts";
+import { notificationRoutes } from "./notification-routes.ts";
+import type { NotificationPagesOptions } from "./notification-routes.ts";
+import { findEditUrl } from "../suggestions.ts";
 import { PostHtmlCache } from "./post-html-cache.ts";
 import { renderThreadFooter, renderThreadHeader } from "./thread-templates.ts";
 import { sendFragment } from "./thread-fragment.ts";
 import { renderFollowSection } from "./templates.ts";
-import { renderUnconfirmedSection, renderSubjectNotes } from "./subject-templates.ts";
+import { renderSubjectNotes } from "./subject-templates.ts";
 import type { Html } from "./html.ts";
 import { markup } from "./html.ts";
 import { sendPage, styleSheet } from "./layout.ts";
@@ -30,13 +29,10 @@ import { resubmitScript, resubmitScriptPath } from "./resubmit-script.ts";
 import * as templates from "./templates.ts";
 import type { SubmittedValues } from "./templates.ts";
 import { createErrorHandler, page, readForm } from "./page.ts";
-import type { ErrorPageOptions, PageOptions, PageRequest } from "./page.ts";
+import type { ErrorPageOptions, PageRequest } from "./page.ts";
 
-export interface ThreadPagesOptions extends PageOptions, ErrorPageOptions {
+export interface ThreadPagesOptions extends NotificationPagesOptions, ErrorPageOptions {
   readonly renderer: PostRenderer;
-  readonly subjects: Subjects;
-  /** Renders extra content at the top of a user's notifications page. */
-  readonly extraNotifications?: (actor: Actor) => Promise<Html>;
 }
 
 const maxFormBytes = 256 * 1024;
@@ -83,35 +79,6 @@ const getParam = (context: Context, name: string): string => context.req.param(n
 
 const getTitles = ({ subjects }: ThreadPagesOptions): templates.ChapterTitles =>
   subjects.resolver?.text.titles ?? new Map();
-
-function notificationRoutes(pages: Hono, options: ThreadPagesOptions): void {
-  const { store } = options;
-  pages.get(
-    "/threads/news/",
-    page(options, async ({ actor, show }) => {
-      const user = requireActor(actor);
-      await options.subjects.resolver?.resolveMissing();
-      const unconfirmed = await readUnconfirmedThreads(store, options.subjects.resolver?.text, user);
-      const before = markup`${await options.extraNotifications?.(user)}${renderUnconfirmedSection(unconfirmed)}`;
-      return show(
-        "Notifications",
-        templates.renderNotificationsPage(await readNotificationDetails(store.db, user.id), before),
-      );
-    }),
-  );
-  pages.post(
-    "/threads/news/",
-    page(
-      options,
-      async ({ context, actor }) => {
-        const { upTo = "" } = await readForm(context);
-        await markRead(store, requireActor(actor).id, upTo);
-        return context.redirect("/threads/news/", 303);
-      },
-      "reader",
-    ),
-  );
-}
 
 /** Returns the ID in a path under `/threads/in/`. An edition's pages can be nested at any depth. */
 function getChapterId(path: string, suffix: string): string {
@@ -210,7 +177,7 @@ function listRoutes(pages: Hono, options: ThreadPagesOptions): void {
 
 function threadRoutes(pages: Hono, options: ThreadPagesOptions): void {
   const { store, subjects } = options;
-  const postCache = new PostHtmlCache(options.renderer);
+  const postCache = new PostHtmlCache(options.renderer, (id) => findEditUrl(store, subjects.resolver?.text, id));
   /** @param formError The validation error for the submitted form. */
   const showThread = async (
     { context, actor, show }: PageRequest,

@@ -4,8 +4,10 @@ import { VersionedCache } from "../../versioned-cache.ts";
 import type { CachedThread } from "../thread-cache.ts";
 import type { PostRenderer } from "../render-post.ts";
 import { canDeletePost, canEditPost } from "../permissions.ts";
+import { findQuote, findSuggestedChange } from "../suggestions.ts";
 import { markup, trustHtml } from "./html.ts";
 import type { Html } from "./html.ts";
+import { renderSuggestedChange } from "./subject-templates.ts";
 import { formatTime } from "./templates.ts";
 
 const maxBytes = 8_000_000;
@@ -17,9 +19,11 @@ const getViewKey = (posts: readonly Post[], actor: Actor | undefined): string =>
 /** Caches the encoded HTML of each thread's posts, which dominates the cost of a long page. */
 export class PostHtmlCache {
   readonly #renderer: PostRenderer;
+  readonly #findEditUrl: (threadId: string) => Promise<string | undefined>;
   readonly #cache = new VersionedCache<Uint8Array>(maxBytes);
 
-  constructor(renderer: PostRenderer) {
+  constructor(renderer: PostRenderer, findEditUrl: (threadId: string) => Promise<string | undefined>) {
+    this.#findEditUrl = findEditUrl;
     this.#renderer = renderer;
   }
 
@@ -29,12 +33,19 @@ export class PostHtmlCache {
     if (cached !== undefined) return cached;
     await this.#renderer.prepare(posts);
     const settledMemo = thread.outcome === undefined ? undefined : posts[0];
-    const html = Buffer.from(posts.map((post) => this.#renderPost(post, actor, post === settledMemo).text).join(" "));
+    const quote = findQuote(thread.anchor);
+    const rendered: string[] = [];
+    for (const post of posts) {
+      const change = findSuggestedChange(quote, post.body);
+      const diff = change && renderSuggestedChange(change, await this.#findEditUrl(thread.id));
+      rendered.push(this.#renderPost(post, actor, post === settledMemo, diff).text);
+    }
+    const html = Buffer.from(rendered.join(" "));
     this.#cache.set(key, fingerprint, html, html.length);
     return html;
   }
 
-  #renderPost(post: Post, actor: Actor | undefined, isLocked: boolean): Html {
+  #renderPost(post: Post, actor: Actor | undefined, isLocked: boolean, diff: Html | undefined): Html {
     const ownership = { authorId: post.author.id, deletedAt: post.deletedAt };
     const canEdit = !isLocked && actor !== undefined && canEditPost(actor, ownership);
     const canDelete = actor !== undefined && canDeletePost(actor, ownership);
@@ -49,7 +60,7 @@ export class PostHtmlCache {
         }
       </p>
       ${post.deletedAt === null ? markup`<div class="threads-text" dir="auto">${trustHtml(this.#renderer.render(post))}</div>` : markup`<p class="threads-muted">Deleted ${formatTime(post.deletedAt)}.</p>`}
-      <div class="threads-row">
+      ${diff}<div class="threads-row">
         ${canEdit && markup`<a href="${url}/edit">Edit</a>`}${
           canDelete &&
           !isLocked &&

@@ -1,3 +1,4 @@
+import { diffWords } from "@fieldbook/content/discussion";
 import type { Dispute, LocatedThread, Thread, ThreadLocation } from "@fieldbook/content/discussion";
 import * as v from "valibot";
 import type { ClaimRun } from "../../counterexamples/submitted-run.ts";
@@ -6,13 +7,14 @@ import { readLocation } from "../../anchors/read-locations.ts";
 import { claimRunSchema } from "../../counterexamples/submitted-run.ts";
 import type { Store } from "../../data/store.ts";
 import type { Subjects } from "../submit-thread.ts";
+import type { SuggestedChange } from "../suggestions.ts";
 import { markup } from "./html.ts";
 import type { Html } from "./html.ts";
 import { getThreadTitle } from "./templates.ts";
 
-const renderDiff = (location: ThreadLocation): Html =>
+const renderDiff = (diff: ThreadLocation["diff"]): Html =>
   markup`<p class="threads-diff">
-    ${location.diff.map(({ kind, text }) =>
+    ${diff.map(({ kind, text }) =>
       kind === "removed"
         ? markup`<del>${text}</del>`
         : kind === "added"
@@ -20,6 +22,12 @@ const renderDiff = (location: ThreadLocation): Html =>
           : markup`<span>${text}</span>`,
     )}
   </p>`;
+
+/** Shows a suggestion as a diff, with a way to apply it. */
+export const renderSuggestedChange = ({ before, after }: SuggestedChange, editUrl: string | undefined): Html =>
+  markup`<p class="threads-muted">Suggested change:</p>
+    ${renderDiff(diffWords(before, after))}
+    <p class="threads-muted">To apply it, ${editUrl !== undefined && markup`<a href="${editUrl}">open the file on your Git host</a> or `}run <code>fieldbook propose</code> with this thread's URL.</p>`;
 
 const changeMessages: Readonly<Record<ThreadLocation["changes"][number], string>> = {
   number: "A number has changed.",
@@ -53,7 +61,7 @@ function renderLocationNote(thread: Thread, location: ThreadLocation, isInline =
           The text has since been edited${location.confirmed && "; the thread is still attached to it"}.
           ${location.changes.map((change) => changeMessages[change]).join(" ")} ${!isInline && show}
         </p>
-        ${renderDiff(location)} ${location.mayConfirm && confirmForm(thread, "Keep it here")}`;
+        ${renderDiff(location.diff)} ${location.mayConfirm && confirmForm(thread, "Keep it here")}`;
     case "earlier text":
       return markup`<p>The text it refers to is no longer in the handbook${isInline && ":"}${!isInline && "."}</p>
         ${isInline && markup`<blockquote dir="auto">${location.oldText}</blockquote>`}
@@ -68,7 +76,7 @@ const renderClosestMatchNote = (
   { chapter, block }: NonNullable<ThreadLocation["likest"]>,
 ): Html =>
   markup`<p>This sentence is the closest match. <a href="/${chapter}/#${block}">Show it on its page</a>.</p>
-    ${renderDiff(location)} ${location.mayConfirm && confirmForm(thread, "Move it here")}`;
+    ${renderDiff(location.diff)} ${location.mayConfirm && confirmForm(thread, "Move it here")}`;
 
 /** Lists a user's threads whose text was edited, with a diff and a confirmation form for each. */
 export const renderUnconfirmedSection = (threads: readonly LocatedThread[]): Html =>

@@ -10,6 +10,7 @@ import {
 import type { Post, PostVersion, Thread } from "@fieldbook/content/discussion";
 import { randomUUID } from "node:crypto";
 import type { Actor } from "../../accounts/actor.ts";
+import type { BuildNotice } from "../../edition/build-status.ts";
 import type { ThreadCounts, ThreadFilter, ThreadPage } from "../read-threads.ts";
 import { canPost } from "../permissions.ts";
 import { describeStateChange } from "../notifications.ts";
@@ -204,15 +205,28 @@ const formatNotification = (notification: NotificationDetails): string =>
     ? describeStateChange(notification, "it")
     : `${sanitizeName(notification.author ?? "Someone")} ${notification.reason === "mention" ? "mentioned you" : "wrote"}`;
 
+const renderBuildNotice = ({ failure, createdAt, readAt }: BuildNotice): Html =>
+  markup`<li>The latest build failed${readAt === null && markup` <strong>new</strong>`}
+    <div class="threads-muted">${failure.split("\n")[0]} · failing since ${formatTime(createdAt)}</div></li>`;
+
 /**
  * A user's notifications, newest first.
  * @param preamble Content to show above them.
  */
-export const renderNotificationsPage = (notifications: readonly NotificationDetails[], preamble: Html): Html =>
-  markup`<h1>Notifications</h1>
+export function renderNotificationsPage(
+  notifications: readonly NotificationDetails[],
+  preamble: Html,
+  buildNotice?: BuildNotice,
+): Html {
+  const all = buildNotice === undefined ? notifications : [buildNotice, ...notifications];
+  const newestId = all
+    .map(({ id }) => id)
+    .sort()
+    .at(-1);
+  return markup`<h1>Notifications</h1>
     ${preamble}
-    ${notifications.length === 0 && markup`<p>Nothing yet. You're notified of new posts in threads you follow, and of posts that mention you.</p>`}
-    <ul class="threads-list">${notifications.map(
+    ${all.length === 0 && markup`<p>Nothing yet. You're notified of new posts in threads you follow, and of posts that mention you.</p>`}
+    <ul class="threads-list">${buildNotice && renderBuildNotice(buildNotice)}${notifications.map(
       (entry) =>
         markup`<li><a href="/threads/${entry.threadId}/${entry.postId === null ? "" : `#post-${entry.postId}`}">${
           entry.title ?? kindNames[entry.kind]
@@ -220,11 +234,12 @@ export const renderNotificationsPage = (notifications: readonly NotificationDeta
         <div class="threads-muted">${formatNotification(entry)} · ${formatTime(entry.createdAt)}</div></li>`,
     )}</ul>
     ${
-      notifications.some(({ readAt }) => readAt === null) &&
+      all.some(({ readAt }) => readAt === null) &&
       markup`<form method="post" action="/threads/news/">
-        <input type="hidden" name="upTo" value="${notifications[0]!.id}" /><button>Mark all as read</button>
+        <input type="hidden" name="upTo" value="${newestId}" /><button>Mark all as read</button>
       </form>`
     }`;
+}
 
 export const renderEditPage = (
   actor: Actor | undefined,

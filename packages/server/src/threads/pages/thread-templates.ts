@@ -3,6 +3,7 @@ import type { Thread, ThreadEvent } from "@fieldbook/content/discussion";
 import type { Actor } from "../../accounts/actor.ts";
 import { describeEvent } from "../describe-event.ts";
 import { canDeleteThread, canPost, canResolve } from "../permissions.ts";
+import { findQuote } from "../suggestions.ts";
 import { markup } from "./html.ts";
 import type { Html } from "./html.ts";
 import {
@@ -28,16 +29,9 @@ export interface ThreadView {
   readonly events: readonly ThreadEvent[];
 }
 
-const findQuote = ({ anchor }: Thread): string | undefined => {
-  const selectors = (anchor as { readonly selector?: unknown } | null)?.selector;
-  if (!Array.isArray(selectors)) return undefined;
-  const quotes = selectors.map((selector) => (selector as { readonly exact?: unknown } | null)?.exact);
-  return quotes.find((quote) => typeof quote === "string");
-};
-
 /** Renders the part above the posts. */
 export function renderThreadHeader({ thread, subjects, titles }: ThreadView): Html {
-  const quote = findQuote(thread);
+  const quote = findQuote(thread.anchor);
   return markup`<h1 dir="auto">${getThreadTitle(thread)}</h1>
     <p class="threads-muted">
       ${kindNames[thread.kind]} ·

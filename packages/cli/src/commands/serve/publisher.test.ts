@@ -1,0 +1,107 @@
+import { release } from "@fieldbook/lab/release";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { useTempDir } from "../../fieldbook.fixture.ts";
+import { createStaging } from "../../replace-dir.ts";
+import { MissingInstallError } from "../edition/build-pages.ts";
+import { Publisher } from "./publisher.ts";
+import { createStateDir, locateState, writeState } from "./server-state.ts";
+
+const { dir } = useTempDir();
+const [ours, theirs] = [join(dir, "ours"), join(dir, "theirs")];
+const invalid = new Error(`${ours}/pages/a.md:1: warning: A broken link.\n${ours}/edition.yaml:2: Unknown key.`);
+const readSite = (site: string): string => readFileSync(join(site, "index.html"), "utf8");
+
+/** Creates a data directory in which our edition has been served once, as "v1". */
+async function serveOnce() {
+  const environment = { FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) };
+  createStateDir(environment, []);
+  const site = locateState(environment, "site");
+  /** Runs a server until its builds have had these results, and returns what happened. */
+  const serve = async (results: (string | Error)[], edition = ours): Promise<string> => {
+    const events: string[] = [];
+    const build = async (output: string) => {
+      events.push("build");
+      const result = results.shift()!;
+      mkdirSync(output);
+      if (result instanceof Error) throw result;
+      for (const name of ["_astro", "search-index.json", "index.html"]) writeFileSync(join(output, name), result);
+      return "";
+    };
+    const listen = async () => {
+      if (readSite(site) === "") throw new Error("The site is invalid.");
+      events.push(`serve ${readSite(site)}`);
+      return {
+        reload: async (previous: string) => void events.push(`${readSite(previous)} to ${readSite(site)}`),
+        reportBuild: async (failure = "ok") => void events.push(failure),
+        stop: async () => {},
+      };
+    };
+    const waitForChange = async (_: AbortSignal, timeoutMs = Infinity) => {
+      if (timeoutMs < Infinity) events.push(`wait ${timeoutMs / 1_000} s`);
+      return results.length > 0;
+    };
+    const [terminal, { signal }] = [{ out: () => {}, err: () => {} }, new AbortController()];
+    const publisher = new Publisher({
+      edition,
+      environment,
+      terminal,
+      signal,
+      build,
+      listen,
+      watcher: { waitForChange },
+    });
+    await publisher.run().catch(() => events.push("exit"));
+    return events.join(", ");
+  };
+  expect(await serve(["v1"])).toBe("build, serve v1, ok");
+  return { environment, site, serve, stamp: join(site, ".built-for") };
+}
+
+it("serves the last site before it builds, and retries a failed build with backoff", async () => {
+  const { serve } = await serveOnce();
+  const failed = "build, edition.yaml:2: Unknown key.";
+  expect(await serve([invalid, invalid, "v2"])).toBe(
+    `serve v1, ${failed}, wait 30 s, ${failed}, wait 60 s, build, v1 to v2, ok`,
+  );
+  expect(await serve([new MissingInstallError("Reinstall"), "v3"])).toBe(
+    "serve v2, build, Reinstall, wait 2 s, build, v2 to v3, ok",
+  );
+});
+
+it("never serves another edition's site, even if a crash left the wrong edition on record", async () => {
+  const { environment, site, serve } = await serveOnce();
+  writeState(environment, "edition", theirs);
+  expect(await serve([invalid], theirs)).toBe("build, exit");
+  expect(readSite(site)).toBe("v1");
+  expect(await serve(["theirs"], theirs)).toBe("build, serve theirs, ok");
+});
+
+it.each<[string, (stamp: string) => unknown]>([
+  ["another release", (stamp) => writeFileSync(stamp, readFileSync(stamp, "utf8").replace(release, "0.0.1"))],
+  ["0.6.0", (stamp) => rmSync(stamp)],
+  ["other settings", () => vi.stubEnv("FIELDBOOK_URL", "https://new.example.org")],
+])("only serves a site from %s if the build fails", async (_, change) => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { environment, serve, stamp } = await serveOnce();
+  writeState(environment, "edition", ours);
+  change(stamp);
+  expect(await serve([invalid])).toMatch(/^build, serve v1, edition.yaml:2/);
+  expect(await serve(["v2"])).toBe("build, serve v2, ok");
+});
+
+it("recovers from crashes during a build and a swap, and leaves its neighbors alone", async () => {
+  const { site, serve } = await serveOnce();
+  const [building, swapping] = [createStaging(site), createStaging(site)];
+  for (const path of [building.next, swapping.next, `${site}-copy`]) mkdirSync(path);
+  renameSync(site, swapping.previous);
+  expect(await serve(["v2"])).toBe("serve v1, build, v1 to v2, ok");
+  expect(readdirSync(dirname(site))).toEqual(["site", "site-copy"]);
+});
+
+it("rebuilds a damaged site", async () => {
+  const { site, serve } = await serveOnce();
+  writeFileSync(join(site, "index.html"), "");
+  expect(await serve(["v2"])).toBe("build, serve v2, ok");
+});

@@ -1,0 +1,128 @@
+import type { ReloadableServer } from "@fieldbook/server/run";
+import { resolve, sep } from "node:path";
+import type { Environment } from "../../command-line.ts";
+import { createStaging, recoverFromCrash, removeStaging, swapIntoPlace } from "../../replace-dir.ts";
+import type { Staging } from "../../replace-dir.ts";
+import type { Terminal } from "../../terminal.ts";
+import { MissingInstallError } from "../edition/build-pages.ts";
+import type { EditionWatcher } from "./edition-watcher.ts";
+import { assessLastSite, stampSite } from "./last-site.ts";
+import { locateState } from "./server-state.ts";
+
+type Server = Pick<ReloadableServer, "reload" | "reportBuild" | "stop">;
+
+export interface PublisherOptions {
+  readonly edition: string | undefined;
+  readonly environment: Environment;
+  readonly terminal: Pick<Terminal, "out" | "err">;
+  readonly watcher: Pick<EditionWatcher, "waitForChange">;
+  readonly signal: AbortSignal;
+  /** Builds the site in a directory, and returns the warnings. */
+  readonly build: (dir: string) => Promise<string>;
+  readonly listen: () => Promise<Server>;
+}
+
+const installPollMs = 2_000;
+const firstRetryMs = 30_000;
+const maxRetryMs = 15 * 60_000;
+
+/** Serves an edition's last good site, and replaces it after each successful build. */
+export class Publisher {
+  readonly #options: PublisherOptions;
+  readonly #siteDir: string;
+  /** The latest build's error, if it failed. */
+  #failure: Error | undefined;
+
+  constructor(options: PublisherOptions) {
+    this.#options = options;
+    this.#siteDir = locateState(options.environment, "site");
+  }
+
+  /**
+   * Runs until the signal aborts. The caller must hold the data directory's lock.
+   *
+   * @throws The build's error if there's no site to serve instead.
+   */
+  async run(): Promise<void> {
+    const { environment, edition, listen } = this.#options;
+    const abandoned = recoverFromCrash(this.#siteDir);
+    const lastSite = assessLastSite(environment, edition);
+    let server = lastSite === "ready" ? await this.#tryToListen() : undefined;
+    try {
+      for (const staging of abandoned) await this.#cleanUp(staging);
+      await this.#publish(server, lastSite !== "unusable");
+      server ??= await listen();
+      await this.#watch(server);
+    } finally {
+      await server?.stop();
+    }
+  }
+
+  /** A power failure can damage the last site, which must not prevent the build that repairs it. */
+  async #tryToListen(): Promise<Server | undefined> {
+    try {
+      return await this.#options.listen();
+    } catch (error) {
+      this.#options.terminal.err(`${toError(error).message}\nTrying again after a build.\n`);
+      return undefined;
+    }
+  }
+
+  /** Failed builds are retried, because no edit follows a reinstall or freeing up disk space. */
+  async #watch(server: Server): Promise<void> {
+    const { watcher, signal } = this.#options;
+    let failures = 0;
+    for (;;) {
+      await server.reportBuild(this.#failure && this.#summarize(this.#failure));
+      const needsInstall = this.#failure instanceof MissingInstallError;
+      failures = this.#failure === undefined || needsInstall ? 0 : failures + 1;
+      const backoffMs = failures === 0 ? Infinity : Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs);
+      if (!(await watcher.waitForChange(signal, needsInstall ? installPollMs : backoffMs))) return;
+      await this.#publish(server, true);
+    }
+  }
+
+  async #publish(server: Server | undefined, hasFallback: boolean): Promise<void> {
+    const { edition, terminal, signal, build } = this.#options;
+    const name = edition ?? "the handbook";
+    const isPolling = this.#failure instanceof MissingInstallError;
+    if (!isPolling) terminal.out(`Building ${name}...\n`);
+    let staging: Staging | undefined;
+    try {
+      staging = createStaging(this.#siteDir);
+      terminal.err(await build(staging.next));
+      stampSite(staging.next, edition);
+      swapIntoPlace(staging, this.#siteDir, edition === undefined ? [] : [edition]);
+    } catch (error) {
+      if (staging !== undefined) await this.#cleanUp(staging);
+      if (signal.aborted || !hasFallback) throw error;
+      this.#failure = toError(error);
+      if (isPolling && error instanceof MissingInstallError) return;
+      terminal.err(`${this.#failure.message}\nServing the previous build instead.\n`);
+      return;
+    }
+    this.#failure = undefined;
+    if (server !== undefined) {
+      await server.reload(staging.previous);
+      terminal.out(`Published the new version of ${name}.\n`);
+    }
+    await this.#cleanUp(staging);
+  }
+
+  /** A crashed server's builder may still be writing there. The next start tries again. */
+  async #cleanUp(staging: Staging): Promise<void> {
+    await removeStaging(staging).catch((error: unknown) =>
+      this.#options.terminal.err(`Couldn't remove ${staging.root}: ${toError(error).message}\n`),
+    );
+  }
+
+  /** Returns the build's output without warnings, and with paths as an author sees them in the edition. */
+  #summarize({ message }: Error): string {
+    const { edition } = this.#options;
+    const errors =
+      message.replaceAll(/^.*: warning: .*\n?/gm, "").trim() || "The build stopped without an error message.";
+    return edition === undefined ? errors : errors.replaceAll(resolve(edition) + sep, "");
+  }
+}
+
+const toError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)));

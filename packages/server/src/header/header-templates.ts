@@ -1,0 +1,83 @@
+import { markup } from "../threads/pages/html.ts";
+import type { Html } from "../threads/pages/html.ts";
+import { headerStylePath } from "./header-style.ts";
+
+/** It leaves out the user's name, so that most users share one compressed copy of a page. */
+interface Menu {
+  readonly unread: number;
+  readonly isOwner: boolean;
+}
+
+export interface HeaderState {
+  /** Absent without accounts. */
+  readonly menu?: Menu;
+  /** The latest build's errors. */
+  readonly failure?: string;
+}
+
+const english = {
+  menu: "Account menu",
+  unread: "unread",
+  notifications: "Notifications",
+  discussion: "Discussion",
+  account: "Account",
+  people: "People",
+  operations: "Operations",
+  buildFailed: "The latest build failed",
+  consequence: "Edits won’t be published until this is fixed. Only owners and editors see this message.",
+  moreErrors: "Show the rest",
+};
+
+type Labels = typeof english;
+
+const german: Labels = {
+  menu: "Kontomenü",
+  unread: "ungelesen",
+  notifications: "Benachrichtigungen",
+  discussion: "Diskussion",
+  account: "Konto",
+  people: "Personen",
+  operations: "Betrieb",
+  buildFailed: "Der letzte Build ist fehlgeschlagen",
+  consequence:
+    "Änderungen erscheinen erst, wenn der Fehler behoben ist. Nur die Rollen Owner und Editor sehen diese Meldung.",
+  moreErrors: "Rest anzeigen",
+};
+
+const maxBadgeCount = 99;
+const visibleErrorLines = 3;
+
+function renderMenu({ unread, isOwner }: Menu, labels: Labels): Html {
+  const count = unread > maxBadgeCount ? `${maxBadgeCount}+` : unread;
+  const badge = unread > 0 && markup` <span class="account-unread">${count}</span>`;
+  const name = unread > 0 ? `${labels.menu}, ${count} ${labels.unread}` : labels.menu;
+  return markup`<button type="button" class="account-open" popovertarget="account-menu" aria-label="${name}">
+      <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="5" r="2.75"/><path d="M2.5 14.25a5.5 4.25 0 0 1 11 0"/></svg>${badge}
+    </button>
+    <nav id="account-menu" popover aria-label="${labels.menu}">
+      <a href="/threads/news/">${labels.notifications}${badge}</a>
+      <a href="/threads/">${labels.discussion}</a>
+      <a href="/account/">${labels.account}</a>
+      ${isOwner && markup`<a href="/people/">${labels.people}</a> <a href="/operations/">${labels.operations}</a>`}
+    </nav>`;
+}
+
+function renderFailure(failure: string, labels: Labels): Html {
+  const lines = failure.split("\n");
+  const rest = lines.slice(visibleErrorLines).join("\n");
+  return markup`<aside class="build-failure" aria-label="${labels.buildFailed}">
+    <p><strong>${labels.buildFailed}.</strong> ${labels.consequence}</p>
+    <samp lang="en">${lines.slice(0, visibleErrorLines).join("\n")}</samp>
+    ${rest !== "" && markup`<details><summary>${labels.moreErrors}</summary><samp lang="en">${rest}</samp></details>`}
+  </aside>`;
+}
+
+/** Pages without the site's header are left as is, because other sites can embed them. */
+export function addToHeader(page: string, { menu, failure }: HeaderState): string {
+  if (!page.includes('<header class="site-header"')) return page;
+  const labels = /<html [^>]*\blang="(\w+)"/.exec(page)?.[1] === "de" ? german : english;
+  return page
+    .replace("</head>", `<link rel="stylesheet" href="${headerStylePath}"></head>`)
+    .replace("</header>", (end) => (menu === undefined ? end : renderMenu(menu, labels).text + end))
+    .replace("<main", (start) => (failure === undefined ? start : renderFailure(failure, labels).text + start));
+}
