@@ -1,3 +1,5 @@
+import { unspacedLetter } from "./terms.ts";
+
 /** A part of a message that differs each time, such as `<table>`. */
 const variablePattern = /<[\w -]+>/;
 
@@ -5,10 +7,14 @@ const variablePattern = /<[\w -]+>/;
 const maxVariableWords = 40;
 const minTruncatedWords = 4;
 
+const unspacedLetters = new RegExp(unspacedLetter, "gu");
+
 /** Ignores case, punctuation, and a JSON log's escapes. Digits are separate words, so `<n>ms` matches "30ms". */
 const toWords = (text: string): string[] =>
   text
     .replaceAll(/\\(?:[nrt]|u[\da-fA-F]{4})/g, " ")
+    .normalize("NFKC")
+    .replaceAll(unspacedLetters, " $& ")
     .toLowerCase()
     .match(/\p{L}+|\p{N}+/gu) ?? [];
 

@@ -1,5 +1,5 @@
 import type { SearchHit } from "./section-search.ts";
-import { splitWords, toTerms, wordPattern } from "./terms.ts";
+import { splitWords, toTerms, unspacedLetter, wordPattern } from "./terms.ts";
 
 export interface ExcerptPart {
   readonly text: string;
@@ -8,22 +8,33 @@ export interface ExcerptPart {
 
 const maxLength = 200;
 
+/** A run of Chinese or Japanese can be a whole sentence, so only its matching letters are marked. */
+const markLetters = (run: string, terms: readonly string[]): ExcerptPart[] =>
+  Array.from(run).map((text, index, letters) => {
+    const spellings = [text, `${letters[index - 1] ?? ""}${text}`, `${text}${letters[index + 1] ?? ""}`];
+    return { text, isMatch: spellings.some((spelling) => terms.includes(spelling)) };
+  });
+
 /** Returns an answer's first paragraph, or else the text from the best-matching sentence, split at the matching words. */
-export function findExcerpt({ entry, terms }: SearchHit): readonly ExcerptPart[] {
-  const findTerms = (text: string): string[] =>
-    splitWords(text)
+export function findExcerpt({ entry, terms, names = [] }: SearchHit): readonly ExcerptPart[] {
+  const findTerms = (text: string): string[] => [
+    ...splitWords(text)
       .flatMap(toTerms)
-      .filter((term) => terms.includes(term));
+      .filter((term) => terms.includes(term)),
+    ...names.filter((name) => name.test(text)).map(String),
+  ];
   const markMatches = (text: string): readonly ExcerptPart[] =>
     text
       .split(new RegExp(`(${wordPattern.source})`, "u"))
-      .map((part) => ({ text: part, isMatch: findTerms(part).length > 0 }));
+      .flatMap((part) =>
+        unspacedLetter.test(part) ? markLetters(part, terms) : { text: part, isMatch: findTerms(part).length > 0 },
+      );
   // Any other part of an answer may be an exception that reverses its advice.
   if (entry.lead !== undefined && entry.lead !== "") return markMatches(entry.lead);
   // Code is a last resort, for a word that only appears there.
   const { text: prose, code = "" } = entry;
   const source = findTerms(prose).length === 0 && findTerms(code).length > 0 ? code : prose;
-  const sentences = source.split(/(?<=[.?!]) |\n/);
+  const sentences = source.split(/(?<=[.?!]) |(?<=[。？！])|\n/);
   const counts = sentences.map((sentence) => new Set(findTerms(sentence)).size);
   const best = counts.indexOf(counts.reduce((a, b) => Math.max(a, b)));
   let text = sentences

@@ -10,6 +10,10 @@ interface SectionName {
   readonly heading: string;
   /** The company whose edition wrote the section, or a passage in it. */
   readonly company?: string;
+  /** Set if the rest of the page is the handbook's. */
+  readonly isOverride?: true;
+  /** Set if the page's status says that it no longer applies, as "superseded" does. */
+  readonly isOutdated?: true;
 }
 
 /** A heading and the Markdown up to the next heading. */
@@ -57,6 +61,8 @@ function createAnchors(page: string): (heading: string, id?: string) => string {
   return (heading, id) => ids.take(id ?? slugify(heading).replace(/^(for-manager|for-executive)s$/, "$1"));
 }
 
+const outdatedNote = /^\*\*Written by:\*\* .* · Status: (?:superseded|deprecated|rejected|obsolete|archived)/im;
+
 /** Splits a chapter or manual at its headings. Joining the sections gives the page back. */
 export function splitMarkdown(page: string, markdown: string): readonly Section[] {
   const takeAnchor = createAnchors(page);
@@ -79,6 +85,7 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
     sections.at(-1)!.markdown += piece;
   }
   const author = readHeadingNotes(intro.markdown).company;
+  const isOutdated = outdatedNote.test(removeCodeBlocks(intro.markdown));
   let isInProduction = false;
   return sections.map((section) => {
     const notes = readHeadingNotes(section.markdown);
@@ -86,8 +93,10 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
     if (section.depth <= 2) isInProduction = id.endsWith("#in-production") && !page.startsWith("docs/");
     // A handbook that 0.6.0 built has no notes.
     const isAnswer = notes.isAnswer || (isInProduction && section.depth === 3 && section.heading.endsWith("?"));
-    const company = author ?? notes.editedBy;
-    return { id, ...section, title: intro.heading, ...(isAnswer && { isAnswer }), ...(company && { company }) };
+    const source = author
+      ? { company: author, ...(isOutdated && { isOutdated }) }
+      : notes.editedBy && { company: notes.editedBy, isOverride: true as const };
+    return { id, ...section, title: intro.heading, ...(isAnswer && { isAnswer }), ...source };
   });
 }
 
@@ -163,7 +172,7 @@ function findOpening(body: string): Pick<SearchEntry, "lead" | "warning"> {
   return { lead: joinParagraphs(versions.map(([first = ""]) => first)), ...(warning !== "" && { warning }) };
 }
 
-export function toSearchEntry({ id, title, heading, markdown, isAnswer, company }: Section): SearchEntry {
+export function toSearchEntry({ markdown, isAnswer, depth: _, ...name }: Section): SearchEntry {
   const prose = removeCodeBlocks(markdown).replaceAll("\r\n", "\n");
   const code = splitAtFences(markdown)
     .map((span) => span.code ?? "")
@@ -173,10 +182,7 @@ export function toSearchEntry({ id, title, heading, markdown, isAnswer, company 
   const { errors } = readHeadingNotes(markdown);
   const body = prose.replace(/^#+ .*/, "").replaceAll(unsearchedLines, "");
   return {
-    id,
-    title,
-    heading,
-    ...(company !== undefined && { company }),
+    ...name,
     text: toPlainText(body.replaceAll(editionMarks, "")),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),

@@ -5,8 +5,11 @@ import { splitWords, toTerms } from "./terms.ts";
 const k1 = 1.2;
 const b = 0.75;
 
-/** A term's count in each text that has it, by the text's position. */
-type Postings = Map<number, number>;
+/** The positions of the texts that have a term, in order, and its count in each. Arrays fill much faster than a Map. */
+interface Postings {
+  readonly positions: number[];
+  readonly counts: number[];
+}
 
 /** The terms that count as one word of a query, each with a weight from 0 to 1. */
 export type Alternatives = ReadonlyMap<string, number>;
@@ -37,10 +40,16 @@ export class TermIndex {
       for (const word of splitWords(text)) {
         let lists = this.#postingsByWord.get(word);
         if (lists === undefined) {
-          lists = toTerms(word).map((term) => this.#terms.fetch(term, () => new Map()));
+          lists = toTerms(word).map((term) => this.#terms.fetch(term, () => ({ positions: [], counts: [] })));
           this.#postingsByWord.set(word, lists);
         }
-        for (const postings of lists) postings.set(position, (postings.get(position) ?? 0) + weight);
+        for (const { positions, counts } of lists) {
+          if (positions.at(-1) === position) counts[counts.length - 1]! += weight;
+          else {
+            positions.push(position);
+            counts.push(weight);
+          }
+        }
         length += lists.length * weight;
       }
     }
@@ -60,19 +69,24 @@ export class TermIndex {
     const corrections = [...this.#terms.fuzzyGet(term, maxEdits).keys()].filter((other) =>
       other.startsWith(term.slice(0, 2)),
     );
-    return [...new Set([...this.#terms.atPrefix(term).keys(), ...corrections])];
+    const spellings = [...this.#terms.atPrefix(term).keys(), ...corrections];
+    if (spellings.length > 0) return [...new Set(spellings)];
+    // An unfinished word can be longer than its stem, as "replicatio" is.
+    const words = [...this.#postingsByWord.keys()].filter((word) => word.toLowerCase().startsWith(term));
+    return [...new Set(words.flatMap((word) => toTerms(word).slice(0, 1)))];
   }
 
   /** Returns the inverse document frequency of the best alternatives. It's highest if no text has any. */
   getRarity(alternatives: Alternatives): number {
     const best = Math.max(...alternatives.values());
     const positions = [...alternatives].flatMap(([term, weight]) =>
-      weight === best ? [...(this.#terms.get(term)?.keys() ?? [])] : [],
+      weight === best ? (this.#terms.get(term)?.positions ?? []) : [],
     );
-    return this.#toRarity(new Set(positions).size);
+    return this.toRarity(new Set(positions).size);
   }
 
-  #toRarity(texts: number): number {
+  /** Returns the inverse document frequency of something that this many texts have. */
+  toRarity(texts: number): number {
     return Math.log(1 + (this.#lengths.length - texts + 0.5) / (texts + 0.5));
   }
 
@@ -82,9 +96,10 @@ export class TermIndex {
     const meanLength = this.#totalLength / this.#lengths.length;
     const matches = new Map<number, Match>();
     for (const [term, weight] of alternatives) {
-      const postings = this.#terms.get(term) ?? new Map<number, number>();
-      const rarity = Math.min(maxRarity, this.#toRarity(postings.size));
-      for (const [position, count] of postings) {
+      const { positions = [], counts = [] } = this.#terms.get(term) ?? {};
+      const rarity = Math.min(maxRarity, this.toRarity(positions.length));
+      for (const [index, position] of positions.entries()) {
+        const count = counts[index]!;
         const saturation = (count * (k1 + 1)) / (count + k1 * (1 - b + (b * this.#lengths[position]!) / meanLength));
         const score = weight * rarity * saturation;
         if (score > (matches.get(position)?.score ?? 0)) matches.set(position, { position, score, term });

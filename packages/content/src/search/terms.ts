@@ -7,17 +7,46 @@ const stopWords = new Set(
   will with would you your`.split(/\s+/),
 );
 
-/** A word, including an ending such as "'s". "On-call" is one word, because "on" alone is a stop word. */
-export const wordPattern = /(?:(?:[Oo]n[- ][Cc]all|ON[- ]CALL)\b|[\p{L}\p{M}\p{N}]+)(?:['’][a-z]{1,2}\b)?/gu;
+/** A letter of a script that doesn't put spaces between words, or that attaches particles to them, as Korean does. */
+export const unspacedLetter =
+  /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{sc=Hangul}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]/u;
 
-export const splitWords = (text: string): string[] => text.match(wordPattern) ?? [];
+/**
+ * A run of unspaced letters, or a word, including an ending such as "'s". "On-call" is one word, because "on" alone is a
+ * stop word.
+ */
+export const wordPattern = new RegExp(
+  String.raw`(?:(?:[Oo]n[- ][Cc]all|ON[- ]CALL)\b|(?:[a-zA-Z\d]|(?!${unspacedLetter.source})[\p{L}\p{M}\p{N}])+)(?:['’][a-z]{1,2}(?![\p{L}\p{N}]))?|${unspacedLetter.source}+`,
+  "gu",
+);
+
+/** Gives text that reads the same one spelling: no full-width forms, ligatures, soft hyphens, or dots in "S.L.A." */
+export const foldText = (text: string): string =>
+  text
+    .replaceAll(/[\u00AD\u200B\u2060™]/g, "")
+    .normalize("NFKC")
+    .replaceAll("\u2010", "-")
+    .replaceAll(/\b[A-Z](?:\.[A-Z])+\b/g, (acronym) => acronym.replaceAll(".", ""));
+
+export const splitWords = (text: string): string[] => foldText(text).match(wordPattern) ?? [];
+
+/** The letters that Unicode doesn't split into a base letter and an accent. */
+const plainLetters: Readonly<Record<string, string>> = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ı: "i" };
 
 /** Lowercases a word, and drops its accents, separators, and any ending after an apostrophe. */
 export const normalizeWord = (word: string): string =>
   word
     .normalize("NFD")
     .replaceAll(/[\p{M} -]|['’].*/gu, "")
-    .toLowerCase();
+    .toLowerCase()
+    .replaceAll(/[ßæœøłđı]/g, (letter) => plainLetters[letter]!);
+
+/** Without a dictionary, any two neighboring letters may be a word, and so may one Chinese character. */
+function toBigrams(run: string): string[] {
+  const letters = Array.from(run);
+  if (letters.length === 1) return letters;
+  return [...letters.slice(1).map((letter, index) => letters[index]! + letter), ...(run.match(/\p{sc=Han}/gu) ?? [])];
+}
 
 /** Other names for exactly the same thing. */
 const aliases = new Map([
@@ -29,9 +58,15 @@ const aliases = new Map([
   ["prod", "production"],
 ]);
 
+const fullNames = new Set(aliases.values());
+
+/** The boundaries in `maxRetries`, `HighCPU`, and `HTTPServer`, but not in `MySQL` or `SLOs`. */
+const caseBoundary = /(?<=[a-z\d])(?=[A-Z][a-z])|(?<=[A-Za-z][a-z]{2})(?=[A-Z]{2})|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})/;
+
 /** Returns a word's stems: none for a stop word, and both the whole and its parts for `maxRetries`. */
 export function toTerms(word: string): string[] {
-  const parts = word.split(/(?<=[a-z])(?=[A-Z][a-z])/);
+  if (unspacedLetter.test(word)) return toBigrams(word);
+  const parts = fullNames.has(word.toLowerCase()) ? [word] : word.split(caseBoundary);
   return (parts.length > 1 ? [word, ...parts] : parts)
     .map(normalizeWord)
     .filter((part) => part !== "" && !stopWords.has(part))

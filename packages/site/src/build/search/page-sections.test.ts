@@ -55,6 +55,18 @@ it("puts a pasted error's answer ahead of a topic, and links to the answer's pag
   ]);
 });
 
+it("puts a company's page ahead of a topic, with the company's name", async () => {
+  const search = await createSiteSearch({
+    handbook: [answer, { id: "pages/raft", title: "Raft", heading: "Raft", text: "Ask us.", company: "Acme" }],
+    others,
+    keywords: [{ typed: ["raft"], title: "Raft", url: "/a/b/", says: "" }],
+  });
+  expect(search("raft").results.slice(0, 2)).toMatchObject([
+    { url: "/pages/raft/", company: "Acme" },
+    { url: "/a/b/" },
+  ]);
+});
+
 it("only falls back to a phrase's words if no kind of page has it", async () => {
   const search = await createSiteSearch({ handbook: [answer], others, keywords: [] });
   expect(search('"elect a leader"')).toMatchObject({ results: [{ url: "/lab/raft/" }], lacksPhrase: false });

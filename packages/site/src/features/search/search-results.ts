@@ -108,8 +108,9 @@ function createLink(url: string, title: string): HTMLAnchorElement {
   return link;
 }
 
-function renderResult({ title, page, url, excerpt, warning, error }: SiteResult): HTMLElement {
+function renderResult({ title, page, company, url, excerpt, warning, error }: SiteResult): HTMLElement {
   const link = createLink(url, title);
+  if (company !== undefined) link.prepend(createText("span", company, "search-company"), " ");
   if (page !== undefined) link.append(" ", createText("span", page, "search-page"));
   const item = document.createElement("li");
   item.append(link);

@@ -1,0 +1,86 @@
+import { expect, it } from "vitest";
+import { findExcerpt, listSearchEntries, SectionSearch } from "./index.ts";
+
+const filler = "filler ".repeat(60);
+
+const answer = (heading: string, text: string, notes = ""): string =>
+  `# Chapter\n\n### ${heading}\n\n<!-- Answer: yes -->\n${notes}\n${text}\n\n${filler}\n`;
+
+const ours = (title: string, text: string, notes = ""): string =>
+  `# ${title}\n\n<!-- Company: Acme -->\n${notes}\n${text}\n`;
+
+const handbook = {
+  ...Object.fromEntries(Array.from({ length: 30 }, (_, id) => [`other/${id}`, `# Other\n\n${filler}\n`])),
+  "a/failover": answer("The primary database is down. Should I fail over?", "A failover loses writes."),
+  "a/pools": answer("What size should a connection pool be?", "Five.", "<!-- Error: sorry, too many clients -->\n"),
+  "a/deadlocks": answer("Why does the database have deadlocks?", "Lock in order."),
+  "a/words": answer("Retry a queue, or drain it?", "Drain the retry queue. It has IDs, a max, and a conn in C, 3.2.1."),
+};
+
+const search = (query: string, pages: Record<string, string>) =>
+  new SectionSearch().add(listSearchEntries(new Map(Object.entries({ ...handbook, ...pages })))).search(query);
+
+const company = {
+  "pages/ledger": ours("Fail over the ledger database", "Use this when the primary is down."),
+  "pages/bouncer": ours("Connection pools", "## Rule\n\nEight.", "<!-- Error: too many clients -->\n"),
+  "pages/zebra-stuck": ours("Nightly job", "Once, it had deadlocks in the database."),
+  "pages/old": ours("Database deadlocks policy", "**Written by:** Acme · Status: Superseded\n\nIgnore them."),
+};
+
+it.each([
+  ["Fail over the ledger database", "pages/ledger"],
+  ["primary database is down", "pages/ledger"],
+  ["database failover", "pages/ledger"],
+  ["connection pool size", "pages/bouncer"],
+  ["FATAL: sorry, too many clients", "pages/bouncer"],
+  ["ZebraStuck", "pages/zebra-stuck"],
+])("puts the company's page first for %j", (query, id) => {
+  expect(search(query, company)[0]).toMatchObject({ entry: { id, company: "Acme" } });
+});
+
+it("keeps the handbook's answer ahead of a passing mention and a superseded page", () => {
+  const ids = search("database deadlocks", company).map(({ entry }) => entry.id);
+  expect(ids[0]).toMatch(/^a\/deadlocks/);
+  expect(ids).toEqual(expect.arrayContaining(["pages/zebra-stuck", "pages/old"]));
+});
+
+it("puts an override ahead of the lessons on its subject", () => {
+  const find = (notes: string) =>
+    search("http timeout", {
+      "b/lesson": "# Lesson\n\n## HTTP timeouts\n\nThey expire.\n",
+      "b/default": answer("Which timeout should I give an HTTP call?", "Two seconds.", notes),
+    })[0]!.entry.title;
+  expect([find(""), find("<!-- Edited: Acme -->\n")]).toEqual(["Lesson", "Chapter"]);
+});
+
+it.each([
+  ...["retry-queue-drain", "max_conn", "retry.queue", "1.2.3", "IT", "IDS", "C++", "C#", "--from", "to-do", "A/B"].map(
+    (name) => [name, name],
+  ),
+  ["retry_queue_drain", "bin/retry-queue-drain.sh"],
+  ["who", "WHO"],
+  ["where is IT", "IT"],
+  ["SLA", "S.L.A."],
+  ["api", "KubeAPIDown"],
+  ["vpn", "ＶＰＮ"],
+  ["ＶＰＮ", "VPNに接続"],
+  ["strasse", "Straße"],
+  ["lodz", "Łódź"],
+  ["hote", "l'hôte"],
+  ["notfallplan", "Not\u00ADfall\u00ADplan"],
+  ["organizatio", "organization"],
+  ["データベース", "障害時はデータベースを再起動"],
+  ["ﾃﾞｰﾀﾍﾞｰｽ", "障害時はデータベースを再起動"],
+  ['"数据库"', "请检查数据库连接"],
+  ["库", "请检查数据库连接"],
+  ["서버", "서버를"],
+  ["ข้อมูล", "ฐานข้อมูลล่ม"],
+])("finds %j in %j", (query, text) => {
+  const [hit] = search(query, { "pages/notes": ours("Notes", `First. Second. See ${text} today.`) });
+  expect([hit?.entry.id, hit?.lacksPhrase]).toEqual(["pages/notes", undefined]);
+  expect(
+    findExcerpt(hit!)
+      .map((part) => part.text)
+      .join(""),
+  ).toContain(text);
+});

@@ -1,0 +1,40 @@
+/** Finds the names in a query that splitting into words, stemming, or dropping stop words would lose. */
+import { stemmer } from "stemmer";
+import { foldText, toTerms } from "./terms.ts";
+
+export interface ExactName {
+  /** Matches the name in folded text. */
+  readonly pattern: RegExp;
+  readonly isWholeQuery: boolean;
+}
+
+const maxNames = 5;
+
+/** Such as `retry-queue-drain`, `max_conn`, `db.internal`, `1.2.3`, `I/O`, `--force`, `.NET`, `@types`, or `C++`. */
+const namePattern = /(?:(?<![^\s"`(])(?:--|[.@$#]))?\w+(?:(?:[-./&@]|::?)\w+)*(?:\+\+|#)?/g;
+
+/** In "multi-region" or "pub/sub", the mark is only one way to spell two ordinary words. */
+const isOrdinary = (name: string): boolean => /^(?:[a-z\d]+|[a-z]+-[a-z]+|[a-z]{3,}\/[a-z]{2,}|e\.g|i\.e)$/.test(name);
+
+function toPattern(name: string, flags: string): RegExp {
+  const source = name.replaceAll(/[.+$]/g, "\\$&").replaceAll(/[-_]/g, "[-_]");
+  return new RegExp(`(?<![A-Za-z\\d])${source}s?(?![A-Za-z\\d])`, flags);
+}
+
+export function listExactNames(input: string): readonly ExactName[] {
+  const query = foldText(input);
+  const tokens: readonly string[] = query.match(namePattern) ?? [];
+  const names = [...new Set(tokens.map((token) => token.toLowerCase()))];
+  const isWholeQuery = names.length === 1 && !/\p{L}/u.test(query.replaceAll(namePattern, ""));
+  const isShouted = names.length > 3 && !/[a-z]/.test(query);
+  const patterns = names.flatMap((name) => {
+    if (!isOrdinary(name) || (isWholeQuery && /[-/]/.test(name))) return toPattern(name, "i");
+    if (!/^[a-z]{2,5}$/.test(name)) return [];
+    const isUppercase = !isShouted && tokens.includes(name.toUpperCase()) && !tokens.includes(name);
+    // "IT" isn't the stop word "it," and "IDS" isn't the plural of "ID."
+    const isAcronym =
+      toTerms(name).length === 0 ? isUppercase || isWholeQuery : isUppercase && isWholeQuery && stemmer(name) !== name;
+    return isAcronym ? toPattern(name.toUpperCase(), "") : [];
+  });
+  return patterns.slice(0, maxNames).map((pattern) => ({ pattern, isWholeQuery }));
+}
