@@ -1,4 +1,4 @@
-import type { Heading, Nodes, Parent, PhrasingContent, Root, RootContent } from "mdast";
+import type { Heading, PhrasingContent, Root, RootContent } from "mdast";
 import remarkGfm from "remark-gfm";
 import remarkStringify from "remark-stringify";
 import { unified } from "unified";
@@ -9,25 +9,16 @@ import { slugify } from "../parse/block-ids.ts";
 import { formatHeadingNotes } from "../search/heading-notes.ts";
 import { formatFormerId } from "../search/sections.ts";
 import { sourcesHeading } from "../parse/book-lint.ts";
-import type { Block, Chapter, LensBlock } from "../chapter.ts";
+import type { Block, Chapter } from "../chapter.ts";
 import type { Override } from "../editions/override.ts";
-import { parseRunbookSteps } from "../extract/runbook-steps.ts";
 import { listRehearsedBlockIds } from "../extract/runbooks.ts";
 import { describeReview } from "../lifecycle/review-status.ts";
-import { toCanonicalText } from "../parse/canonical-text.ts";
-import {
-  convertHtmlElement,
-  toBlocks,
-  toBoldLine,
-  toCell,
-  toInline,
-  toInlineCode,
-  toOneLine,
-} from "./html-as-markdown.ts";
+import { toBlocks, toOneLine } from "./html-as-markdown.ts";
 import type { TextOptions } from "./markdown-handlers.ts";
 import { describeOverride } from "./render-override.ts";
 import { formatReading } from "../assemble/sources.ts";
-import type { Source } from "../assemble/sources.ts";
+import { paragraph, strong, textNode, toPlainMarkdown } from "./plain-markdown.ts";
+import type { Context } from "./plain-markdown.ts";
 
 const createWriter = (tablePipeAlign: boolean) =>
   unified().use(remarkGfm, { tablePipeAlign }).use(remarkStringify, { bullet: "-" }).freeze();
@@ -35,9 +26,6 @@ const writer = createWriter(true);
 /** An imported table can have a very long cell, and aligning it would pad every row to that length. */
 const pageWriter = createWriter(false);
 
-const textNode = (value: string): PhrasingContent => ({ type: "text", value });
-const paragraph = (...children: PhrasingContent[]): RootContent => ({ type: "paragraph", children });
-const strong = (value: string): PhrasingContent => ({ type: "strong", children: [textNode(value)] });
 const heading = (depth: Heading["depth"], children: PhrasingContent[]): RootContent => ({
   type: "heading",
   depth,
@@ -53,114 +41,6 @@ interface EditionFacts {
   /** Such as a decision record's "superseded". */
   readonly status?: string | undefined;
   readonly date?: string | undefined;
-}
-
-/** The labels of the notes that search and `fieldbook docs` recognize. */
-const reservedLabel =
-  /^(?:(?:Review status|Written by|Accepted decision|Edition page|Edition passage|Left out of the model|Rehearsal|Settings block):|End of edition passage\.)/;
-
-/** Writes an author's `**Review status:**` as `**Review status**:`, which reads the same but isn't one of those notes. */
-function avoidReservedLabel(node: Nodes): Nodes[] {
-  const [first, ...rest] = node.type === "strong" ? node.children : [];
-  const label = first?.type === "text" ? reservedLabel.exec(first.value)?.[0].slice(0, -1) : undefined;
-  if (first?.type !== "text" || label === undefined) return [node];
-  return [strong(label), textNode(first.value.slice(label.length)), ...rest];
-}
-
-interface Context {
-  /** The path from the page's directory to the site's root, such as "../../". */
-  readonly root: string;
-  readonly isEditionPage: boolean;
-  readonly sources: ReadonlyMap<string, Source>;
-  readonly getEditionNumber: TextOptions["numberHere"];
-  /** Returns a brief's picture or a decision's options as Markdown. */
-  readonly formatNumbers: ((box: LensBlock) => string) | undefined;
-}
-
-/** Converts custom nodes to plain Markdown: a quoted number becomes text, and a citation becomes a link. */
-function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
-  const convertChildren = (): Nodes[] =>
-    "children" in node ? (node as Parent).children.flatMap((child) => toPlainMarkdown(child, context)) : [];
-  // A relative URL still works if the site is published below a path, or read from a directory.
-  const toRelative = (url: string): string => (context.isEditionPage ? url.replace(/^\/(?!\/)/, context.root) : url);
-  switch (node.type) {
-    case "text":
-      return [textNode(node.value.replaceAll(/(?<![ \t])[ \t]*\n\s*/g, "\n"))];
-    case "inlineCode":
-      return [toInlineCode(node.value)];
-    case "paragraph":
-      return toBlocks(convertChildren());
-    case "blockquote":
-    case "listItem":
-      return [{ ...node, children: toBlocks(convertChildren()) }];
-    case "tableCell":
-      return [toCell(convertChildren())];
-    case "heading":
-      // It's inside another block, so it doesn't start a section.
-      return toBoldLine(convertChildren());
-    case "strong":
-    case "emphasis":
-    case "delete":
-      return avoidReservedLabel({ ...node, children: toInline(convertChildren()) });
-    case "link":
-      return [
-        {
-          ...node,
-          url: toRelative(node.url),
-          title: node.title?.replaceAll(/\s/g, " "),
-          children: toInline(convertChildren()),
-        },
-      ];
-    case "claimNumber": {
-      const { claim, of, side } = node;
-      const value = context.getEditionNumber?.({ text: toCanonicalText(node), claim, of, side });
-      return [...convertChildren(), ...(value === undefined ? [] : [textNode(` (in this edition: ${value})`)])];
-    }
-    case "question": {
-      const children = convertChildren();
-      const choices = children[1]?.type === "list" ? children[1] : undefined;
-      const asked = children.splice(0, choices === undefined ? 1 : 2);
-      const right = choices?.children[node.grading!.accept[0]]!.children ?? [];
-      return [
-        ...asked,
-        { type: "blockquote", children: [paragraph(strong("Answer")), ...right, ...children] } as Nodes,
-      ];
-    }
-    case "questionResult":
-    case "sourceNumber":
-    case "termReference":
-    case "colorKey":
-      return convertChildren();
-    case "citation": {
-      const source = context.sources.get(node.source);
-      const locator = node.children.length > 0 ? [textNode(", "), ...convertChildren()] : [];
-      const children = [textNode(source?.citedAs ?? node.source), ...locator] as PhrasingContent[];
-      return [textNode("("), { type: "link", url: source?.link ?? "", children }, textNode(")")];
-    }
-    case "chapterLink":
-      return [
-        {
-          type: "link",
-          url: `${context.root}${node.chapter}.md${node.fragment === undefined ? "" : `#${node.fragment}`}`,
-          children: toInline(convertChildren()),
-        },
-      ];
-    case "htmlElement":
-      return convertHtmlElement(node, (child) => toPlainMarkdown(child, context)).flatMap(avoidReservedLabel);
-    case "incident":
-      return [paragraph(strong("Simulated incident:"), textNode(` ${toCanonicalText(node) || node.graph.path}`))];
-    case "image":
-      if (node.data?.imageFile !== undefined)
-        return [{ type: "image", url: toRelative(node.url), alt: node.alt?.replaceAll(/\s+/g, " ") }];
-      return [{ type: "emphasis", children: [textNode(`Figure: ${node.alt ?? ""}`)] }];
-    case "code": {
-      // `fieldbook rehearse --runbook` needs this mark to skip the block in a reader's copy of the page.
-      const meta = parseRunbookSteps([node])[0]?.kind === "settings" ? "settings" : null;
-      return [{ type: "code", lang: node.lang ?? null, meta, value: node.value }];
-    }
-    default:
-      return ["children" in node ? ({ ...node, children: convertChildren() } as Nodes) : node];
-  }
 }
 
 /** The text form of a claim. */
@@ -259,6 +139,25 @@ function formatInnerAnchors(blocks: readonly Block[]): string {
   return comments;
 }
 
+const listSources = (chapter: Chapter): RootContent => ({
+  type: "list",
+  spread: false,
+  children: chapter.sources.map((source) => ({
+    type: "listItem",
+    spread: false,
+    children: [
+      {
+        type: "paragraph",
+        children: [
+          textNode(`${source.authors.join(", ")}: `),
+          { type: "link", url: source.link, children: [textNode(source.title)] },
+          textNode(`${formatReading(source)}. ${source.container}, ${source.year}`),
+        ],
+      },
+    ],
+  })),
+});
+
 /**
  * Renders a chapter as plain Markdown for other programs, replacing each claim with its sentences.
  *
@@ -285,24 +184,6 @@ export function renderChapterMarkdown(
   );
   const answers = listAnswerSections(chapter);
   const blocks = orderBlocks(chapter, answers);
-  const list: RootContent = {
-    type: "list",
-    spread: false,
-    children: chapter.sources.map((source) => ({
-      type: "listItem",
-      spread: false,
-      children: [
-        {
-          type: "paragraph",
-          children: [
-            textNode(`${source.authors.join(", ")}: `),
-            { type: "link", url: source.link, children: [textNode(source.title)] },
-            textNode(`${formatReading(source)}. ${source.container}, ${source.year}`),
-          ],
-        },
-      ],
-    })),
-  };
   const rehearsedBlocks = listRehearsedBlockIds(chapter);
   const toNodesWithNote = (block: Block): RootContent[] => {
     // A recipe is a file to save. Among a runbook's steps, a reader or a rehearsal would take it for one to paste.
@@ -338,7 +219,7 @@ export function renderChapterMarkdown(
       ...pageOverrides.map((override) => note("Edition page", formatOverride(override))),
       ...listOpening(chapter).map((line) => paragraph(textNode(line))),
       ...blocks.flatMap((block, index) => annotateHeading(markEdition(toNodesWithNote(block), index, blocks), block)),
-      ...(chapter.sources.length > 0 ? [heading(2, [textNode(sourcesHeading)]), list] : []),
+      ...(chapter.sources.length > 0 ? [heading(2, [textNode(sourcesHeading)]), listSources(chapter)] : []),
     ],
   };
   return isEditionPage ? pageWriter.stringify(tree) + formatInnerAnchors(blocks) : writer.stringify(tree);

@@ -55,7 +55,7 @@ export function toOneLine(nodes: readonly Nodes[], lineBreak = text(" ")): Phras
   const flatten = (node: PhrasingContent): PhrasingContent => {
     if (node.type === "break") return lineBreak;
     if (node.type === "text") return text(node.value.replaceAll(/[\r\n\u2028\u2029]/g, " "));
-    return "children" in node ? ({ ...node, children: node.children.map(flatten) } as PhrasingContent) : node;
+    return "children" in node ? { ...node, children: toInline(node.children).map(flatten) } : node;
   };
   return trim(toInline(nodes)).map(flatten);
 }

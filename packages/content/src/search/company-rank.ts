@@ -45,8 +45,11 @@ const minScoreRatio = 0.6;
  *
  * @param scoreRatio Its score divided by the handbook's best.
  */
-function matchesWell({ inText, inSubject, inPageName, pageNameWords }: Coverage, scoreRatio: number): boolean {
-  const isOnTopic = (inText === 1 && inSubject > 0) || (inPageName > 0.5 && pageNameWords > 1);
+function matchesWell({ entry, coverage }: Candidate, scoreRatio: number): boolean {
+  const { inText, inSubject, inPageName, pageNameWords } = coverage;
+  // An introduction says what its page is for. Further down, words can meet by chance.
+  const minInSubject = entry.isOverride === true || !entry.id.includes("#") ? 0 : 0.5;
+  const isOnTopic = (inText === 1 && inSubject > minInSubject) || (inPageName > 0.5 && pageNameWords > 1);
   return isOnTopic && scoreRatio >= minScoreRatio;
 }
 
@@ -66,6 +69,6 @@ const maxPromoted = 2;
 export function findPromoted<Hit extends Candidate>(hits: readonly Hit[]): readonly Hit[] {
   const handbookScore = hits.find(({ entry }) => entry.company === undefined)?.score ?? 0;
   const current = hits.filter(({ entry }) => entry.company !== undefined && entry.isOutdated !== true);
-  const good = current.filter(({ fits, coverage, score }) => fits && matchesWell(coverage, score / handbookScore));
+  const good = current.filter((hit) => hit.fits && matchesWell(hit, hit.score / handbookScore));
   return [...new Set([...hits.filter(({ isTitle }) => isTitle), ...good])].slice(0, maxPromoted);
 }

@@ -172,7 +172,8 @@ function findOpening(body: string): Pick<SearchEntry, "lead" | "warning"> {
   return { lead: joinParagraphs(versions.map(([first = ""]) => first)), ...(warning !== "" && { warning }) };
 }
 
-export function toSearchEntry({ markdown, isAnswer, depth: _, ...name }: Section): SearchEntry {
+export function toSearchEntry(section: Section): SearchEntry {
+  const { id, title, heading, markdown, isAnswer, company, isOverride, isOutdated } = section;
   const prose = removeCodeBlocks(markdown).replaceAll("\r\n", "\n");
   const code = splitAtFences(markdown)
     .map((span) => span.code ?? "")
@@ -182,7 +183,10 @@ export function toSearchEntry({ markdown, isAnswer, depth: _, ...name }: Section
   const { errors } = readHeadingNotes(markdown);
   const body = prose.replace(/^#+ .*/, "").replaceAll(unsearchedLines, "");
   return {
-    ...name,
+    id,
+    title,
+    heading,
+    ...(company !== undefined && { company, isOverride, isOutdated }),
     text: toPlainText(body.replaceAll(editionMarks, "")),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),

@@ -70,7 +70,15 @@ async function send(path: string, { who = "anonymous", form, headers = {} }: Sen
 
 describe("a team's handbook", { timeout: 60_000 }, () => {
   it("is readable only by members", async () => {
-    for (const path of ["/", "/operate/queues/", "/book.html", "/search-index.json", "/_astro/page.js"]) {
+    for (const path of [
+      "/",
+      "/operate/queues/",
+      "/book.html",
+      "/search-index.json",
+      "/llms.txt",
+      "/pages/a/b.md",
+      "/_astro/page.js",
+    ]) {
       const rejected = await send(path);
       expect([rejected.status, rejected.headers.get("Location")], path).toEqual([303, buildSignInUrl(path)]);
       expect((await send(path, { headers: { Accept: "*/*" } })).status, path).toBe(401);
