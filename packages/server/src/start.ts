@@ -4,6 +4,7 @@ import type { Users } from "./accounts/open-team.ts";
 import type { TeamSettings } from "./accounts/team-settings.ts";
 import { AnchorResolver } from "./anchors/anchor-resolver.ts";
 import { readPublishedText } from "./anchors/published-text.ts";
+import type { PublishedText } from "./anchors/published-text.ts";
 import { Counterexamples } from "./counterexamples/counterexamples.ts";
 import { createDisputeMarkLoader } from "./counterexamples/dispute-marks.ts";
 import { Replayer } from "./counterexamples/replayer.ts";
@@ -90,14 +91,14 @@ export async function start(
   const store = await openFieldbookStore(settings);
   try {
     const builds = new BuildStatus(store);
-    const open = () => openSite(options, { store, settings, teamSettings, log, builds });
-    let site = await open();
+    const context = { store, settings, teamSettings, log, builds };
+    let site = await openSite(options, context);
     const server = await listen(site.options);
     let jobs = Promise.resolve(site.startJobs());
     const stopSweeping = startSweeping(store, teamSettings?.sessionLimits, log.error);
     const reopenSite = async (): Promise<ServeOptions> => {
       await site.retire();
-      site = await open();
+      site = await openSite(options, context, site.text);
       // A slow mail server can delay the old jobs, and requests shouldn't wait for that.
       jobs = jobs
         .then((stopJobs) => stopJobs())
@@ -133,7 +134,11 @@ interface ServerContext {
 }
 
 /** Creates the routes and background jobs for one build of the site. */
-async function openSite(options: ServeOptions, { store, settings, teamSettings, log, builds }: ServerContext) {
+async function openSite(
+  options: ServeOptions,
+  { store, settings, teamSettings, log, builds }: ServerContext,
+  replaced?: PublishedText,
+) {
   const { folder } = options;
   const people =
     teamSettings === undefined
@@ -142,7 +147,7 @@ async function openSite(options: ServeOptions, { store, settings, teamSettings, 
         await (
           await import("./accounts/open-team.ts")
         ).openTeam(store, { settings, teamSettings, siteDir: folder, log, builds });
-  const { counterexamples, replayed, ...subjects } = await openSubjects(store, folder, log.error);
+  const { counterexamples, replayed, ...subjects } = await openSubjects(store, folder, replaced, log.error);
   const services = await openServices(settings, folder, store);
   const discussion = createDiscussion({
     store,
@@ -166,6 +171,7 @@ async function openSite(options: ServeOptions, { store, settings, teamSettings, 
   const additions = teamSettings === undefined ? linked : withAccountMark(linked);
   const stopReminders = startReminders(store, text ?? {}, log.error);
   return {
+    text,
     options: { ...options, discussion: routes, additions },
     /** Returns a function that stops them. */
     startJobs: () => {
@@ -187,13 +193,14 @@ async function openSite(options: ServeOptions, { store, settings, teamSettings, 
 async function openSubjects(
   store: Store,
   siteDir: string,
+  replaced: PublishedText | undefined,
   onError: (error: unknown) => void,
 ): Promise<Subjects & { readonly counterexamples: Counterexamples; readonly replayed: Promise<void> }> {
   const text = readPublishedText(siteDir);
   const counterexamples = new Counterexamples(store, new Replayer());
   if (text === undefined) return { resolver: undefined, counterexamples, replayed: Promise.resolve() };
   const resolver = new AnchorResolver(store, text);
-  await resolver.publish();
+  await resolver.publish(replaced);
   return { resolver, counterexamples, replayed: counterexamples.replayAll().then(() => undefined, onError) };
 }
 

@@ -2,7 +2,7 @@ export { AnchorError, chapterOfSource, fragmentOf, quoteOf, readAnchor } from ".
 export type { Anchor } from "./anchor.ts";
 export type { MeaningChange } from "./meaning.ts";
 export type { AnchorLocation, AnchorState, ResolvedAnchor } from "./resolve-anchors.ts";
-export { anchorChapter, indexRevision } from "./revision.ts";
+export { anchorChapter, indexInSteps, indexRevision } from "./revision.ts";
 export type { AnchorChapter, Revision } from "./revision.ts";
 export { selectorsFor } from "./selectors-for.ts";
 export type { Selection } from "./selectors-for.ts";

@@ -91,6 +91,14 @@ function addTo<Key, Value>(map: Map<Key, Value[]>, key: Key, value: Value): void
 
 /** Indexes chapters for `resolveAnchors`. Pass the whole book so that text that moved between chapters can be found. */
 export function indexRevision(chapters: readonly AnchorChapter[]): Revision {
+  const steps = indexInSteps(chapters);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  return step.value;
+}
+
+/** Builds the same index, but pauses before each chapter, so that a server can handle requests in between. */
+export function* indexInSteps(chapters: readonly AnchorChapter[]): Generator<void, Revision> {
   const sentences: Sentence[] = [];
   const byPlain = new Map<string, Sentence[]>();
   const byStem = new Map<string, Sentence[]>();
@@ -98,6 +106,7 @@ export function indexRevision(chapters: readonly AnchorChapter[]): Revision {
   const claims = new Map<string, BlockLocation>();
   const hashes = new Map<string, BlockLocation[]>();
   for (const [chapter, { blocks }] of chapters.entries()) {
+    yield;
     for (const [block, content] of blocks.entries()) {
       addTo(hashes, content.hash, { chapter, block });
       if (content.kind === "claim") {

@@ -2,7 +2,6 @@ import {
   AnchorError,
   chapterOfSource,
   fragmentOf,
-  indexRevision,
   readAnchor,
   resolveAnchors,
   selectorsFor,
@@ -17,7 +16,6 @@ import type {
 } from "@fieldbook/content/anchors";
 import type { PageSelection } from "@fieldbook/content/discussion";
 import type { Kysely, Transaction } from "kysely";
-import { setImmediate } from "node:timers/promises";
 import type { Actor } from "../accounts/actor.ts";
 import type { Store } from "../data/store.ts";
 import { canEditThread } from "../threads/permissions.ts";
@@ -27,7 +25,7 @@ import type { AnchorTables } from "./anchor-tables.ts";
 import { followRenamedChapters } from "./renamed-chapters.ts";
 import { keepAlphanumerics, findAlphanumericSpan } from "./alphanumerics.ts";
 import { findLocationToConfirm, readChange, serializeChange } from "./anchor-change.ts";
-import { readChapters } from "./published-text.ts";
+import { indexGradually, readChapters } from "./published-text.ts";
 import type { PublishedText } from "./published-text.ts";
 import { keepOnPage } from "./page-anchors.ts";
 import { followMovedPages } from "../edition/moved-pages.ts";
@@ -70,8 +68,12 @@ export class AnchorResolver {
     return this.text.pages?.find(({ id }) => id === chapter)?.owner;
   }
 
-  /** Stores the current revision and resolves any anchors not yet located in it. */
-  async publish(): Promise<void> {
+  /**
+   * Stores the current revision and resolves any anchors not yet located in it.
+   *
+   * @param replaced The text that's still being served. Reusing its index avoids a second copy in memory.
+   */
+  async publish(replaced?: PublishedText): Promise<void> {
     const { revision: id, chapters } = this.text;
     const row = { id, published_at: this.#store.now(), chapters: JSON.stringify(chapters) };
     await this.#db
@@ -80,7 +82,7 @@ export class AnchorResolver {
       .onConflict((conflict) => conflict.column("id").doNothing())
       .execute();
     await followMovedPages(this.#store, this.text);
-    await this.resolveMissing();
+    await this.#resolveMissing(replaced);
     await followRenamedChapters(
       this.#db,
       id,
@@ -103,7 +105,7 @@ export class AnchorResolver {
     await Promise.allSettled(this.#resolving);
   }
 
-  async #resolveMissing(): Promise<number> {
+  async #resolveMissing(replaced?: PublishedText): Promise<number> {
     const missing = await this.#db
       .selectFrom("anchor_base")
       .innerJoin("thread", "thread.id", "anchor_base.thread_id")
@@ -117,27 +119,26 @@ export class AnchorResolver {
       .select("thread.chapter")
       .execute();
     const byRevision = Map.groupBy(missing, ({ revision }) => revision);
-    for (const [revision, bases] of byRevision) await this.#resolve(bases, await this.#loadRevision(revision));
+    for (const [revision, bases] of byRevision)
+      await this.#resolve(bases, await this.#loadRevision(revision, replaced));
     return missing.length;
   }
 
-  async #loadRevision(revision: string | null): Promise<Revision | undefined> {
+  async #loadRevision(revision: string | null, replaced?: PublishedText): Promise<Revision | undefined> {
     if (revision === null) return undefined;
-    if (revision === this.text.revision) return this.text.index;
+    if (revision === this.text.revision) return this.text.loadIndex();
+    if (revision === replaced?.revision) return replaced.loadIndex();
     const query = this.#db.selectFrom("anchor_revision").select("chapters").where("id", "=", revision);
     const row = await query.executeTakeFirst();
-    return row === undefined ? undefined : indexRevision(readChapters(row.chapters));
+    return row === undefined ? undefined : indexGradually(readChapters(row.chapters));
   }
 
   async #resolve(bases: readonly BaseAnchor[], previous: Revision | undefined): Promise<void> {
-    // Indexing a revision takes a while, so handle requests between the previous one and this one.
-    await setImmediate();
+    const current = await this.text.loadIndex();
     const anchors = bases.map(({ anchor }) => readAnchor(JSON.parse(anchor)));
-    const resolved = resolveAnchors(anchors, this.text.index, previous).map((found, index) => {
+    const resolved = resolveAnchors(anchors, current, previous).map((found, index) => {
       const { chapter } = bases[index]!;
-      return chapter.startsWith("pages/")
-        ? keepOnPage(chapter, anchors[index]!, found, this.text.index, previous)
-        : found;
+      return chapter.startsWith("pages/") ? keepOnPage(chapter, anchors[index]!, found, current, previous) : found;
     });
     for (let start = 0; start < bases.length; start += batchSize) {
       await this.#db.transaction().execute(async (tx) => {

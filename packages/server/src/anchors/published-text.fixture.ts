@@ -30,10 +30,12 @@ function buildChapter(id: string, body: string): AnchorChapter {
 /** Builds a revision from chapter bodies keyed by ID. */
 export function buildPublishedText(chapters: Readonly<Record<string, string>>): PublishedText {
   const parsed = Object.entries(chapters).map(([id, body]) => buildChapter(id, body));
+  const index = indexRevision(parsed);
   return {
     revision: computeHash(JSON.stringify(parsed)),
     chapters: parsed,
-    index: indexRevision(parsed),
+    index,
+    loadIndex: async () => index,
     titles: new Map(parsed.map(({ id }) => [id, `The chapter ${id}`])),
     claims: new Map(
       parsed

@@ -1,7 +1,8 @@
-import { indexRevision } from "@fieldbook/content/anchors";
+import { indexInSteps, indexRevision } from "@fieldbook/content/anchors";
 import type { AnchorChapter, Revision } from "@fieldbook/content/anchors";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import * as v from "valibot";
 import { StoreError } from "../data/store-error.ts";
 
@@ -11,6 +12,8 @@ export interface PublishedText {
   readonly revision: string;
   readonly chapters: readonly AnchorChapter[];
   readonly index: Revision;
+  /** Returns `index`, and builds it without holding up requests if this is its first use. */
+  readonly loadIndex: () => Promise<Revision>;
   /** Chapter titles by ID, in book order. */
   readonly titles: ReadonlyMap<string, string>;
   /** Claim statements by ID. */
@@ -92,6 +95,16 @@ const textSchema = v.object({
 const withSections = (chapters: v.InferOutput<typeof chaptersSchema>): readonly AnchorChapter[] =>
   chapters.map(({ id, blocks }) => ({ id, blocks: blocks.map((block) => ({ ...block, section: block.section })) }));
 
+/** Indexes one chapter per turn of the event loop. The whole handbook takes several hundred milliseconds. */
+export async function indexGradually(chapters: readonly AnchorChapter[]): Promise<Revision> {
+  const steps = indexInSteps(chapters);
+  for (;;) {
+    await setImmediate();
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
 /** Parses stored chapters. */
 export const readChapters = (json: string): readonly AnchorChapter[] =>
   withSections(v.parse(chaptersSchema, JSON.parse(json)));
@@ -114,6 +127,7 @@ export function readPublishedText(siteDir: string): PublishedText | undefined {
   try {
     const { revision, chapters, titles, claims, ...edition } = v.parse(textSchema, JSON.parse(json));
     const parsed = withSections(chapters);
+    let indexing: Promise<Revision> | undefined;
     let index: Revision | undefined;
     return {
       revision,
@@ -123,6 +137,7 @@ export function readPublishedText(siteDir: string): PublishedText | undefined {
       get index() {
         return (index ??= indexRevision(parsed));
       },
+      loadIndex: async () => (index ??= await (indexing ??= indexGradually(parsed))),
       titles: new Map(Object.entries(titles)),
       claims: new Map(Object.entries(claims)),
     };

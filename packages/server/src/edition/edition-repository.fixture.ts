@@ -68,10 +68,12 @@ export class EditionRepository {
       };
     });
     const chapters = book.pages.map(anchorChapter);
+    const index = indexRevision(chapters);
     const resolver = new AnchorResolver(store, {
       revision: createHash("sha256").update(JSON.stringify(chapters)).digest("hex").slice(0, 12),
       chapters,
-      index: indexRevision(chapters),
+      index,
+      loadIndex: async () => index,
       titles: new Map(pages.map(({ id, title }) => [id, title])),
       claims: new Map(),
       pages,

@@ -10,7 +10,7 @@ import { createStateDir, locateState, writeState } from "./server-state.ts";
 
 const { dir } = useTempDir();
 const [ours, theirs] = [join(dir, "ours"), join(dir, "theirs")];
-const invalid = new Error(`${ours}/pages/a.md:1: warning: A broken link.\n${ours}/edition.yaml:2: Unknown key.`);
+const invalid = new Error("b.md: A note.\na.md:1: warning: A broken link.\nedition.yaml:2: Unknown key.");
 const readSite = (site: string): string => readFileSync(join(site, "index.html"), "utf8");
 
 /** Creates a data directory in which our edition has been served once, as "v1". */

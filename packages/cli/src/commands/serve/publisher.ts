@@ -1,5 +1,4 @@
 import type { ReloadableServer } from "@fieldbook/server/run";
-import { resolve, sep } from "node:path";
 import type { Environment } from "../../command-line.ts";
 import { createStaging, recoverFromCrash, removeStaging, swapIntoPlace } from "../../replace-dir.ts";
 import type { Staging } from "../../replace-dir.ts";
@@ -73,7 +72,7 @@ export class Publisher {
     const { watcher, signal } = this.#options;
     let failures = 0;
     for (;;) {
-      await server.reportBuild(this.#failure && this.#summarize(this.#failure));
+      await server.reportBuild(this.#failure && extractErrors(this.#failure));
       const needsInstall = this.#failure instanceof MissingInstallError;
       failures = this.#failure === undefined || needsInstall ? 0 : failures + 1;
       const backoffMs = failures === 0 ? Infinity : Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs);
@@ -115,14 +114,13 @@ export class Publisher {
       this.#options.terminal.err(`Couldn't remove ${staging.root}: ${toError(error).message}\n`),
     );
   }
+}
 
-  /** Returns the build's output without warnings, and with paths as an author sees them in the edition. */
-  #summarize({ message }: Error): string {
-    const { edition } = this.#options;
-    const errors =
-      message.replaceAll(/^.*: warning: .*\n?/gm, "").trim() || "The build stopped without an error message.";
-    return edition === undefined ? errors : errors.replaceAll(resolve(edition) + sep, "");
-  }
+/** Returns a failed build's output without its warnings, starting at the first error that names a file and line. */
+function extractErrors({ message }: Error): string {
+  const output = message.replaceAll(/^.*: warning: .*\n?/gm, "");
+  const start = Math.max(0, output.search(/^\S.*:\d+: /m));
+  return output.slice(start).trim() || "The build stopped without an error message.";
 }
 
 const toError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)));
