@@ -32,10 +32,8 @@ export interface Context {
   readonly formatNumbers: ((box: LensBlock) => string) | undefined;
 }
 
-/** Converts custom nodes to plain Markdown: a quoted number becomes text, and a citation becomes a link. */
-export function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
-  const convertChildren = (): Nodes[] =>
-    "children" in node ? (node as Parent).children.flatMap((child) => toPlainMarkdown(child, context)) : [];
+/** Converts one of Markdown's own nodes, whose children may come from HTML that doesn't fit there. */
+function convertStandardNode(node: Nodes, convertChildren: () => Nodes[], context: Context): Nodes[] {
   // A relative URL still works if the site is published below a path, or read from a directory.
   const toRelative = (url: string): string => (context.isEditionPage ? url.replace(/^\/(?!\/)/, context.root) : url);
   switch (node.type) {
@@ -66,6 +64,25 @@ export function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
           children: toInline(convertChildren()),
         },
       ];
+    case "image":
+      if (node.data?.imageFile !== undefined)
+        return [{ type: "image", url: toRelative(node.url), alt: node.alt?.replaceAll(/\s+/g, " ") }];
+      return [{ type: "emphasis", children: [textNode(`Figure: ${node.alt ?? ""}`)] }];
+    case "code": {
+      // `fieldbook rehearse --runbook` needs this mark to skip the block in a reader's copy of the page.
+      const meta = parseRunbookSteps([node])[0]?.kind === "settings" ? "settings" : null;
+      return [{ type: "code", lang: node.lang ?? null, meta, value: node.value }];
+    }
+    default:
+      return ["children" in node ? ({ ...node, children: convertChildren() } as Nodes) : node];
+  }
+}
+
+/** Converts custom nodes to plain Markdown: a quoted number becomes text, and a citation becomes a link. */
+export function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
+  const convertChildren = (): Nodes[] =>
+    "children" in node ? (node as Parent).children.flatMap((child) => toPlainMarkdown(child, context)) : [];
+  switch (node.type) {
     case "claimNumber": {
       const { claim, of, side } = node;
       const value = context.getEditionNumber?.({ text: toCanonicalText(node), claim, of, side });
@@ -104,16 +121,7 @@ export function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
       return convertHtmlElement(node, (child) => toPlainMarkdown(child, context)).flatMap(avoidReservedLabel);
     case "incident":
       return [paragraph(strong("Simulated incident:"), textNode(` ${toCanonicalText(node) || node.graph.path}`))];
-    case "image":
-      if (node.data?.imageFile !== undefined)
-        return [{ type: "image", url: toRelative(node.url), alt: node.alt?.replaceAll(/\s+/g, " ") }];
-      return [{ type: "emphasis", children: [textNode(`Figure: ${node.alt ?? ""}`)] }];
-    case "code": {
-      // `fieldbook rehearse --runbook` needs this mark to skip the block in a reader's copy of the page.
-      const meta = parseRunbookSteps([node])[0]?.kind === "settings" ? "settings" : null;
-      return [{ type: "code", lang: node.lang ?? null, meta, value: node.value }];
-    }
     default:
-      return ["children" in node ? ({ ...node, children: convertChildren() } as Nodes) : node];
+      return convertStandardNode(node, convertChildren, context);
   }
 }
