@@ -53,7 +53,8 @@ it.skipIf(whyNoChromium !== undefined)("keeps XSS payloads in an edition inert",
     writeFileSync(join(dir, file), text);
   }
   const { book, navigation, groups } = prepareContent(await readSiteBook(dir));
-  const own = groups.filter(({ ids, usesPages }) => usesPages === true || /^(?:course|answers)$|onerror/.test(ids[0]!));
+  const showsOwnText = /^(?:index|summary|changes|due|edition|course|answers|pages(?:\/.*)?)$|onerror/;
+  const own = groups.filter(({ ids: [id = ""] }) => showsOwnText.test(id) || book.edition?.citations?.has(id) === true);
   const pages = (await Promise.all(own.map(async ({ render }) => render()))).flat();
   expect(pages.map(({ id }) => id)).toEqual(
     expect.arrayContaining([

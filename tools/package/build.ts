@@ -1,7 +1,8 @@
 // Builds the package into dist/, unless it's up to date. docs/contributing/architecture.md describes its layout.
 import { release } from "@fieldbook/lab/release";
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync, globSync } from "node:fs";
+import type { ShippedChunk } from "../../packages/site/src/build/bundles/bundler.ts";
 import { languages } from "../../packages/site/src/shared/i18n/ui-text.ts";
 import { formatBundledLicenses, listSiteLibraries } from "../bundled-licenses.mjs";
 import { hashEdition, listEditionDirs } from "../edition-inputs.mjs";
@@ -38,12 +39,25 @@ async function prebuild(): Promise<void> {
   }
 }
 
+/** Removes the code of each prebuilt script that the site has too. */
+function dropDuplicateScripts(): void {
+  const dropCode = (chunk: ShippedChunk): ShippedChunk => {
+    const copy = repoPath("dist", "site", chunk.fileName);
+    return existsSync(copy) && readFileSync(copy, "utf8") === chunk.code ? { ...chunk, code: undefined } : chunk;
+  };
+  for (const name of globSync("dist/prebuilt/scripts/**/*.json", { cwd: repoPath() })) {
+    const chunks = JSON.parse(readFileSync(repoPath(name), "utf8")) as readonly ShippedChunk[];
+    writeFileSync(repoPath(name), JSON.stringify(chunks.map(dropCode)));
+  }
+}
+
 // npm prepares a package twice when it installs from Git.
 const hashFile = repoPath("dist", ".built-from");
 const inputHash = hashInputs();
 if (!existsSync(hashFile) || readFileSync(hashFile, "utf8") !== inputHash) {
   rmSync(repoPath("dist"), { recursive: true, force: true });
   const [modules] = await Promise.all([bundleCode(), emitDeclarations(), prebuild()]);
+  dropDuplicateScripts();
   copyFiles();
   writeFileSync(
     repoPath("dist", "THIRD-PARTY-LICENSES.txt"),

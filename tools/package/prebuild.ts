@@ -3,6 +3,7 @@
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "../../packages/site/src/build/builder/set-language.ts";
 import { claims } from "@fieldbook/book";
+import { useResultStore } from "@fieldbook/content/internal";
 import { experiments } from "@fieldbook/lab";
 import { prebuilt, recordPrebuilt } from "@fieldbook/lab/installation";
 import { experimentIdentities } from "@fieldbook/lab/node";
@@ -11,14 +12,14 @@ import { findLastCommitDate } from "@fieldbook/site/static";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { readHandbook } from "../../packages/cli/src/commands/ready/read-handbook.ts";
-import { findLastBookCommit, hashHandbook } from "../../packages/site/src/build/builder/previous-build.ts";
-import { loadShippedScenes } from "../../packages/site/src/build/builder/shipped-scenes.ts";
+import { hashHandbook } from "../../packages/site/src/build/builder/previous-build.ts";
 import { SiteBuild } from "../../packages/site/src/build/builder/site-build.ts";
 import { prepareContent, readBookForBuild } from "../../packages/site/src/build/builder/site-content.ts";
 import type { SiteContent } from "../../packages/site/src/build/builder/site-content.ts";
 import { listJobs, listWorkerJobs } from "../../packages/site/src/build/builder/site-jobs.ts";
-import { cacheTrees } from "../../packages/site/src/build/builder/stored-trees.ts";
 import { bundlePageScripts } from "../../packages/site/src/build/bundles/bundle-scripts.ts";
+import { getShippedResultsDir, StoredResults } from "../../packages/site/src/build/data/stored-results.ts";
+import { drawPreviewFrame } from "../../packages/site/src/build/sections/standalone-claim.ts";
 import { repoPath } from "../paths.mjs";
 import { optionalPackages } from "./libraries.ts";
 import { trackedFiles } from "./tracked-files.ts";
@@ -46,9 +47,7 @@ async function recordRest(): Promise<void> {
   prebuilt("optional-packages", () => Object.fromEntries(optionalPackages.map((name) => [name, readVersion(name)])));
   prebuilt("repository-files", () => trackedFiles);
   hashHandbook();
-  findLastBookCommit();
   findLastCommitDate({ edition: undefined });
-  await loadShippedScenes();
   await readHandbook();
 }
 
@@ -57,10 +56,17 @@ recordPrebuilt(repoPath("dist"));
 const scripts = await bundlePageScripts();
 if (process.env["FIELDBOOK_LANGUAGE"] === "en") {
   const dir = repoPath("dist", "site");
-  const trees = cacheTrees();
+  const results = new StoredResults({ next: getShippedResultsDir(repoPath("dist")) });
+  useResultStore({
+    // The package has its scripts and version pages as prebuilt results instead, because it can't compute them.
+    reuse: (group, inputs, compute) =>
+      group === "scripts" || group === "history" ? compute() : results.reuse(group, inputs, compute),
+  });
   const content = prepareContent(await readBookForBuild());
-  prebuilt("trees", () => [...trees]);
   await new SiteBuild(dir, listJobs({ dir, content, scripts })).buildAll();
+  for (const { id } of claims) drawPreviewFrame(id, content.book);
+  // An edition's results must not be shipped as the handbook's, so save before reading one.
+  results.save(7);
   writeMarkdown(edition ? { ...content, book: await readSiteBook(edition) } : content);
   await recordRest();
 } else {

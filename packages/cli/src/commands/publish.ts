@@ -89,6 +89,6 @@ async function write(kind: Kind, output: string, force: boolean, lens: Lens | un
 }
 
 async function readBook() {
-  (await import("@fieldbook/site/static")).useShippedTrees();
+  (await import("@fieldbook/site/static")).useShippedResults();
   return (await loadExport()).readSiteBook();
 }

@@ -94,12 +94,7 @@ export class PageReader {
     const source = new PageSource(file, dir.resolvePath(file), this.warnings);
     const original = dir.read(file);
     const { frontMatter, facts, body } = splitPage(original, source);
-    const { text, lines } = translateDialects(body, source);
-    const tree = readPageMarkdown(text);
-    mapPositions(tree, lines);
-    inlineReferences(tree, source);
-    sanitizeHtml(tree, source);
-    tree.children = toBlocks(tree.children);
+    const { tree, text, lines } = source.reuse(["body", body], () => parseBody(body, source));
     const context = { source, dir, vocabulary, chapterId, text };
     tree.children = tree.children.map((node) => readFigure(node, context));
     rewriteNodes(tree, (node, parent) => {
@@ -109,7 +104,7 @@ export class PageReader {
       if (node.type === "code") return [...readCodeTitle(node), node];
       return [node.type === "image" ? this.#readImage(node, context, parent.type === "link") : node];
     });
-    compareRendered(body, tree, lines, source);
+    source.reuse(["comparison", body, tree], () => compareRendered(body, tree, lines, source));
     markFullSizeImages(tree);
     return { tree, context, frontMatter, facts, original };
   }
@@ -127,6 +122,17 @@ export class PageReader {
     source.warn(image, `The image "${url}" ${result.problem}.`, result.hint);
     return { ...htmlElement("span", { className: ["missing-image"] }, [label]), position };
   }
+}
+
+/** Parses and sanitizes a page. It reads no other file, so the result can be stored. */
+function parseBody(body: string, source: PageSource) {
+  const { text, lines } = translateDialects(body, source);
+  const tree = readPageMarkdown(text);
+  mapPositions(tree, lines);
+  inlineReferences(tree, source);
+  sanitizeHtml(tree, source);
+  tree.children = toBlocks(tree.children);
+  return { tree, text, lines };
 }
 
 /**

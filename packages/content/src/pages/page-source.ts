@@ -2,6 +2,7 @@ import type { Nodes, RootContent } from "mdast";
 import { ContentError } from "../content-error.ts";
 import type { HtmlElement } from "../parse/markdown.ts";
 import type { SourceLocation } from "../content-error.ts";
+import { reuse } from "../reuse.ts";
 import { Advisory } from "./advisory.ts";
 
 interface WarningGroup {
@@ -20,6 +21,11 @@ export function describeRest(places: readonly string[]): string {
   return places.length === 0 ? "" : ` The same goes for ${places.slice(0, 5).join(", ")}${more}.`;
 }
 
+/** A call that added a warning, in a form that can be stored and made again. */
+type Report =
+  | readonly ["warn" | "advise", [line: number, problem: string, hint: string]]
+  | readonly ["warnGrouped", Parameters<PageSource["warnGrouped"]>];
+
 /** The page that's being read, and the problems found in it so far. */
 export class PageSource {
   /** The path in the edition, such as "pages/runbooks/failover.md". */
@@ -27,6 +33,7 @@ export class PageSource {
   /** The path for messages. */
   readonly path: string;
   readonly #warnings: ContentError[];
+  readonly #reports: Report[] = [];
 
   /** @param warnings The edition's list, which this adds to. */
   constructor(file: string, path: string, warnings: ContentError[]) {
@@ -37,15 +44,18 @@ export class PageSource {
 
   warn(at: Nodes | number, problem: string, hint: string): void {
     const line = typeof at === "number" ? at : (at.position?.start.line ?? 1);
+    this.#reports.push(["warn", [line, problem, hint]]);
     this.#warnings.push(new ContentError({ path: this.path, line }, problem, hint));
   }
 
   advise(line: number, problem: string, hint: string): void {
+    this.#reports.push(["advise", [line, problem, hint]]);
     this.#warnings.push(new Advisory({ path: this.path, line }, problem, hint));
   }
 
   /** Reports a problem that a whole collection can have, once per page. After a few pages, one warning covers the rest. */
   warnGrouped(line: number, problem: string, hint: string, { key = problem, isAdvisory = false } = {}): void {
+    this.#reports.push(["warnGrouped", [line, problem, hint, { key, isAdvisory }]]);
     const earlier = this.#warnings.filter(
       (warning) => groups.get(warning)?.key === key && warning instanceof Advisory === isAdvisory,
     );
@@ -66,6 +76,21 @@ export class PageSource {
     return new Set(
       this.#warnings.filter((warning) => warning.path === this.path && !groups.has(warning)).map(({ line }) => line),
     );
+  }
+
+  /** Like `reuse`, but a stored result repeats the step's warnings. The step can't use `attempt`. */
+  reuse<Result>(inputs: readonly unknown[], step: () => Result): Result {
+    const start = this.#reports.length;
+    const { result, reports } = reuse("pages", [...inputs, this.path, this.listWarnedLines()], () => ({
+      result: step(),
+      reports: this.#reports.slice(start),
+    }));
+    const isReported = this.#reports.length > start;
+    for (const [method, args] of isReported ? [] : reports) {
+      if (method === "warnGrouped") this.warnGrouped(...args);
+      else this[method](...args);
+    }
+    return result;
   }
 
   /** Runs a step. If the page's text makes it fail, this records a warning and returns `undefined`. */

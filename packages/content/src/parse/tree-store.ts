@@ -1,6 +1,6 @@
 import type { Root } from "mdast";
 
-/** Keeps syntax trees as JSON from one build to the next. */
+/** Keeps syntax trees as JSON while a preview runs. */
 export type TreeStore = (key: string, parse: () => string) => string;
 
 let store: TreeStore | undefined;

@@ -13,7 +13,12 @@ import type { Book, Chapter, Ring, UnmetCriterion, CriteriaContext } from "@fiel
 import type { Claim, Evidence } from "@fieldbook/lab";
 import { isCurrent, isProved } from "@fieldbook/lab";
 import { experimentIdentities } from "@fieldbook/lab/node";
-import { getEditionEvidenceDir, listOverriddenClaims, readEditionBook, useShippedTrees } from "@fieldbook/site/static";
+import {
+  getEditionEvidenceDir,
+  listOverriddenClaims,
+  readEditionBook,
+  useShippedResults,
+} from "@fieldbook/site/static";
 import type { Command } from "commander";
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -55,7 +60,7 @@ export function addDoctor(program: Command, terminal: Terminal, exitStatus: Exit
       if (options.due === true && (options.ring ?? options.disputes) !== undefined)
         throw new UserError("--due doesn't check rings or disputes. Run it without --ring and --disputes.");
       const disputed = options.disputes === undefined ? new Set<string>() : await readDisputes(options.disputes);
-      useShippedTrees();
+      useShippedResults();
       const claims = await loadClaims();
       const edition = options.edition ?? process.env["FIELDBOOK_EDITION"];
       const { book, ...evidence } = readBookOrEdition(edition === "" ? undefined : edition, claims);

@@ -9,7 +9,7 @@ import { addEditionNew } from "./edition-new.ts";
 
 /** These load the whole handbook, which `new` doesn't need and `build` leaves to the builder's process. */
 async function loadActions() {
-  (await import("@fieldbook/site/static")).useShippedTrees();
+  (await import("@fieldbook/site/static")).useShippedResults();
   return import("./edition-actions.ts");
 }
 

@@ -1,7 +1,7 @@
 import { bookDir } from "@fieldbook/book/folder";
 import type { EditionBook } from "@fieldbook/content";
 import { extractSuggestion } from "@fieldbook/content/discussion";
-import { useShippedTrees } from "@fieldbook/site/static";
+import { useShippedResults } from "@fieldbook/site/static";
 import type { Command } from "commander";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -39,7 +39,7 @@ export function addPropose(program: Command, terminal: Terminal): void {
         throw new UserError(`--post takes a post number, starting at 1; got "${options.post}".`);
       }
       const response = await readResponse(source);
-      useShippedTrees();
+      useShippedResults();
       if (isServiceReviews(response)) {
         terminal.out(saveServiceReviews(response, options));
         return;

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 
@@ -13,17 +13,8 @@ export interface Job {
   readonly needs?: readonly Job[];
   /** A request for one of its files waits for the complete build, instead of getting ahead of other requests. */
   readonly isLast?: boolean;
-  /** Whether an edit to an edition's ordinary page can change its files. Otherwise, a later build can reuse them. */
-  readonly usesPages?: boolean | undefined;
   /** @param needed The paths that the needed jobs wrote. */
   run(needed: readonly string[]): Files | Promise<Files>;
-}
-
-/** A complete build of the same site, apart from an edition's ordinary pages. */
-export interface PreviousBuild {
-  readonly dir: string;
-  /** The paths that each reusable job wrote, in order. */
-  readonly written: readonly (readonly string[])[];
 }
 
 function matches(pattern: string, path: string): boolean {
@@ -43,25 +34,6 @@ export class SiteBuild {
   constructor(dir: string, jobs: readonly Job[]) {
     this.#dir = dir;
     this.#jobs = jobs;
-  }
-
-  get #reusableJobs(): readonly Job[] {
-    return this.#jobs.filter(({ usesPages }) => usesPages !== true);
-  }
-
-  /** Copies the files of the jobs that would write the same ones again. */
-  reuse({ dir, written }: PreviousBuild): void {
-    for (const [index, job] of this.#reusableJobs.entries()) this.#started.set(job, Promise.resolve(written[index]!));
-    for (const path of new Set(written.flat())) {
-      mkdirSync(dirname(join(this.#dir, path)), { recursive: true });
-      copyFileSync(join(dir, path), join(this.#dir, path));
-      this.#written.add(path);
-    }
-  }
-
-  /** Returns what a later build needs to reuse this one. */
-  listReusable(): Promise<PreviousBuild["written"]> {
-    return Promise.all(this.#reusableJobs.map((job) => this.#run(job)));
   }
 
   /** Whether a file can only be built once everything else is. */

@@ -1,5 +1,4 @@
 import type { PublishedIds } from "@fieldbook/content";
-import { isPackaged } from "@fieldbook/lab/installation";
 import type { Navigation } from "../../features/navigation/navigation-data.ts";
 import { listManuals, readManuals } from "../data/manuals.ts";
 import type { Manual } from "../data/manuals.ts";
@@ -11,7 +10,6 @@ import { buildNavigation } from "../frame/navigation.ts";
 import { listPageGroups } from "../pages/all-pages.ts";
 import type { PageGroup } from "../pages/page.ts";
 import { lazy } from "./lazy.ts";
-import { loadShippedScenes } from "./shipped-scenes.ts";
 
 /** The site's text. Pages and manuals are rendered on first use. */
 export interface SiteContent {
@@ -25,7 +23,6 @@ export interface SiteContent {
 export async function readBookForBuild(published?: PublishedIds): Promise<SiteBook> {
   readSiteLanguage(process.env);
   readRepositoryUrl(process.env);
-  if (isPackaged) await loadShippedScenes();
   return readSiteBook(undefined, published);
 }
 

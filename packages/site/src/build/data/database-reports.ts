@@ -1,5 +1,6 @@
 import { bookDir } from "@fieldbook/book/folder";
 import { ContentError } from "@fieldbook/content";
+import { reuse } from "@fieldbook/content/internal";
 import { recheck } from "@fieldbook/databases/report";
 import type { Report } from "@fieldbook/databases/report";
 import { readdirSync, readFileSync } from "node:fs";
@@ -33,4 +34,5 @@ export function readDatabaseReports(directory = join(bookDir, "databases")): rea
 
 let reports: readonly Report[] | undefined;
 
-export const getDatabaseReports = (): readonly Report[] => (reports ??= readDatabaseReports());
+export const getDatabaseReports = (): readonly Report[] =>
+  (reports ??= reuse("html", ["database reports"], readDatabaseReports));

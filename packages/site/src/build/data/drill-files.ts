@@ -1,3 +1,5 @@
+import { bookDir } from "@fieldbook/book/folder";
+import { reuse } from "@fieldbook/content/internal";
 import { readDrill } from "@fieldbook/drills";
 import type { Drill } from "@fieldbook/drills";
 import { UserError } from "@fieldbook/kernel";
@@ -28,7 +30,9 @@ export function listDrills(bookOrEdition: string): readonly DrillFile[] {
     .toSorted()
     .map((name) => {
       const file = join(dir, name);
-      return { id: name.slice(0, -extension.length), file, drill: readDrill(read(name), file, read) };
+      const parse = (): Drill => readDrill(read(name), file, read);
+      const drill = bookOrEdition === bookDir ? reuse("book", ["drill", name], parse) : parse();
+      return { id: name.slice(0, -extension.length), file, drill };
     })
     .toSorted((a, b) => getPosition(a) - getPosition(b));
 }

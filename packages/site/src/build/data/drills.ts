@@ -9,17 +9,21 @@ import type { Clues } from "../../features/drill/drill-text.ts";
 import { sortByCourseOrder } from "./course.ts";
 import { listDrills } from "./drill-files.ts";
 import type { DrillFile } from "./drill-files.ts";
+import { reuseRendered } from "./reuse-rendered.ts";
 import type { SiteBook } from "./site-book.ts";
 
-/** Returns the outcomes stored by `fieldbook drill check --write`, or recomputes them if they're out of date. */
-function loadOutcomes(drill: Drill, file: string, simulation: SpeculativeSimulation): Outcomes {
+function readStoredOutcomes(file: string): StoredOutcomes | undefined {
   const storedFile = file.replace(/\.yaml$/, ".json");
-  if (existsSync(storedFile)) {
-    const { fingerprint, outcomes } = JSON.parse(readFileSync(storedFile, "utf8")) as StoredOutcomes;
-    if (fingerprint === computeFingerprint(drill, simulation)) return outcomes;
-  }
-  return computeOutcomes(drill);
+  return existsSync(storedFile) ? (JSON.parse(readFileSync(storedFile, "utf8")) as StoredOutcomes) : undefined;
 }
+
+/** Returns the outcomes stored by `fieldbook drill check --write`, or recomputes them if they're out of date. */
+const loadOutcomes = (drill: Drill, stored: StoredOutcomes | undefined, simulation: SpeculativeSimulation): Outcomes =>
+  reuseRendered(["drill outcomes", drill, stored], () =>
+    stored !== undefined && stored.fingerprint === computeFingerprint(drill, simulation)
+      ? stored.outcomes
+      : computeOutcomes(drill),
+  );
 
 /** A drill with its walkthrough. */
 export interface LoadedDrill extends DrillData {
@@ -29,9 +33,13 @@ export interface LoadedDrill extends DrillData {
 type PlayedDrill = Omit<LoadedDrill, "chapter">;
 
 function play({ id, file, drill }: DrillFile): PlayedDrill {
-  const simulation = new SpeculativeSimulation(drill);
-  const outcomes = loadOutcomes(drill, file, simulation);
-  return { id, drill, outcomes, clues: renderClues(drill, outcomes, simulation) };
+  const stored = readStoredOutcomes(file);
+  const played = reuseRendered(["drill", drill, stored], () => {
+    const simulation = new SpeculativeSimulation(drill);
+    const outcomes = loadOutcomes(drill, stored, simulation);
+    return { outcomes, clues: renderClues(drill, outcomes, simulation) };
+  });
+  return { id, drill, ...played };
 }
 
 /** Drills by directory. The site, PDF, and EPUB all need them, and each one is slow to run. */
@@ -64,7 +72,7 @@ export function readFirstDrill(
   if (first === undefined) return undefined;
   return {
     drill: first.drill,
-    outcomes: loadOutcomes(first.drill, first.file, new SpeculativeSimulation(first.drill)),
+    outcomes: loadOutcomes(first.drill, readStoredOutcomes(first.file), new SpeculativeSimulation(first.drill)),
   };
 }
 

@@ -10,6 +10,7 @@ import { groupChaptersByUnit } from "./course.ts";
 import { groupManuals } from "./manuals.ts";
 import type { Manual } from "./manuals.ts";
 import { formatRetiredMarkdown, listRetiredPages } from "./retired-pages.ts";
+import { reuseForChapter } from "./reuse-rendered.ts";
 import { getBookTitle, getEditionNumber } from "./site-book.ts";
 import type { SiteBook } from "./site-book.ts";
 
@@ -40,14 +41,18 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
     };
   };
   const { status, date } = book.edition?.records?.get(chapter.id) ?? {};
-  const markdown = renderChapterMarkdown(
-    chapter,
-    describeClaim,
-    (number) => getEditionNumber(book, number),
-    (box) => formatLeadersNumbers(box, chapter, book),
-    formatRehearsalNote,
-    book.edition && { company: getCompanyName(book), status, date },
-  );
+  const isEdited = chapter.isEditionPage ?? chapter.overrides !== undefined;
+  const facts = isEdited ? { company: getCompanyName(book), status, date } : undefined;
+  const render = () =>
+    renderChapterMarkdown(
+      chapter,
+      describeClaim,
+      (number) => getEditionNumber(book, number),
+      (box) => formatLeadersNumbers(box, chapter, book),
+      formatRehearsalNote,
+      facts,
+    );
+  const markdown = reuseForChapter(chapter, book, ["markdown", facts], render, "text");
   const renames = [...chapter.formerIds].map(([former, current]) => formatFormerId(former, current));
   // `fieldbook docs` follows an answer page's path to its section, as it follows a former ID.
   const paths = listAnswerPages(book)

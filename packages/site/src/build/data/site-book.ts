@@ -14,6 +14,7 @@ import {
 import type {
   Book,
   Chapter,
+  ClaimBlock,
   EditionBook,
   Lookups,
   PublishedIds,
@@ -21,6 +22,7 @@ import type {
   SectionQuestions,
   VerificationStatus,
 } from "@fieldbook/content";
+import type { ClaimView } from "@fieldbook/content/internal";
 import { isCurrent, isProved } from "@fieldbook/lab";
 import type { Claim, EngineIdentity, Evidence } from "@fieldbook/lab";
 import { engineIdentity, experimentIdentities, readEvidence } from "@fieldbook/lab/node";
@@ -33,6 +35,7 @@ import { findStaleFigure } from "./figure-data.ts";
 import { assertLeadersPagesHonest } from "./leader-checks.ts";
 import { readEditionClaims, readEditionBook } from "./read-edition.ts";
 import type { EditionClaim } from "./read-edition.ts";
+import { useShippedResults } from "./stored-results.ts";
 
 type PageFields =
   | "contents"
@@ -59,6 +62,8 @@ export interface SiteBook extends Book {
   readonly pages: readonly Chapter[];
   /** Results with the edition's numbers, by claim ID. */
   readonly here: ReadonlyMap<string, EditionClaim>;
+  /** The IDs of the claims that the edition adds, changes, or removes. */
+  readonly changedClaims: readonly string[];
   readonly lookups: Lookups;
   readonly questions: SectionQuestions;
   readonly course: Course;
@@ -76,6 +81,13 @@ export const listAllPages = ({
   ...pages,
 ];
 
+/** Returns how the claim's chapter presents it. */
+export const findClaimView = (id: string, { parts }: SiteBook): ClaimView | undefined =>
+  parts
+    .flatMap((part) => part.chapters)
+    .find(({ claims }) => claims.includes(id))
+    ?.blocks.find((block): block is ClaimBlock => block.kind === "claim" && block.claim === id)?.view;
+
 /** Returns a ring's display name. */
 export const getRingName = ({ edition }: Pick<SiteBook, "edition">, ring: Ring): string =>
   edition?.ringNames[ring] ?? ring;
@@ -92,6 +104,7 @@ export async function readSiteBook(
   editionDir = process.env["FIELDBOOK_EDITION"],
   published?: PublishedIds,
 ): Promise<SiteBook> {
+  useShippedResults();
   // An invalid claim throws at import time, so import dynamically to let callers catch the error.
   const { claims } = await import("@fieldbook/book");
   const edition =
@@ -122,7 +135,8 @@ export async function readSiteBook(
       );
     evidence.set(claim.id, stored);
   }
-  const claimsById = edition?.claims ?? new Map(claims.map((claim) => [claim.id, claim]));
+  const stockClaims = new Map(claims.map((claim) => [claim.id, claim]));
+  const claimsById = edition?.claims ?? stockClaims;
   const siteBook: SiteBook = {
     ...book,
     claims: claimsById,
@@ -132,6 +146,9 @@ export async function readSiteBook(
     edition,
     pages: edition?.pages ?? [],
     here: editionClaims,
+    changedClaims: [...new Set([...stockClaims.keys(), ...claimsById.keys()])].filter(
+      (id) => editionClaims.has(id) || claimsById.get(id) !== stockClaims.get(id),
+    ),
     lookups: loadLookups(book),
     questions: readSectionQuestions(
       bookDir,

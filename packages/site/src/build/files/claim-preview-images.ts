@@ -3,11 +3,12 @@ import { fileURLToPath } from "node:url";
 import sharp from "sharp";
 import { escapeText } from "../../drawing/figures/svg.ts";
 import type { SceneFrame } from "../../drawing/scene/kind.ts";
+import { reuseForClaim } from "../data/reuse-rendered.ts";
 import { buildClaimPages } from "../pages/claim-pages.ts";
 import type { ClaimPage } from "../pages/claim-pages.ts";
 import { stillWidths } from "../../drawing/scene/player-markup.ts";
-import { renderScene } from "../../features/scene/static-scene.ts";
 import type { SiteBook } from "../data/site-book.ts";
+import { drawPreviewFrame } from "../sections/standalone-claim.ts";
 
 /** The link preview size, in pixels. */
 const size = { width: 1200, height: 630 } as const;
@@ -92,8 +93,10 @@ async function drawScene({ title }: ClaimPage, { svg, height }: SceneFrame): Pro
 export async function drawClaimPreviews(book: SiteBook): Promise<Readonly<Record<string, Uint8Array>>> {
   const images: Record<string, Uint8Array> = {};
   for (const [id, page] of buildClaimPages(book)) {
-    const scene = renderScene(book.claims.get(page.claim)!);
-    images[`c/${id}.png`] = await (scene === undefined ? drawTitle(page) : drawScene(page, scene.preview));
+    images[`c/${id}.png`] = await reuseForClaim(page.claim, book, ["link preview", page], () => {
+      const frame = drawPreviewFrame(page.claim, book);
+      return frame === undefined ? drawTitle(page) : drawScene(page, frame);
+    });
   }
   return images;
 }

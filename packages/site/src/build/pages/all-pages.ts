@@ -1,6 +1,7 @@
 import { listAnswerPages } from "@fieldbook/content";
 import { getDatabaseReports } from "../data/database-reports.ts";
 import type { Manual } from "../data/manuals.ts";
+import { reuseRendered } from "../data/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { renderStepEnd } from "../sections/step-html.ts";
 import { aboutPage } from "./about-page.ts";
@@ -47,11 +48,10 @@ const buildLabSteps = (book: SiteBook): readonly Page[] =>
 export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual[]): readonly PageGroup[] => [
   book.edition?.edition.company === undefined
     ? { ids: ["index"], render: () => buildHomePage(book) }
-    : { ids: ["index"], render: () => buildCompanyHomePage(book), usesPages: true },
+    : { ids: ["index"], render: () => buildCompanyHomePage(book) },
   ...listChapters(book).map((chapter) => ({
     ids: [chapter.id],
     render: () => buildChapterPage(chapter, book),
-    usesPages: book.edition?.citations?.has(chapter.id) === true,
   })),
   ...listOrdinaryPageGroups(book),
   { ids: ["404"], render: () => notFoundPage },
@@ -64,7 +64,7 @@ export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual
   { ids: ["readiness-review"], render: () => buildReviewPages(book) },
   { ids: ["consistency-map"], render: () => buildMapPage(book) },
   { ids: ["check"], render: () => buildCheckPage() },
-  { ids: ["playground"], render: () => buildPlaygroundPage() },
+  { ids: ["playground"], render: () => reuseRendered(["playground"], buildPlaygroundPage) },
   { ids: ["course"], render: () => buildCoursePage(book) },
   { ids: ["course/*"], render: () => buildUnitPages(book) },
   { ids: ["practice"], render: () => buildPracticePage(book) },
@@ -72,15 +72,18 @@ export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual
   { ids: ["tools"], render: () => buildToolsPage(book, getManuals()) },
   { ids: ["glossary"], render: () => buildGlossaryPage(book) },
   { ids: ["sources"], render: () => buildSourcesPage(book) },
-  { ids: ["summary"], render: () => buildSummaryPage(book), usesPages: true },
+  { ids: ["summary"], render: () => buildSummaryPage(book) },
   { ids: ["changelog"], render: () => buildChangelogPage() },
   { ids: ["radar"], render: () => buildRadarPage(book) },
-  { ids: ["changes"], render: () => buildChangesPage(book), usesPages: true },
-  { ids: ["due"], render: () => buildDuePage(book), usesPages: true },
-  { ids: ["edition"], render: () => buildEditionPages(book), usesPages: true },
+  { ids: ["changes"], render: () => buildChangesPage(book) },
+  { ids: ["due"], render: () => buildDuePage(book) },
+  { ids: ["edition"], render: () => buildEditionPages(book) },
   { ids: ["lab/*"], render: () => buildLabSteps(book) },
   { ids: ["on-call/*"], render: () => buildDrillPages(book) },
-  { ids: ["databases", "databases/*"], render: () => buildDatabasePages(getDatabaseReports()) },
+  {
+    ids: ["databases", "databases/*"],
+    render: () => reuseRendered(["databases"], () => buildDatabasePages(getDatabaseReports())),
+  },
   { ids: ["docs/*"], render: () => buildDocsPages(getManuals()) },
   { ids: ["versions", "versions/*"], render: () => buildVersionPages(book) },
 ];

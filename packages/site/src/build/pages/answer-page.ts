@@ -13,6 +13,7 @@ import type { AnswerPage, Block } from "@fieldbook/content";
 import { answerText as text } from "../../shared/i18n/answer-text.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { reuseForChapter } from "../data/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderAnswerList, renderEditionMark } from "../sections/answer-html.ts";
@@ -74,7 +75,9 @@ ${renderSection(text.lesson, `<ul class="answer-list"><li><a href="${chapterUrl(
 export function buildAnswerPage(page: AnswerPage, book: SiteBook): Page {
   const { id, chapter, heading } = page;
   const overrides = chapter.overrides?.filter(({ target }) => target === "page");
-  const { title, body, sources } = renderAnswer(page, createChapterOptions(book));
+  const { title, body, sources } = reuseForChapter(chapter, book, ["answer", heading.id, id], () =>
+    renderAnswer(page, createChapterOptions(book)),
+  );
   return {
     id,
     title: typeset(heading.text),

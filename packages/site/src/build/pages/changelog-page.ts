@@ -1,4 +1,5 @@
 import { renderManual } from "@fieldbook/content";
+import { reuse } from "@fieldbook/content/internal";
 import { prebuilt } from "@fieldbook/lab/installation";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,11 +10,12 @@ import type { Page } from "./page.ts";
 export function buildChangelogPage(): Page {
   const manuals = new Map(listManuals().map(({ name, url }) => [`docs/${name}.md`, url]));
   const source = prebuilt("changelog", () => readFileSync(join(repositoryRoot, "CHANGELOG.md"), "utf8"));
-  const { html, headings } = renderManual(source, (url) => {
+  const resolveUrl = (url: string): string | undefined => {
     if (/^(?:https?:|#)/.test(url)) return url;
     const [path = ""] = url.split("#");
     return manuals.has(path) ? manuals.get(path)! + url.slice(path.length) : getRepositoryUrl(path);
-  });
+  };
+  const { html, headings } = reuse("html", ["changelog", getRepositoryUrl("")], () => renderManual(source, resolveUrl));
   return {
     id: "changelog",
     title: "Changelog",

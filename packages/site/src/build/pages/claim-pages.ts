@@ -2,9 +2,9 @@ import { chapterUrl } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import { describeClaim } from "../../features/claim/static-claim.ts";
 import { getClaimUrl } from "../../features/claim/share-link.ts";
-import { getBookTitle } from "../data/site-book.ts";
+import { getBookTitle, findClaimView } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
-import { findClaimView, getShownEvidence } from "../sections/render-options.ts";
+import { getShownEvidence } from "../sections/render-options.ts";
 
 /** A standalone claim page with a short URL, which other sites can embed. */
 export interface ClaimPage {

@@ -9,6 +9,7 @@ import { countPuzzles, featuredPuzzle } from "../data/card-chapters.ts";
 import { groupChaptersByUnit, renderPartAnchor } from "../data/course.ts";
 import type { ChapterGroup } from "../data/course.ts";
 import { readFirstDrill } from "../data/drills.ts";
+import { reuseRendered } from "../data/reuse-rendered.ts";
 import { escapeHtml } from "../html.ts";
 import { renderAnswerLink } from "../sections/answer-html.ts";
 import type { Page } from "./page.ts";
@@ -72,7 +73,7 @@ function renderTiles(book: SiteBook): string {
       title: "Exercises",
       note: `${count("exercise", "bug")} to fix`,
       says: "Fix the code. A fuzzer tries to break your fix.",
-      preview: drawExercisePreview(),
+      preview: reuseRendered(["exercise preview"], drawExercisePreview),
     },
     {
       url: "/practice/#labs",
@@ -80,7 +81,7 @@ function renderTiles(book: SiteBook): string {
       title: "Labs",
       note: count("lab", "protocol"),
       says: "Step through Raft or Paxos, then plant a bug.",
-      preview: drawLabPreview(),
+      preview: reuseRendered(["lab preview"], drawLabPreview),
     },
     {
       url: "/docs/guides/test/",
@@ -96,7 +97,7 @@ function renderTiles(book: SiteBook): string {
       title: "Playground",
       note: "In your browser",
       says: "Sketch your system and find its weak spots.",
-      preview: drawSimulationPreview(),
+      preview: reuseRendered(["simulation preview"], drawSimulationPreview),
     },
   ];
   return all

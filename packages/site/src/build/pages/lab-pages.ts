@@ -12,6 +12,7 @@ import {
   tellStory,
 } from "@fieldbook/lab";
 import type { Lesson, System, SystemRun } from "@fieldbook/lab";
+import { reuseRendered } from "../data/reuse-rendered.ts";
 import { buildAnyLanguagePage } from "./any-language-page.ts";
 import { drawVisualization } from "../../drawing/figures/draw-visualization.ts";
 import type { SystemData } from "../../features/workbench/system-data.ts";
@@ -37,7 +38,11 @@ export type ChapterTitles = ReadonlyMap<string, string>;
 export const buildLabPages = (code: string, chapters: ChapterTitles): readonly Page[] => [
   buildAnyLanguagePage(),
   buildProbeLabPage(),
-  ...systems.map((system) => buildSystemPage(system, code, chapters)),
+  ...systems.map((system) =>
+    reuseRendered(["lab", system.id, code, renderPurpose(system.id, chapters)], () =>
+      buildSystemPage(system, code, chapters),
+    ),
+  ),
 ];
 
 /** Renders a system's description, an example run, and a caught mutant. Readable without JavaScript. */

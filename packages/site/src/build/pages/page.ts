@@ -41,7 +41,5 @@ export const hasTabs = ({ chapter }: Page): boolean =>
 export interface PageGroup {
   /** The IDs of its pages, so that a request can find the group without rendering it. "lab/*" is every page under "lab". */
   readonly ids: readonly string[];
-  /** Whether an edit to an edition's ordinary page can change it. */
-  readonly usesPages?: boolean;
   render(): Page | readonly Page[] | Promise<readonly Page[]>;
 }

@@ -3,6 +3,7 @@ import type { Chapter } from "@fieldbook/content";
 import { sharedInputs } from "@fieldbook/content/internal";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { groupChaptersByUnit, renderPartAnchor } from "../data/course.ts";
+import { reuseForChapter } from "../data/reuse-rendered.ts";
 import { renderTopFive } from "../sections/top-five.ts";
 import { listDecisions } from "../sections/leaders-section.ts";
 import {
@@ -37,7 +38,7 @@ function renderQuestions(book: SiteBook): string {
   const renderEntry = (chapter: Chapter): string =>
     `<section class="summary-entry" data-chapter="${chapter.id}">${renderPartAnchor(book, chapter)}
 <h3 id="${chapter.id.replace("/", "-")}"><a href="${chapterUrl(chapter.id)}?lens=executive">${escapeHtml(chapter.title)}</a></h3>${renderReviewNote(chapter)}
-${renderLeadersBox(chapter, renderOptions(book))}
+${reuseForChapter(chapter, book, ["leaders box"], () => renderLeadersBox(chapter, renderOptions(book)))}
 </section>`;
   const units = groupChaptersByUnit(book).flatMap(({ id, title, chapters }) => {
     if (chapters.length === 0) return [];

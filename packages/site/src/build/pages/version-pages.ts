@@ -1,6 +1,7 @@
 import { bookDir } from "@fieldbook/book/folder";
-import { chapterUrl, compareVersions } from "@fieldbook/content";
+import { chapterUrl, compareVersions, queryGit } from "@fieldbook/content";
 import type { Chapter, VersionRow } from "@fieldbook/content";
+import { reuse } from "@fieldbook/content/internal";
 import { prebuilt } from "@fieldbook/lab/installation";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -105,6 +106,7 @@ function locateChapterFile({ id, path }: Chapter, { edition }: SiteBook): readon
 export function buildVersionPages(book: SiteBook): readonly Page[] {
   const chapters = listChaptersInOrder(book);
   const stored = readStoredHistory();
+  const commit = prebuilt("book-commit", () => queryGit(bookDir, "log", "-1", "--format=%H", "--", ".") ?? "");
   const pages = chapters.map((chapter) => {
     const [dir, file] = locateChapterFile(chapter, book);
     // A chapter that the handbook removed has only an edition's passages.
@@ -115,8 +117,9 @@ export function buildVersionPages(book: SiteBook): readonly Page[] {
       const summary = newest === undefined ? "no history" : `${versions.length}, latest: ${getName(newest)}`;
       return { summary, page: buildVersionPage(chapter, versions) };
     };
+    const renderStock = () => reuse("history", ["versions", chapter.id, chapter.title, commit], render);
     // Inside node_modules, Git would find the user's repository instead of the handbook's.
-    return { chapter, ...(dir === bookDir ? prebuilt(`versions/${chapter.id}`, render) : render()) };
+    return { chapter, ...(dir === bookDir ? prebuilt(`versions/${chapter.id}`, renderStock) : render()) };
   });
   const rows = pages.map(
     ({ chapter: { id, title }, summary }) => `<li><a href="/versions/${id}/">${escapeHtml(title)}</a>: ${summary}</li>`,

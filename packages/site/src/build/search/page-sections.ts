@@ -1,3 +1,4 @@
+import { reuse } from "@fieldbook/content/internal";
 import type { SearchEntry } from "@fieldbook/content/internal";
 import type { Element, Nodes } from "hast";
 import { fromHtml } from "hast-util-from-html";
@@ -24,6 +25,10 @@ const tidy = (text: string): string => text.replaceAll(/\s+/g, (space) => (space
 /** Splits a built page that has no Markdown source, such as a lab or the glossary, at its linkable headings. */
 export function splitHtml(page: string, html: string): readonly SearchEntry[] {
   const main = /<main\b.*<\/main>/s.exec(html)?.[0] ?? "";
+  return reuse("text", ["search entries", page, main], () => splitMain(page, main));
+}
+
+function splitMain(page: string, main: string): readonly SearchEntry[] {
   const intro = { id: page, heading: "", text: "" };
   const sections = [intro];
   const walk = (node: Nodes, field: "heading" | "text"): void => {

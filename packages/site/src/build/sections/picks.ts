@@ -2,11 +2,11 @@
 import { getMixedIncident, incidentCount } from "@fieldbook/book/hunt";
 import { puzzles } from "@fieldbook/book/puzzles";
 import { chapterUrl, getChapterSubject } from "@fieldbook/content";
+import { reuse } from "@fieldbook/content/internal";
 import { formatClock, isDeviceDrill, slice } from "@fieldbook/drills";
 import type { AnyExercise } from "@fieldbook/exercises/course";
 import { findLesson, findPurpose, playScene, systemGroups, systems } from "@fieldbook/lab";
 import type { System } from "@fieldbook/lab";
-import { prebuilt } from "@fieldbook/lab/installation";
 import type { DrillData } from "../../features/drill/drill-data.ts";
 import { drawDrillThumbnail, listFailureRates } from "../../features/drill/thumbnail.ts";
 import { renderCells } from "../../features/hunt/heatmaps.ts";
@@ -18,6 +18,7 @@ import { getCardAnchor } from "../../features/stage/card-link.ts";
 import { findCardChapter } from "../data/card-chapters.ts";
 import { getExerciseUrl } from "../data/course.ts";
 import { probeLab } from "../data/probe-lab.ts";
+import { reuseRendered } from "../data/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { readExerciseCode } from "./exercise-section.ts";
@@ -47,7 +48,12 @@ export function renderPick(
 
 export const renderPuzzlePick = (id: string, note: string): string =>
   renderPick(
-    { url: getPuzzleUrl(id), title: puzzles[id]!.title, picture: drawOpening(id).toString(), note },
+    {
+      url: getPuzzleUrl(id),
+      title: puzzles[id]!.title,
+      picture: reuseRendered(["puzzle opening", id], () => drawOpening(id).toString()),
+      note,
+    },
     { "data-puzzle": id, ...(puzzles[id]!.rules.isDone === undefined && { "data-breaks": "" }) },
   );
 
@@ -67,7 +73,7 @@ export const listRehearsalPicks = (book: SiteBook): readonly string[] =>
     );
 
 const drawIncident = (seed: number): string =>
-  prebuilt(`incident-thumbnail-${seed}`, () => {
+  reuse("html", ["incident picture", seed], () => {
     const { events } = runQuery({ incident: getMixedIncident(seed), retention: { kind: "everything" }, responses: [] });
     return renderCells(events, {}).toString();
   });
@@ -137,7 +143,7 @@ export function listLabPicks(): readonly string[] {
         renderPick({
           url: `/lab/${system.id}/`,
           title: system.title,
-          picture: drawLab(system),
+          picture: reuseRendered(["lab picture", system.id], () => drawLab(system)),
           text: findPurpose(system.id).use,
           note: `${group.title} · ${system.mutants.length} bugs to try`,
         }),

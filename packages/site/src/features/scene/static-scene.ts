@@ -24,9 +24,6 @@ const cache = new WeakMap<Claim, StaticScene>();
 
 const { scene: text } = uiText;
 
-/** Supplies a scene that was rendered earlier. A claim that an edition changes is another object, so it isn't affected. */
-export const reuseScene = (claim: Claim, scene: StaticScene): void => void cache.set(claim, scene);
-
 /** Renders a claim's scene, if it has one. */
 export function renderScene(claim: Claim): StaticScene | undefined {
   if (claim.scene === undefined || cache.has(claim)) return cache.get(claim);

@@ -1,0 +1,59 @@
+/** The inputs that decide whether something rendered for the stock handbook is also right for an edition. */
+import type { Chapter } from "@fieldbook/content";
+import { hasResultStore, reuse } from "@fieldbook/content/internal";
+import type { ResultGroup } from "@fieldbook/content/internal";
+import { uiText } from "../../shared/i18n/ui-text.ts";
+import { findClaimView, getEditionNumber } from "./site-book.ts";
+import type { SiteBook } from "./site-book.ts";
+import { hashInputs } from "./stored-results.ts";
+
+/** Like `reuse`, for a result that can contain UI text. */
+export const reuseRendered = <Result>(inputs: readonly unknown[], render: () => Result): Result =>
+  reuse("html", [uiText.tag, ...inputs], render);
+
+/** A claim has functions, so it can't be hashed. One that an edition changed is always rendered. */
+export const reuseForClaim = <Result>(
+  id: string,
+  book: SiteBook,
+  inputs: readonly unknown[],
+  render: () => Result,
+): Result => (!hasResultStore() || book.changedClaims.includes(id) ? render() : reuseRendered([...inputs, id], render));
+
+/** Hashes a chapter as the edition left it, and all that `renderOptions` reads for it. A changed claim gives no hash. */
+function hashChapter(chapter: Chapter, book: SiteBook): string | undefined {
+  const { changedClaims, claims, glossary } = book;
+  // Figures, numbers, and boxes all name claims, so any mention counts.
+  const text = changedClaims.length === 0 ? "" : JSON.stringify(chapter.blocks);
+  if (changedClaims.some((id) => text.includes(id))) return undefined;
+  const shownClaims = chapter.blocks.flatMap((block) => (block.kind === "lens" ? (block.picture ?? []) : []));
+  return hashInputs([
+    chapter,
+    chapter.terms.map((term) => glossary.get(term)),
+    chapter.numbers.map((number) => getEditionNumber(book, number)),
+    [...chapter.claims, ...shownClaims].map((id) => findClaimView(id, book)),
+    // A guess or a step can depend on a claim in another chapter.
+    changedClaims.map((id) => [id, claims.get(id)?.experiment.id, book.here.has(id)]),
+  ]);
+}
+
+const hashesByBook = new WeakMap<SiteBook, Map<Chapter, string | undefined>>();
+
+/**
+ * Reuses the text of a chapter, one of its answers, or an ordinary page.
+ *
+ * @param inputs The step's name, and anything that `render` reads besides the chapter and `renderOptions`.
+ */
+export function reuseForChapter<Result>(
+  chapter: Chapter,
+  book: SiteBook,
+  inputs: readonly unknown[],
+  render: () => Result,
+  group: ResultGroup = "html",
+): Result {
+  if (!hasResultStore()) return render();
+  const hashes = hashesByBook.get(book) ?? new Map<Chapter, string | undefined>();
+  hashesByBook.set(book, hashes);
+  if (!hashes.has(chapter)) hashes.set(chapter, hashChapter(chapter, book));
+  const hash = hashes.get(chapter);
+  return hash === undefined ? render() : reuse(group, [uiText.tag, ...inputs, hash], render);
+}
