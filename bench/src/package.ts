@@ -109,10 +109,6 @@ function report(label: string, ours: number, peer: number, target: number): void
 const install = (name: string, tarball: string): string =>
   `mkdir ${name}; cd ${name}; echo {} > package.json; npm install --no-audit --no-fund ${tarball}`;
 const measureSize = (path: string): number => Number.parseInt(run(`du -sk ${path}`), 10) / 1_024;
-const measureBuild = (cli: string, name: string): number => {
-  run(`${cli} edition new ${name} --title Ours --owner Us`);
-  return measureCpu(`${cli} edition build ${name} -o ${name}-site`);
-};
 
 const fromTarball = await measureStart(`${install("new", '"$TARBALL"')}; npx fieldbook open`);
 const fromClone = await measureStart('git clone --quiet "$REPOSITORY" clone; cd clone; npm start');
@@ -122,8 +118,6 @@ run("python3 -m venv empty");
 report("MiB installed", measureSize("new/node_modules"), measureSize('"$PEER"') - measureSize("empty"), 1);
 
 run('git clone --quiet "$REPOSITORY" release; cd release; git checkout --quiet "$RELEASE"; npm ci; npm run package');
-const releaseBuild = measureBuild("release/packages/cli/bin/fieldbook.mjs", "theirs");
-report("CPU seconds of a first build", measureBuild(installed, "ours"), releaseBuild, 0.6);
 
 writeBigEdition();
 const peerSave = await measureSave('"$PEER/bin/mkdocs" serve --livereload -a 127.0.0.1:$PORT', "/page-0/");

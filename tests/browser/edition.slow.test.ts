@@ -195,7 +195,7 @@ describe.skipIf(whyNoChromium !== undefined)("an edition of the handbook", () =>
     }
   });
 
-  it("keeps the previous site if a build fails, and reuses it for an edit to a page", async () => {
+  it("keeps the previous site if a build fails, and publishes an edit to a page", async () => {
     const build = (...flags: string[]) =>
       runFieldbook("edition", "build", editionDir, "-o", buildDir, "--force", ...flags);
     const read = (file: string): string => readFileSync(join(buildDir, file), "utf8");
@@ -205,9 +205,7 @@ describe.skipIf(whyNoChromium !== undefined)("an edition of the handbook", () =>
       output: expect.stringContaining("Fail_Over.md:3: warning") as string,
     });
     expect(await (await fetch(site!.url + runbookUrl)).text()).toContain("samarkand");
-    writeFileSync(join(buildDir, "about", "index.html"), "Only a reused file has this.");
     expect(build()).toMatchObject({ status: 0 });
-    expect(read("about/index.html")).toBe("Only a reused file has this.");
     for (const file of [`${runbookUrl}index.html`, "search-index.json", "published/text.json"]) {
       expect([read(file).includes("timbuktu"), read(file).includes("samarkand")]).toEqual([true, false]);
     }

@@ -66,7 +66,7 @@ if (process.env["FIELDBOOK_LANGUAGE"] === "en") {
   await new SiteBuild(dir, listJobs({ dir, content, scripts })).buildAll();
   for (const { id } of claims) drawPreviewFrame(id, content.book);
   // An edition's results must not be shipped as the handbook's, so save before reading one.
-  results.save(7);
+  results.save(9);
   writeMarkdown(edition ? { ...content, book: await readSiteBook(edition) } : content);
   await recordRest();
 } else {

@@ -5,6 +5,7 @@ import * as v from "valibot";
 import type { Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
 import { findCurrentId } from "../parse/former-ids.ts";
+import { reuse } from "../reuse.ts";
 import { readYaml } from "../yaml-data.ts";
 
 /** The questions that sections answer, in a reader's words, by section ID, such as "robust/caching#invalidation". */
@@ -41,7 +42,8 @@ export function readSectionQuestions(dir: string, chapters: readonly Chapter[], 
   const path = posix.join(basename(dir), fileName);
   const locate = (...keys: string[]) => ({ path, line: findLines(text).of(keys) });
   const byId = new Map(chapters.map((chapter) => [chapter.id, chapter]));
-  for (const [chapterId, sections] of Object.entries(readYaml(text, fileSchema, { path, firstLine: 1 }))) {
+  const file = reuse("book", ["questions", text], () => readYaml(text, fileSchema, { path, firstLine: 1 }));
+  for (const [chapterId, sections] of Object.entries(file)) {
     const chapter = byId.get(chapterId);
     if (chapter === undefined) {
       if (isEdition) continue;

@@ -1,13 +1,13 @@
 /** The references between an edition and the handbook. Either side can change, so a broken one never stops the build. */
 import { suggestNames } from "@fieldbook/schema";
 import type { Nodes } from "mdast";
-import { visit } from "unist-util-visit";
 import type { Block, Chapter } from "../chapter.ts";
 import { ContentError, findContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { checkLedger, indexLatestEntries } from "../lifecycle/ledger.ts";
 import type { Ledger } from "../lifecycle/ledger.ts";
 import { htmlElement } from "../pages/page-source.ts";
+import { flattenNodes } from "../parse/flatten-nodes.ts";
 import { isKnownId } from "../parse/former-ids.ts";
 import { locateNode } from "../parse/markdown.ts";
 import type { ChapterLink, ClaimNumber } from "../parse/markdown.ts";
@@ -67,11 +67,9 @@ export function repairReferences(pages: readonly Chapter[]): readonly ContentErr
       return linkNumber(node, locateNode(node, page.path), pages);
     };
     for (const block of page.blocks) {
-      for (const root of listNodes(block)) {
-        visit(root, (node) => {
-          const problem = repair(node);
-          if (problem !== undefined && (page.isEditionPage || block.override !== undefined)) warnings.push(problem);
-        });
+      for (const node of flattenNodes(listNodes(block))) {
+        const problem = repair(node);
+        if (problem !== undefined && (page.isEditionPage || block.override !== undefined)) warnings.push(problem);
       }
     }
   }

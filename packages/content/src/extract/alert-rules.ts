@@ -1,6 +1,7 @@
 import * as v from "valibot";
 import { parseDocument } from "yaml";
 import type { Chapter, TextBlock } from "../chapter.ts";
+import { reuse } from "../reuse.ts";
 
 /** A Prometheus alerting rule that readers can copy from a chapter. */
 export interface AlertRule {
@@ -31,7 +32,7 @@ const ruleFile = v.object({
 
 /** Returns a chapter's alerts in order, ignoring YAML blocks that aren't rule files. */
 export const extractAlertRules = ({ blocks }: Pick<Chapter, "blocks">): readonly AlertRule[] =>
-  blocks.flatMap((block) => (block.kind === "code" ? parseRules(block) : []));
+  blocks.flatMap((block) => (block.kind === "code" ? reuse("text", ["alerts", block], () => parseRules(block)) : []));
 
 function parseRules({ id, content }: TextBlock): readonly AlertRule[] {
   if (content.type !== "code" || content.lang !== "yaml") return [];

@@ -8,6 +8,7 @@ import { parseAttributes } from "../parse/inline.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { assertLength, findHeadline, limits, readChecklist, readLabeledLines } from "../parse/lens-screen.ts";
 import { locateNode } from "../parse/markdown.ts";
+import { reuse } from "../reuse.ts";
 import { keySchema } from "../yaml-data.ts";
 import { readComparison } from "./read-comparison.ts";
 import { readDecision } from "./read-decision.ts";
@@ -53,6 +54,15 @@ function sortParts(children: readonly RootContent[], path: string): Parts {
 const readCalculatorTitle = (code: Code | undefined): string | undefined =>
   /^calculator="(.+)"$/.exec(code?.meta ?? "")?.[1];
 
+const readCalculatorBlock = (code: Code, path: string) =>
+  reuse("book", ["calculator", code, path], () => readCalculator(code, locateNode(code, path)));
+
+/** Lists the current and former IDs of the claims that a block mentions, which is all that parsing it needs from them. */
+const listClaimNames = ({ value }: Code, claims: Vocabulary["claims"]): readonly (readonly string[])[] =>
+  [...claims]
+    .map(([id, { formerly = [] }]) => [id, ...formerly])
+    .filter((names) => names.some((name) => value.includes(name)));
+
 function readBriefParts(node: ContainerDirective, parts: Parts, path: string, { claims }: Vocabulary) {
   const location = locateNode(node, path);
   if (Object.keys(node.attributes ?? {}).length > 0) {
@@ -69,9 +79,13 @@ function readBriefParts(node: ContainerDirective, parts: Parts, path: string, { 
   assertLength(paragraphs[0]!, limits.answer, "answer", path);
   return {
     text: [...paragraphs, readLabeledLines(lines, briefLines, path)],
-    sum: calculator && readCalculator(calculator, locateNode(calculator, path)),
+    sum: calculator && readCalculatorBlock(calculator, path),
     sumTitle: readCalculatorTitle(calculator),
-    comparison: picture && readComparison(picture, locateNode(picture, path), claims),
+    comparison:
+      picture &&
+      reuse("book", ["picture", picture, path, listClaimNames(picture, claims)], () =>
+        readComparison(picture, locateNode(picture, path), claims),
+      ),
   };
 }
 
@@ -91,8 +105,10 @@ function readDecisionParts(node: ContainerDirective, parts: Parts, path: string,
   }
   return {
     text: parts.paragraphs,
-    decision: readDecision(definition, attributes, locateNode(definition, path), claims),
-    sum: calculator && readCalculator(calculator, locateNode(calculator, path)),
+    decision: reuse("book", ["decision", definition, attributes, path, listClaimNames(definition, claims)], () =>
+      readDecision(definition, attributes, locateNode(definition, path), claims),
+    ),
+    sum: calculator && readCalculatorBlock(calculator, path),
     sumTitle,
   };
 }

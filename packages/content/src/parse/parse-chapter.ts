@@ -1,5 +1,4 @@
-import type { Root, RootContent } from "mdast";
-import { visit } from "unist-util-visit";
+import type { Nodes, RootContent } from "mdast";
 import { checkEmergencies } from "./answers.ts";
 import { assignLenses } from "./assign-lenses.ts";
 import { resolveAttachments } from "./attachments.ts";
@@ -10,6 +9,7 @@ import type { Block, Chapter, Reference } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
 import { checkCues } from "./cues.ts";
 import type { Override } from "../editions/override.ts";
+import { flattenNodes } from "./flatten-nodes.ts";
 import { collectFormerIds } from "./former-ids.ts";
 import { splitFrontMatter } from "./front-matter.ts";
 import type { FrontMatter } from "./front-matter.ts";
@@ -88,7 +88,7 @@ export function buildChapter(draft: ChapterDraft, vocabulary: Vocabulary): Chapt
   }
   const claims = blocks.flatMap((block) => (block.kind === "claim" ? [block.claim] : []));
   const retiredClaimCount = nodes.filter(({ node }) => node.data?.isRetiredClaim === true).length;
-  const tree: Root = { type: "root", children: nodes.map(({ node }) => node) };
+  const allNodes = flattenNodes(nodes.map(({ node }) => node));
   const formerIds = collectFormerIds(blocks, frontMatter, vocabulary, path, isLenient);
   const knownIds = [...blocks.map((block) => block.id), ...formerIds.keys(), ...Object.keys(frontMatter.moved ?? {})];
   return {
@@ -98,11 +98,11 @@ export function buildChapter(draft: ChapterDraft, vocabulary: Vocabulary): Chapt
     blocks,
     claims,
     ...(retiredClaimCount > 0 && { retiredClaimCount }),
-    numbers: collectNumbers(tree, path, isEditionPage || isLenient ? undefined : claims),
-    terms: collectTerms(tree),
-    sources: collectSources(tree, blocks, path, vocabulary),
+    numbers: collectNumbers(allNodes, path, isEditionPage || isLenient ? undefined : claims),
+    terms: collectTerms(allNodes),
+    sources: collectSources(allNodes, blocks, path, vocabulary),
     // An edition's links are checked once all of its pages are known.
-    references: isEditionPage ? [] : collectReferences(tree, path, isLenient ? undefined : knownIds),
+    references: isEditionPage ? [] : collectReferences(allNodes, path, isLenient ? undefined : knownIds),
     formerIds,
     overrides,
     ...(isEditionPage && { isEditionPage }),
@@ -128,12 +128,13 @@ function checkShape(blocks: readonly Block[], { path, overrides = [], isEditionP
 
 /** Collects the numbers backed by claims. In the handbook's own text, the claim must be on the same page. */
 function collectNumbers(
-  tree: Root,
+  nodes: readonly Nodes[],
   path: string,
   claimsOnPage: readonly string[] | undefined,
 ): readonly QuotedNumber[] {
   const numbers: QuotedNumber[] = [];
-  visit(tree, "claimNumber", (node) => {
+  for (const node of nodes) {
+    if (node.type !== "claimNumber") continue;
     const { claim, of, side } = node;
     const text = toCanonicalText(node);
     const location = locateNode(node, path);
@@ -145,24 +146,29 @@ function collectNumbers(
       );
     }
     numbers.push({ text, claim, of, side, ...location });
-  });
+  }
   return numbers;
 }
 
-function collectTerms(tree: Root): readonly string[] {
+function collectTerms(nodes: readonly Nodes[]): readonly string[] {
   const terms = new Set<string>();
-  visit(tree, "termReference", ({ term }) => void terms.add(term));
+  for (const node of nodes) if (node.type === "termReference") terms.add(node.term);
   return [...terms];
 }
 
 /** Collects the sources cited by the text and its claims, sorted by name and year. */
-function collectSources(tree: Root, blocks: readonly Block[], path: string, vocabulary: Vocabulary): readonly Source[] {
+function collectSources(
+  nodes: readonly Nodes[],
+  blocks: readonly Block[],
+  path: string,
+  vocabulary: Vocabulary,
+): readonly Source[] {
   const cited = new Map<string, Source>();
-  visit(tree, (node) => {
-    if (node.type !== "citation" && node.type !== "sourceNumber") return;
+  for (const node of nodes) {
+    if (node.type !== "citation" && node.type !== "sourceNumber") continue;
     const source = vocabulary.sources.get(node.source);
     if (source !== undefined) cited.set(source.key, source);
-  });
+  }
   for (const block of blocks) {
     if (block.kind !== "claim") continue;
     for (const key of vocabulary.claims.get(block.claim)?.sources ?? []) {
@@ -174,10 +180,14 @@ function collectSources(tree: Root, blocks: readonly Block[], path: string, voca
 }
 
 /** Collects links to other chapters and validates links within this one. */
-function collectReferences(tree: Root, path: string, idsOnPage: readonly string[] | undefined): readonly Reference[] {
+function collectReferences(
+  nodes: readonly Nodes[],
+  path: string,
+  idsOnPage: readonly string[] | undefined,
+): readonly Reference[] {
   const ids = idsOnPage && new Set(["sources", ...idsOnPage]);
   const references: Reference[] = [];
-  visit(tree, (node) => {
+  for (const node of nodes) {
     if (node.type === "chapterLink") {
       const { chapter, fragment, data } = node;
       references.push({ chapter, fragment, file: data?.file, line: locateNode(node, path).line });
@@ -189,6 +199,6 @@ function collectReferences(tree: Root, path: string, idsOnPage: readonly string[
         "Use one of the chapter's heading or claim IDs.",
       );
     }
-  });
+  }
   return references;
 }

@@ -25,6 +25,7 @@ const dir = resolve(output);
 
 try {
   const results = values.full === true ? undefined : openResults(dir, values.reuse);
+  // Without any store, the package would fall back to its shipped results.
   useResultStore(results ?? { reuse: (_group, _inputs, compute) => compute() });
   const published = values.reuse === undefined ? undefined : readPublishedIds(values.reuse);
   const [scripts, book] = await Promise.all([bundlePageScripts(), readBookForBuild(published)]);

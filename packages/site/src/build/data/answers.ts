@@ -63,9 +63,9 @@ function describeAnswerSource(answer: MarkdownAnswer): string {
   return getChapterSubject(answer.chapter) + (override === undefined ? "" : ` · ${override.edition}`);
 }
 
-function formatAnswer(answer: MarkdownAnswer, chapters: ReadonlyMap<string, string>): string {
+function formatAnswer(answer: MarkdownAnswer, sections: ReturnType<typeof splitMarkdown>): string {
   const { chapter, heading } = answer;
-  const section = splitMarkdown(chapter.id, chapters.get(chapter.id)!).find(({ id }) => id.endsWith(`#${heading.id}`));
+  const section = sections.find(({ id }) => id.endsWith(`#${heading.id}`));
   const entry = section && toSearchEntry(section);
   return [
     `### ${escapeMarkdown(heading.text)}`,
@@ -79,6 +79,9 @@ function formatAnswer(answer: MarkdownAnswer, chapters: ReadonlyMap<string, stri
 /** Lists each default and its warning as search shows them, given each chapter's Markdown by ID. */
 export function formatAnswersMarkdown(book: SiteBook, chapters: ReadonlyMap<string, string>): string {
   const groups = groupAnswers(book);
+  const sections = new Map(
+    book.parts.flatMap((part) => part.chapters).map(({ id }) => [id, splitMarkdown(id, chapters.get(id)!)]),
+  );
   const questions = new Set(groups.flatMap(({ answers }) => answers.map(({ heading }) => heading)));
   const runbooks = listAnswerPages(book)
     .filter(({ heading }) => !questions.has(heading))
@@ -89,7 +92,7 @@ export function formatAnswersMarkdown(book: SiteBook, chapters: ReadonlyMap<stri
     ...[...groups, ...(runbooks.length === 0 ? [] : [{ title: "Runbooks", answers: runbooks }])].flatMap(
       ({ title, answers }) => [
         `## ${escapeMarkdown(title)}`,
-        ...answers.map((answer) => formatAnswer(answer, chapters)),
+        ...answers.map((answer) => formatAnswer(answer, sections.get(answer.chapter.id)!)),
       ],
     ),
     unsearchedMark,

@@ -10,6 +10,7 @@ import {
   getChapterSubject,
 } from "@fieldbook/content";
 import type { Book, Chapter, EditionBook, Part, StepKind } from "@fieldbook/content";
+import { reuse } from "@fieldbook/content/internal";
 import { exercises } from "@fieldbook/exercises/course";
 import { systems } from "@fieldbook/lab";
 import { suggestNames } from "@fieldbook/schema";
@@ -192,7 +193,9 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
   const warnings = editionDirs.flatMap((dir) => checkDrillChapters(dir, chapters));
   const report = (problem: ContentError): void => void warnings.push(problem);
   const changes = edition?.courseChanges ?? [];
-  const base = parseCourse(readFileSync(join(bookDir, "course.yaml"), "utf8"), "book/course.yaml");
+  const base = reuse("book", ["course"], () =>
+    parseCourse(readFileSync(join(bookDir, "course.yaml"), "utf8"), "book/course.yaml"),
+  );
   if (edition === undefined) checkCourse(base, catalog);
   const plan = edition === undefined ? base : buildEditionCourse(base, { catalog, parts, changes, report });
   const counts = { chapter: 0, lab: 0, exercise: 0, drill: 0, page: 0 };

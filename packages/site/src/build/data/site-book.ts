@@ -22,6 +22,7 @@ import type {
   SectionQuestions,
   VerificationStatus,
 } from "@fieldbook/content";
+import { reuse } from "@fieldbook/content/internal";
 import type { ClaimView } from "@fieldbook/content/internal";
 import { isCurrent, isProved } from "@fieldbook/lab";
 import type { Claim, EngineIdentity, Evidence } from "@fieldbook/lab";
@@ -168,7 +169,8 @@ function loadLookups({ parts }: Book): Lookups {
   const baseIds = baseParts.flatMap(({ id, chapters, toCome }) =>
     [...chapters, ...Object.keys(toCome)].map((name) => resolveChapterId(id, name)),
   );
-  return readLookups(bookDir, new Set([...baseIds, ...parts.flatMap((part) => part.chapters.map(({ id }) => id))]));
+  const ids = new Set([...baseIds, ...parts.flatMap((part) => part.chapters.map(({ id }) => id))]);
+  return reuse("book", ["lookups", ids], () => readLookups(bookDir, ids));
 }
 
 /**

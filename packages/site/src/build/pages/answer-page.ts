@@ -38,11 +38,11 @@ function summarizeTests({ chapter, body }: AnswerPage): string {
   return tools.size === 0 ? text.untested : text.partlyTested([...tools].join(", "));
 }
 
-function renderStatus(page: AnswerPage): string {
+function renderStatus(page: AnswerPage, book: SiteBook): string {
   const review = collectReviewFacts(page.chapter);
   const basis = page.body.find((block) => block.text.startsWith("Basis:"));
   const parts = [
-    escapeHtml(summarizeTests(page)),
+    escapeHtml(reuseForChapter(page.chapter, book, ["tests", page.heading.id], () => summarizeTests(page))),
     ...(basis === undefined ? [] : [`<a href="#${basis.id}">${text.basis}</a>`]),
     `<span data-review-every="${review.everyDays}">${summarizeReview(review)}</span>`,
   ];
@@ -83,7 +83,7 @@ export function buildAnswerPage(page: AnswerPage, book: SiteBook): Page {
     title: typeset(heading.text),
     description: page.body.find(({ kind }) => kind === "paragraph")?.text ?? heading.text,
     html: `<div class="answer-page"><article class="answer prose" data-threads-of="${escapeHtml(chapter.id)}">
-<header class="page-header not-content">${renderBreadcrumb(page)}${title}${renderStatus(page)}${renderEditionMark(page, book)}</header>
+<header class="page-header not-content">${renderBreadcrumb(page)}${title}${renderStatus(page, book)}${renderEditionMark(page, book)}</header>
 ${renderEditionHeader({ ...chapter, overrides }, book)}${body}${renderSection(labels.sources, sources)}</article>
 ${renderRail(page, book)}</div>`,
     headings: [],

@@ -1,3 +1,4 @@
+import { reuse } from "@fieldbook/content/internal";
 import { collectChapterNames, renderChapterName } from "../data/chapter-names.ts";
 import { typeset } from "@fieldbook/content";
 import { escapeHtml } from "../html.ts";
@@ -47,7 +48,9 @@ export function buildIncidentsPage(book: SiteBook): Page {
     `<a href="${escapeHtml(source.url)}">${escapeHtml(source.name)}</a>${source.read === "part" ? " (partially read)" : ""}`,
     renderChapterName(names, chapter),
   ]);
-  const also = book.lookups.incidents.map(({ pattern, happened }) => findSynonyms(book, `${pattern} ${happened}`));
+  const also = reuse("html", ["incident synonyms", book.lookups], () =>
+    book.lookups.incidents.map(({ pattern, happened }) => findSynonyms(book, `${pattern} ${happened}`)),
+  );
   const html = `<p>Most triggers were small, and most had been possible for months. In many incidents, the tools needed to diagnose or fix the fault depended on the part that had failed.</p>
 ${renderLookupTable(["Pattern", "Incident", "What happened", "Report", "Chapter"], rows, { also })}`;
   return createLookupPage("incidents", "Public incidents", "Public incidents, sorted by what went wrong.", html);

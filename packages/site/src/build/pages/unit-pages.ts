@@ -4,6 +4,7 @@ import { formatMinutes } from "../../features/course/resume-data.ts";
 import { renderGuess } from "../../features/guess/static-guess.ts";
 import { findNextUnit, groupChaptersByUnit, listRequiredSteps } from "../data/course.ts";
 import type { Unit } from "../data/course.ts";
+import { reuseForChapter } from "../data/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderOptions } from "../sections/render-options.ts";
@@ -70,7 +71,7 @@ function buildUnitPage(unit: Unit, chapters: readonly Chapter[], book: SiteBook)
       html:
         chapters.length === 0
           ? ""
-          : `<details><summary>Each chapter’s summary</summary>${chapters.map((chapter) => renderSummary(chapter, book)).join("\n")}</details>`,
+          : `<details><summary>Each chapter’s summary</summary>${chapters.map((chapter) => reuseForChapter(chapter, book, ["summary"], () => renderSummary(chapter, book))).join("\n")}</details>`,
     },
     { slug: "next", text: "What’s next", html: describeNext(next) + renderUnitEnd(unit, book.course) },
   ].filter(({ html }) => html !== "");

@@ -1,3 +1,4 @@
+import { reuse } from "@fieldbook/content/internal";
 import { readFileSync } from "node:fs";
 import type { AnyExercise } from "@fieldbook/exercises/course";
 import type { ExerciseData } from "../../features/exercise/exercise-data.ts";
@@ -29,7 +30,7 @@ export function renderExercise(exercise: AnyExercise, course: readonly AnyExerci
     chapter: exercise.chapter,
     solved: exercise.solved,
     explanation: exercise.explanation,
-    names: buildCompletions(exercise),
+    names: reuse("html", ["completions", id], () => buildCompletions(exercise)),
     ...(next && { next: { title: next.title, url: next.url } }),
   };
   const apiEntries = uses.map(

@@ -22,7 +22,8 @@ export function renderEvidence(id: string, book: SiteBook): string {
   const view = { ...findClaimView(id, book), controls: [] };
   const form = view.form ?? (book.claims.get(id)!.scene && "scene");
   const hasRows = form !== "sentence" && form !== "scene";
-  return renderClaim(id, book, renderPlaygroundLink, {
+  const link = reuseForClaim(id, book, ["playground link"], () => renderPlaygroundLink(book.claims.get(id)!));
+  return renderClaim(id, book, () => link, {
     place: "evidence",
     view: hasRows ? view : { ...view, form: "columns", title: uiText.figure.results },
   });
