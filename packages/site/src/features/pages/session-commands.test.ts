@@ -15,6 +15,7 @@ it.each([
   'psql -c "DELETE FROM jobs\nWHERE id = 1"',
   "cat <<'EOF' > note\nit's here\n\nEOF",
   "for host in a b; do\n  if up $host; then\n    drain $host\n  fi\ndone",
+  "ids=`list\n  more`",
   "ids=$(\n  list\n)",
   'grep a <<< "$b" # it\'s a string',
 ])("keeps all of %j", (command) => {
@@ -28,6 +29,13 @@ it.each([
   "$ dump \\\n> file",
   '$ echo "a\n$ echo "b',
   "$ a |",
+  "$ ssh db2\n$ rm -r data",
+  "ada@db1:~$ stop\nada@db2:~$ rm -r data",
+  "$ sudo -i\n# fence db1\n$ promote db2",
+  "$ psql\nshop=# CHECKPOINT;\n$ restart",
+  "$ delete pods\n--dry-run",
+  "$ list pods\n  | head",
+  "$ restart \\ \n  web-3",
   "$ delete pods\n  --dry-run",
 ])("leaves %j as it is", (text) => {
   expect(extractCommands(text)).toBe(text);

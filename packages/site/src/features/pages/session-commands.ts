@@ -4,7 +4,7 @@
 const prompt = /^ *(?:\([\w.-]+\) )?(?:[$❯]|(?:[\w.-]+@[\w.-]+(?::\S*)?|\[[\w.-]+@[^\]]+\]) ?[$#%])(?: +|$)/;
 
 const heredoc = /(?<!<)<<-? *(["']?)\\?(\w+)\1(.*)\n(?:.*\n)*?\t*\2$/gm;
-const escapedQuotedOrComment = /\\[^]|'[^']*'|"(?:\\[^]|[^"\\])*"|(?<!\S)#.*/g;
+const escapedQuotedOrComment = /\\[^]|'[^']*'|`[^`]*`|"(?:\\[^]|[^"\\])*"|(?<!\S)#.*/g;
 const blockStart = /[({]|(?:^|[;&|(]|\b(?:do|then|else) ) *(?:for|while|until|if|case)(?= )/gm;
 const blockEnd = /[)}]|(?:^|;) *(?:done|fi|esac)\b/gm;
 
@@ -14,13 +14,29 @@ function isUnfinished(command: string): boolean {
     .replaceAll(heredoc, "$3")
     .replaceAll(escapedQuotedOrComment, (match) => (match.startsWith("#") ? "" : "_"));
   const count = (pattern: RegExp): number => syntax.match(pattern)?.length ?? 0;
-  return /["']|(?<!<)<<(?!<)|(?:\\|\||&&)\s*$/.test(syntax) || count(blockStart) !== count(blockEnd);
+  return /["'`]|(?<!<)<<(?!<)|(?:\\|\||&&)\s*$/.test(syntax) || count(blockStart) !== count(blockEnd);
+}
+
+/** Such as `--dry-run` or `| head`, from a command that was wrapped without a backslash. */
+const wrappedLine = /^(?:\s*(?:--[a-z]|&& |\|\| |\| [^|]*$)|\s+(?:-[a-z]|>))/i;
+/** Such as "shop=# " or "mysql> ". The text after it is a step, but not one for the shell. */
+const clientPrompt = /^ *(?:[\w.:-]+(?: \[.*\])?(?:=[*!]?#|=?>)|>>>) /;
+/** A space after a backslash ends the command, though its author meant to continue it. */
+const brokenContinuation = /\\[ \t]+(?:#.*)?$/m;
+const opensShell = /^(?:sudo )?(?:ssh|su|chroot)\b|^sudo\b.* -[is]u?\b|\b(?:exec|run|debug)\b.* -(?:it|ti)\b/;
+
+/** Whether later commands may be for another host or user. Pasted together, they would all run in the reader's shell. */
+function switchesShell(lines: readonly string[], commands: readonly string[]): boolean {
+  const prompts = lines.flatMap((line) => prompt.exec(line)?.[0] ?? []);
+  const logins = new Set(prompts.map((text) => /[\w.-]+@[\w.-]+/.exec(text)?.[0]));
+  return logins.size > 1 || commands.slice(0, -1).some((command) => opensShell.test(command));
 }
 
 /** Returns a session's commands and comments. Other text, or a session that it can't split, is returned unchanged. */
 export function extractCommands(text: string): string {
   const lines = text.split("\n");
   if (!prompt.test(lines.find((line) => !/^\s*(?:#|$)/.test(line)) ?? "")) return text;
+  if (brokenContinuation.test(text)) return text;
   const commands: string[] = [];
   const isWaiting = (): boolean => isUnfinished(commands.at(-1) ?? "");
   for (const line of lines) {
@@ -29,8 +45,7 @@ export function extractCommands(text: string): string {
       if (line.startsWith(">") || prompt.test(line)) return text;
       commands.push(`${commands.pop()!}\n${line}`);
     } else if (prompt.test(line) || line.startsWith("# ")) commands.push(line.replace(prompt, ""));
-    // An option such as --dry-run may be part of a command that was wrapped without a backslash.
-    else if (/^\s+--?[a-z]/i.test(line)) return text;
+    else if (wrappedLine.test(line) || clientPrompt.test(line)) return text;
   }
-  return isWaiting() ? text : commands.join("\n").trimEnd();
+  return isWaiting() || switchesShell(lines, commands) ? text : commands.join("\n").trimEnd();
 }
