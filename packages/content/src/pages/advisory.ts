@@ -1,6 +1,6 @@
 import { ContentError } from "../content-error.ts";
 
-/** A warning from a check that 0.5.0 didn't have. */
+/** A warning that doesn't fail `--strict` unless `company` is set. */
 export class Advisory extends ContentError {}
 
 /** An edition that passed `--strict` has to keep passing. `company` is as new as the advisories, so it opts in to them. */

@@ -29,8 +29,8 @@ const keepLabels = (markup: string): string =>
   );
 
 /** Returns the pattern for a URL with nested parentheses, such as a dashboard's query. */
-const matchUrl = (depth: number): string =>
-  depth === 0 ? "" : String.raw`(?:\\\S|[^\s()\\]|\(${matchUrl(depth - 1)}\))*`;
+const buildUrlPattern = (depth: number): string =>
+  depth === 0 ? "" : String.raw`(?:\\\S|[^\s()\\]|\(${buildUrlPattern(depth - 1)}\))*`;
 
 /** The Markdown parser's limit. */
 const maxUrlDepth = 32;
@@ -39,7 +39,7 @@ const maxUrlDepth = 32;
 const syntax: readonly (readonly [RegExp, (match: string) => string])[] = [
   [/<!--[^]{0,20000}?-->|<(script|style|svg)\b[^]{0,50000}?<\/\1>/gi, keepLineBreaks],
   [tocMarkers, keepLineBreaks],
-  [new RegExp(String.raw`\]\((?!data:|<)${matchUrl(maxUrlDepth)}`, "g"), () => "]("],
+  [new RegExp(String.raw`\]\((?!data:|<)${buildUrlPattern(maxUrlDepth)}`, "g"), () => "]("],
   // Link targets and definitions, footnote labels, task marks, and character references.
   [
     /\]\((?:<[^<>]*>|[^()]|\([^()]*\)){0,2000}\)|\]\(data:[^)]*\)|\]\[[^[\]]*\]|\[\^[^[\]]*\]:?|\[x\](?![([])|(?<!\p{L})\p{L}{0,40}(?:&#?\w+;\p{L}*)+/giu,

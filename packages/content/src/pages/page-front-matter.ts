@@ -1,4 +1,4 @@
-import { isMap, isNode, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
+import { isMap, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
 import type { Document } from "yaml";
 import { frontMatterKeys, readFrontMatter } from "../parse/front-matter.ts";
 import type { FrontMatter } from "../parse/front-matter.ts";
@@ -24,13 +24,18 @@ export interface SplitPage {
 
 const textKeys = ["title", "subtitle", "summary"] as const;
 
-const usedKeys = new Set([...frontMatterKeys, "description", "status", "date", "movedFrom", "questions", "errors"]);
+const usedKeys = new Set([...frontMatterKeys, "description", "status", "date", "movedFrom"]);
+
+const searchKeys = ["questions", "errors"];
 
 function checkOtherKeys(document: Document, yaml: string, source: PageSource): void {
+  const searchItems = new Map(searchKeys.flatMap((key) => [...readSearchItems(document, key, yaml)]));
   visit(document, {
-    Scalar(role, { value, range }, ancestors) {
+    Scalar(role, scalar, ancestors) {
+      const { value, range } = scalar;
       const keys = ancestors.filter((node) => isPair(node)).map(({ key }) => String(key));
       if (role === "key" || usedKeys.has(keys[0] ?? "")) return;
+      if ([...ancestors, scalar].some((node) => searchItems.has(node))) return;
       checkForeignKey(keys.join("."), String(value), 1 + yaml.slice(0, range?.[0]).split("\n").length, source);
     },
   });
@@ -48,21 +53,21 @@ function readMovedFrom(value: unknown, source: PageSource): PageFacts["movedFrom
   return undefined;
 }
 
-/** Reads `questions` or `errors`. Another tool may use the same key, so a bad item is only advised against. */
-function readSearchList(key: string, value: unknown, yaml: string, source: PageSource): readonly string[] | undefined {
-  if (value === undefined) return undefined;
-  const keyOffset = Math.max(0, yaml.search(new RegExp(`^${key}:`, "m")));
-  return (isSeq(value) ? value.items : [value]).flatMap((item) => {
-    const text = isScalar(item) ? item.value : item;
-    if (typeof text === "string" && text.trim() !== "") return text.trim();
-    const offset = (isNode(item) ? item.range?.[0] : undefined) ?? keyOffset;
-    source.advise(
-      1 + yaml.slice(0, offset).split("\n").length,
-      `An item in "${key}" isn't text, so search ignores it.`,
-      'Put it in quotes, as in - "FATAL: too many clients".',
-    );
-    return [];
-  });
+/** Returns the text of a list item. YAML parses `- FATAL: too many clients` as a map, so that's read as it was typed. */
+function readItemText(item: unknown, yaml: string): string {
+  if (isScalar(item)) return typeof item.value === "string" || typeof item.value === "number" ? item.source! : "";
+  const source = isMap(item) && item.flow !== true ? yaml.slice(item.range![0], item.range![1]).trim() : "";
+  return source.includes("\n") ? "" : source;
+}
+
+/** Returns the text in `questions` or `errors`, by YAML node. Any other value there is treated as another tool's. */
+function readSearchItems(document: Document, key: string, yaml: string): ReadonlyMap<unknown, string> {
+  const value = isMap(document.contents) ? document.get(key, true) : undefined;
+  const isText = isScalar(value) && typeof value.value === "string";
+  const items = isSeq(value) ? value.items : isText ? [value] : [];
+  return new Map(
+    items.map((item) => [item, readItemText(item, yaml).trim()] as const).filter(([, text]) => text !== ""),
+  );
 }
 
 /** A page can also start with a horizontal rule. */
@@ -89,6 +94,8 @@ export function splitPage(original: string, source: PageSource): SplitPage {
     const value = get(key);
     return typeof value === "string" || typeof value === "number" ? String(value).replaceAll(/\s+/g, " ").trim() : "";
   };
+  const getList = (key: string): readonly string[] | undefined =>
+    get(key) === undefined ? undefined : [...readSearchItems(document, key, yaml).values()];
   // The chapter parser checks the other keys that Fieldbook uses. Blanking the rest keeps its line numbers right.
   let isKnown = false;
   const known = yaml.split("\n").map((line) => {
@@ -109,8 +116,8 @@ export function splitPage(original: string, source: PageSource): SplitPage {
       title: getText("title"),
       subtitle: getText("subtitle") || getText("description"),
       summary,
-      questions: readSearchList("questions", get("questions"), yaml, source),
-      errors: readSearchList("errors", get("errors"), yaml, source),
+      questions: getList("questions"),
+      errors: getList("errors"),
     },
     body: hasFrontMatter ? block.replaceAll(/[^\n]/g, "") + text.slice(block.length) : text,
   };

@@ -129,6 +129,12 @@ export function convertHtmlElement(element: HtmlElement, convert: Convert): Node
     case "strike":
     case "del":
       return wrap("delete");
+    case "code":
+    case "kbd":
+    case "samp":
+    case "tt":
+      // As prose, `rm *.tmp` would get a backslash, which changes the command.
+      return children.map((node) => (node.type === "text" && !isBlank(node) ? toInlineCode(node.value) : node));
     case "sup":
       // Otherwise, "30" with footnote 1 would read as "301".
       return [text("^"), ...children];

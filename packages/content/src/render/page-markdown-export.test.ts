@@ -34,6 +34,7 @@ it.each([
   ["| A |\n| - |\n| `stop`<br>`start` |", "| `stop`<br>`start` |"],
   ['<table><tr><td rowspan="2">a</td><td>b</td></tr><tr><td>c</td></tr></table>', "| a | b |\n| - | - |\n| a | c |"],
   ['<ol start="3"><li>a</li><li><del>b</del></li></ol>', "3. a\n4. ~~b~~"],
+  ["<p>Run <code>rm *.tmp</code></p>", "Run `rm *.tmp`"],
   ["Wait 30[^a].\n\n[^a]: Seconds.", "Wait 30^1."],
   ["---\ndescription: About it.\n---\nText.", "About it.\n\nText."],
 ])("exports %j", (text, expected) => expect(exportPage(text).markdown).toContain(expected));
@@ -42,13 +43,26 @@ it("leads from an author's anchor to its section", () => {
   expect(findRenamedId(exportPage("## Steps {#go}\n\nText.").markdown, "user-content-go")).toBe("steps");
 });
 
-it("reads a page's questions and errors, and reports one that isn't text", () => {
+it("reads a page's questions and errors, even with an unquoted colon", () => {
   const { page, markdown, warnings } = exportPage(
     "---\nquestions: Why is it so slow?\nerrors:\n  - no <n> left\n  - FATAL: full\n---\nText.",
   );
   expect(page.questions).toEqual(["Why is it so slow?"]);
-  expect(listSearchEntries(new Map([[page.id, markdown]]))).toMatchObject([{ errors: ["no <n> left"], text: "Text." }]);
-  expect(warnings).toEqual([expect.stringMatching(/c\.md:5.*"errors" isn't text/)]);
+  expect(listSearchEntries(new Map([[page.id, markdown]]))).toMatchObject([
+    { errors: ["no <n> left", "FATAL: full"], text: "Text." },
+  ]);
+  expect(warnings).toEqual([]);
+});
+
+it.each([
+  ["errors: [40001, 0042]", ["40001", "0042"], 0],
+  ["errors: 3", [], 0],
+  ["errors:\n  - code: 500\n    retry: true", [], 0],
+  ["errors:\n  full: Call the storage team first", [], 1],
+])("only warns about %j if it hides a sentence, as for any other key", (yaml, errors, count) => {
+  const { page, warnings } = exportPage(`---\n${yaml}\n---\nText.`);
+  expect(page.errors).toEqual(errors);
+  expect(warnings).toHaveLength(count);
 });
 
 it("labels only the section that has an override", () => {
