@@ -74,9 +74,11 @@ export class EditionDir {
     return names.toSorted().map((name) => posix.join(dir, name));
   }
 
-  /** Lists the Markdown files in `answers/`. */
+  /** Lists the text files in `answers/`, including any that are missing their `.md`. */
   listAnswers(): readonly string[] {
-    return this.list("answers").filter((file) => /\.(?:md|markdown)$/i.test(file));
+    return this.list("answers").filter(
+      (file) => /(?:\.(?:mdx?|markdown|txt)|\/[^.]+)$/i.test(file) && this.#stat(file)?.isDirectory() !== true,
+    );
   }
 
   /** Lists the Markdown files under `pages/`, the symlinks that might have led to more, and the other files. */

@@ -7,6 +7,8 @@ import { failsStrict } from "../pages/advisory.ts";
 import { formatNotices } from "../pages/unpublished.ts";
 import { listAnswers } from "../parse/answers.ts";
 import { renderAnswer } from "../render/render-answer.ts";
+import { renderChapterMarkdown } from "../render/chapter-markdown.ts";
+import { listSearchEntries } from "../search/index.ts";
 import { fixtureOptions } from "../small-book.fixture.ts";
 import { readBasedOn, setBasedOn } from "./based-on.ts";
 import { assemble, claims, editBase, paths, pin, useEdition, write, writeEdition } from "./edition.fixture.ts";
@@ -45,6 +47,13 @@ function publish(files: Readonly<Record<string, string>>, plan = "") {
     html: renderAnswer(page!, { ...fixtureOptions, renderClaim: (id) => id }).body,
     warnings: book.warnings.map(formatWarning),
   };
+}
+
+const describeClaim = () => ({ says: "", control: "", leavesOut: "" });
+
+function exportAnswer(text: string): string {
+  const { chapter } = publish({ [file]: text, "answers/map.png": "png" }).page;
+  return renderChapterMarkdown(chapter, describeClaim, undefined, undefined, undefined, { company: "Acme" });
 }
 
 const read = (name: string): string => readFileSync(join(paths.dir, name), "utf8");
@@ -96,6 +105,35 @@ describe("a file in answers/", () => {
     expect(warnings).toEqual([]);
   });
 
+  it.each([
+    ["# Our policy\n\n## Default\n\nUse five.\n\n**Warning:** Never six.", "Use five."],
+    ["Use five.\n\n> [!WARNING]\n> Never six.", "Use five."],
+    ["> [!IMPORTANT]\n> Use five.\n\n**Warning:** Never six.\n\nTests can use one.", "Important: Use five."],
+  ])("gives search the company, default, and warning of %j", (text, lead) => {
+    const entries = listSearchEntries(new Map([["operate/series", exportAnswer(text)]]));
+    expect(entries.find(({ id }) => id === key)).toMatchObject({
+      company: "Acme",
+      lead,
+      warning: "Warning: Never six.",
+    });
+  });
+
+  it("exports an image with a relative URL", () => {
+    expect(exportAnswer("![Map](map.png)")).toContain("![Map](../pages/_files/");
+  });
+
+  it("has no link warnings in a team's edition that hides its chapter", () => {
+    publish({ [file]: "A [broken link](gone.md)." });
+    const team = join(paths.tmp, "team");
+    write(
+      "edition.yaml",
+      "title: Team\nowner: Us\nbase: ours\npages:\n  - { hide: operate/series, why: Unused. }\n",
+      team,
+    );
+    pinEdition(team, { bookDir: paths.book, claims });
+    expect(assemble(team).warnings).toEqual([]);
+  });
+
   it("publishes with a broken link, and reports its line", () => {
     expect(publish({ [file]: "Five.\n\n[Why](gone.md)" })).toMatchObject({
       texts: ["Five.", "Why"],
@@ -106,6 +144,7 @@ describe("a file in answers/", () => {
   it.each([
     [file, "---\ndraft: true\n---\nSecret.", "is a draft", false],
     [file, '---\nbasedOn: "0"\n---\n<!-- Write here. -->', "is empty", true],
+    ["answers/how-many", "Secret.", "doesn't end in .md", false],
     ["answers/how-meny.md", "Secret.", 'Did you mean "how-many"?', false],
     ["answers/how-meny.md", "---\nbasedOn: 0\n---\nSecret.", 'Did you mean "how-many"?', true],
   ])("says why %s isn't published when it's %j", (name, text, reason, isWarning) => {

@@ -101,7 +101,9 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
     const page = pages.find(({ id }) => id === `answers/${slug}`);
     const isReadable = dir.has(file) && dir.getSize(file) <= sizeLimits.page;
     if (isReadable && isUnpublished(dir, file)) reader.unpublished.set(path, file);
-    else if (page === undefined) {
+    else if (!/\.(?:md|markdown)$/i.test(file)) {
+      reader.notices.push(`${path}: The name doesn't end in .md, so this file isn't published.`);
+    } else if (page === undefined) {
       const problem = `There's no answer at /answers/${slug}/`;
       const slugs = pages.map(({ id }) => posix.basename(id));
       const hint = `${suggestNames(slug, slugs)} To add a new answer, put it in pages/.`;

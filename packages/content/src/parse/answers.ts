@@ -25,7 +25,10 @@ export const getSectionBody = (blocks: readonly Block[], heading: HeadingBlock):
 
 function findLead(heading: HeadingBlock, body: readonly Block[]): readonly Block[] {
   const prose = body
-    .filter(({ kind }) => kind === "paragraph" || kind === "list")
+    .filter(
+      ({ kind, override }) =>
+        kind === "paragraph" || kind === "list" || (kind === "quote" && override?.file !== undefined),
+    )
     // An edition's file can start with a subheading.
     .filter(({ section, override }) => section === heading.id || override?.file !== undefined);
   const original = prose.find(({ override }) => override?.action !== "add");

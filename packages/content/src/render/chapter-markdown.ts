@@ -18,7 +18,7 @@ import type { TextOptions } from "./markdown-handlers.ts";
 import { describeOverride } from "./render-override.ts";
 import { formatReading } from "../assemble/sources.ts";
 import { paragraph, strong, textNode, toPlainMarkdown } from "./plain-markdown.ts";
-import type { Context } from "./plain-markdown.ts";
+import type { MarkdownContext } from "./plain-markdown.ts";
 
 const createWriter = (tablePipeAlign: boolean) =>
   unified().use(remarkGfm, { tablePipeAlign }).use(remarkStringify, { bullet: "-" }).freeze();
@@ -34,7 +34,7 @@ const heading = (depth: Heading["depth"], children: PhrasingContent[]): RootCont
 
 const note = (label: string, value: string): RootContent => paragraph(strong(`${label}:`), textNode(` ${value}`));
 
-/** What an edition knows about a page, beyond its text. */
+/** An edition's metadata for a page. */
 interface EditionFacts {
   /** The name that labels the edition's pages and passages. */
   readonly company: string;
@@ -52,7 +52,7 @@ export interface ClaimSentences {
   readonly edition?: string;
 }
 
-function toBlockNodes(block: Block, claims: (id: string) => ClaimSentences, context: Context): RootContent[] {
+function toBlockNodes(block: Block, claims: (id: string) => ClaimSentences, context: MarkdownContext): RootContent[] {
   if (block.kind === "claim") {
     const { says, control, leavesOut, edition } = claims(block.claim);
     return [
@@ -104,8 +104,14 @@ function orderBlocks({ blocks }: Chapter, answers: readonly AnswerSection[]): re
 }
 
 /** Returns the first block of each section that has an edition's passage, or `undefined` for the introduction. */
-function findEditedSections(blocks: readonly Block[]): ReadonlySet<Block | undefined> {
-  const edited = new Set<Block | undefined>();
+function findEditedSections(
+  blocks: readonly Block[],
+  answers: readonly AnswerSection[],
+): ReadonlySet<Block | undefined> {
+  // A replacement can start with a subheading, which leaves no passage directly below the question.
+  const edited = new Set<Block | undefined>(
+    answers.flatMap((answer) => (answer.body[0]?.override ? answer.heading : [])),
+  );
   let section: Block | undefined;
   for (const block of blocks) {
     if (startsSection(block)) section = block;
@@ -124,7 +130,7 @@ function listOpening({ title, subtitle, summary, blocks, isEditionPage }: Chapte
 const describeAuthor = ({ company, status, date }: EditionFacts): string =>
   [company, status && `Status: ${status}`, date && `Date: ${date}`].filter(Boolean).join(" · ").replaceAll(/\s+/g, " ");
 
-/** Returns the comments that lead from an author's own anchors, such as `{#id}`, to the sections that have them. */
+/** Returns the comments that map an author's own anchors, such as `{#id}`, to their sections. */
 function formatInnerAnchors(blocks: readonly Block[]): string {
   let comments = "";
   let section = "_top";
@@ -167,14 +173,14 @@ export function renderChapterMarkdown(
   chapter: Chapter,
   claims: (id: string) => ClaimSentences,
   getEditionNumber?: TextOptions["numberHere"],
-  formatNumbers?: Context["formatNumbers"],
+  formatNumbers?: MarkdownContext["formatNumbers"],
   formatNote?: (blockId: string, chapter: Chapter) => string,
   edition?: EditionFacts,
 ): string {
   const isEditionPage = chapter.isEditionPage === true;
+  const isInEditionFile = (block: Block): boolean => isEditionPage || block.override?.file !== undefined;
   const context = {
     root: "../".repeat(chapter.id.split("/").length - 1),
-    isEditionPage,
     sources: new Map(chapter.sources.map((source) => [source.key, source])),
     getEditionNumber,
     formatNumbers,
@@ -191,21 +197,22 @@ export function renderChapterMarkdown(
     if (isRecipe && block.content.type === "code" && rehearsedBlocks.has(block.id))
       return [{ type: "code", lang: "text", value: block.content.value }];
     const value = formatNote?.(block.id, chapter) ?? "";
-    return [...toBlockNodes(block, claims, context), ...(value === "" ? [] : [{ type: "html", value } as const])];
+    const nodes = toBlockNodes(block, claims, { ...context, isEditionFile: isInEditionFile(block) });
+    return [...nodes, ...(value === "" ? [] : [{ type: "html", value } as const])];
   };
   const author = isEditionPage ? edition : undefined;
-  const edited = findEditedSections(blocks);
-  const findEditor = (section?: Block): string | undefined => (edited.has(section) ? edition?.company : undefined);
+  const edited = findEditedSections(blocks, answers);
+  const getEditedBy = (section?: Block): string | undefined => (edited.has(section) ? edition?.company : undefined);
   const annotateHeading = (nodes: RootContent[], block: Block): RootContent[] => {
     if (!startsSection(block)) return nodes;
     const answer = answers.find((section) => section.heading === block);
     // An edition's heading can have images and HTML, so its Markdown may give another slug.
-    const needsId = block.kind === "heading" && (isEditionPage || block.id !== slugify(block.text));
+    const needsId = block.kind === "heading" && (isInEditionFile(block) || block.id !== slugify(block.text));
     const notes = formatHeadingNotes({
       id: needsId ? block.id : undefined,
       isAnswer: answer !== undefined,
       errors: answer?.facts?.errors,
-      editedBy: findEditor(block),
+      editedBy: getEditedBy(block),
     });
     return nodes.toSpliced(1, 0, ...toComments(notes));
   };
@@ -213,7 +220,7 @@ export function renderChapterMarkdown(
     type: "root",
     children: [
       heading(1, [textNode(chapter.title)]),
-      ...toComments(formatHeadingNotes({ company: author?.company, editedBy: findEditor(), errors: chapter.errors })),
+      ...toComments(formatHeadingNotes({ company: author?.company, editedBy: getEditedBy(), errors: chapter.errors })),
       note("Review status", describeReview(chapter)),
       ...(author === undefined ? [] : [note("Written by", describeAuthor(author))]),
       ...pageOverrides.map((override) => note("Edition page", formatOverride(override))),

@@ -22,10 +22,11 @@ function avoidReservedLabel(node: Nodes): Nodes[] {
   return [strong(label), textNode(first.value.slice(label.length)), ...rest];
 }
 
-export interface Context {
+export interface MarkdownContext {
   /** The path from the page's directory to the site's root, such as "../../". */
   readonly root: string;
-  readonly isEditionPage: boolean;
+  /** Whether the text is from an edition's `pages/` or `answers/`. */
+  readonly isEditionFile?: boolean;
   readonly sources: ReadonlyMap<string, Source>;
   readonly getEditionNumber: TextOptions["numberHere"];
   /** Returns a brief's picture or a decision's options as Markdown. */
@@ -33,9 +34,9 @@ export interface Context {
 }
 
 /** Converts one of Markdown's own nodes, whose children may come from HTML that doesn't fit there. */
-function convertStandardNode(node: Nodes, convertChildren: () => Nodes[], context: Context): Nodes[] {
+function convertStandardNode(node: Nodes, convertChildren: () => Nodes[], context: MarkdownContext): Nodes[] {
   // A relative URL still works if the site is published below a path, or read from a directory.
-  const toRelative = (url: string): string => (context.isEditionPage ? url.replace(/^\/(?!\/)/, context.root) : url);
+  const toRelative = (url: string): string => (context.isEditionFile ? url.replace(/^\/(?!\/)/, context.root) : url);
   switch (node.type) {
     case "text":
       return [textNode(node.value.replaceAll(/(?<![ \t])[ \t]*\n\s*/g, "\n"))];
@@ -79,7 +80,7 @@ function convertStandardNode(node: Nodes, convertChildren: () => Nodes[], contex
 }
 
 /** Converts custom nodes to plain Markdown: a quoted number becomes text, and a citation becomes a link. */
-export function toPlainMarkdown(node: Nodes, context: Context): Nodes[] {
+export function toPlainMarkdown(node: Nodes, context: MarkdownContext): Nodes[] {
   const convertChildren = (): Nodes[] =>
     "children" in node ? (node as Parent).children.flatMap((child) => toPlainMarkdown(child, context)) : [];
   switch (node.type) {

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { findPromoted } from "./company-rank.ts";
 import { findExcerpt, listSearchEntries, SectionSearch } from "./index.ts";
 
 const filler = "filler ".repeat(60);
@@ -42,6 +43,21 @@ it("keeps the handbook's answer ahead of a passing mention and a superseded page
   const ids = search("database deadlocks", company).map(({ entry }) => entry.id);
   expect(ids[0]).toMatch(/^a\/deadlocks/);
   expect(ids).toEqual(expect.arrayContaining(["pages/zebra-stuck", "pages/old"]));
+});
+
+it("doesn't promote a superseded page for an error that it lists", () => {
+  const old = ours("Pools", "**Written by:** Acme · Status: Superseded", "<!-- Error: too many clients -->\n");
+  expect(search("FATAL: sorry, too many clients", { "pages/old": old })[0]!.entry.id).toMatch(/^a\/pools/);
+});
+
+it.each([
+  [9, 1],
+  [3, 0],
+])("with a score of %d against the handbook's 10, promotes %d on-topic page", (score, count) => {
+  const coverage = { inText: 1, inSubject: 1, inPageName: 1, pageNameWords: 2 };
+  const entry = { id: "a/pools", title: "Pools", heading: "Pools", text: "" };
+  const stock = { entry, score: 10, fits: true, coverage, isExactTitle: false };
+  expect(findPromoted([stock, { ...stock, score, entry: { ...entry, company: "Acme" } }])).toHaveLength(count);
 });
 
 it("puts an override ahead of the lessons on its subject", () => {

@@ -2,7 +2,7 @@
 import { getPageId } from "./sections.ts";
 import type { SearchEntry } from "./sections.ts";
 
-/** How much of a query a section has. Fractions are from 0 to 1, and rare words count the most. */
+/** The fraction of a query's words that a section contains, from 0 to 1, weighted by their rarity. */
 export interface Coverage {
   /** Anywhere in the section. */
   readonly inText: number;
@@ -10,7 +10,7 @@ export interface Coverage {
   readonly inSubject: number;
   /** In its page's name. */
   readonly inPageName: number;
-  /** The number of words behind `inPageName`. */
+  /** The number of the query's words in its page's name. */
   readonly pageNameWords: number;
 }
 
@@ -18,7 +18,7 @@ const phrasalVerbs =
   /\b(fail|fall|roll|back|log|sign|set|shut|start|clean|switch|cut)[- ](over|back|out|up|in|down)\b/gi;
 
 /** Returns the nouns for a heading's phrasal verbs, since people search for "failover" to find "Fail over the ledger." */
-export const listNouns = (heading: string): string[] =>
+export const joinPhrasalVerbs = (heading: string): string[] =>
   [...heading.matchAll(phrasalVerbs)].map(([, verb, particle]) => `${verb}${particle}`.toLowerCase());
 
 /** Returns an ordinary page's file name, which may be the only place that names a runbook's alert. */
@@ -27,11 +27,11 @@ export const getFileName = ({ id }: SearchEntry): string =>
 
 /** A page that's named for the query counts up to double. One that only mentions some of its words counts less. */
 export function getCompanyWeight(
-  { company, isOverride, isOutdated }: SearchEntry,
+  { company, isOverride, isSuperseded }: SearchEntry,
   { inText, inSubject, inPageName }: Coverage,
 ): number {
   if (company === undefined || isOverride) return 1;
-  if (isOutdated) return 0.5;
+  if (isSuperseded) return 0.5;
   return inText < 1 && inSubject < 0.25 ? 0.7 : 1 + inPageName;
 }
 
@@ -59,7 +59,7 @@ interface Candidate {
   readonly fits: boolean;
   readonly coverage: Coverage;
   /** Whether it starts a company page whose title is the query. */
-  readonly isTitle: boolean;
+  readonly isExactTitle: boolean;
 }
 
 /** More would push the handbook's answer out of view. */
@@ -68,7 +68,7 @@ const maxPromoted = 2;
 /** Returns the company's sections that go first, given the hits in order. */
 export function findPromoted<Hit extends Candidate>(hits: readonly Hit[]): readonly Hit[] {
   const handbookScore = hits.find(({ entry }) => entry.company === undefined)?.score ?? 0;
-  const current = hits.filter(({ entry }) => entry.company !== undefined && entry.isOutdated !== true);
+  const current = hits.filter(({ entry }) => entry.company !== undefined && entry.isSuperseded !== true);
   const good = current.filter((hit) => hit.fits && matchesWell(hit, hit.score / handbookScore));
-  return [...new Set([...hits.filter(({ isTitle }) => isTitle), ...good])].slice(0, maxPromoted);
+  return [...new Set([...hits.filter(({ isExactTitle }) => isExactTitle), ...good])].slice(0, maxPromoted);
 }

@@ -14,7 +14,7 @@ const maxNames = 5;
 const namePattern = /(?:(?<![^\s"`(])(?:--|[.@$#]))?\w+(?:(?:[-./&@]|::?)\w+)*(?:\+\+|#)?/g;
 
 /** In "multi-region" or "pub/sub", the mark is only one way to spell two ordinary words. */
-const isOrdinary = (name: string): boolean => /^(?:[a-z\d]+|[a-z]+-[a-z]+|[a-z]{3,}\/[a-z]{2,}|e\.g|i\.e)$/.test(name);
+const isPlainWord = (name: string): boolean => /^(?:[a-z\d]+|[a-z]+-[a-z]+|[a-z]{3,}\/[a-z]{2,}|e\.g|i\.e)$/.test(name);
 
 function toPattern(name: string, flags: string): RegExp {
   const source = name.replaceAll(/[.+$]/g, "\\$&").replaceAll(/[-_]/g, "[-_]");
@@ -26,11 +26,11 @@ export function listExactNames(input: string): readonly ExactName[] {
   const tokens: readonly string[] = query.match(namePattern) ?? [];
   const names = [...new Set(tokens.map((token) => token.toLowerCase()))];
   const isWholeQuery = names.length === 1 && !/\p{L}/u.test(query.replaceAll(namePattern, ""));
-  const isShouted = names.length > 3 && !/[a-z]/.test(query);
+  const isAllCaps = names.length > 3 && !/[a-z]/.test(query);
   const patterns = names.flatMap((name) => {
-    if (!isOrdinary(name) || (isWholeQuery && /[-/]/.test(name))) return toPattern(name, "i");
+    if (!isPlainWord(name) || (isWholeQuery && /[-/]/.test(name))) return toPattern(name, "i");
     if (!/^[a-z]{2,5}$/.test(name)) return [];
-    const isUppercase = !isShouted && tokens.includes(name.toUpperCase()) && !tokens.includes(name);
+    const isUppercase = !isAllCaps && tokens.includes(name.toUpperCase()) && !tokens.includes(name);
     // "IT" isn't the stop word "it," and "IDS" isn't the plural of "ID."
     const isAcronym =
       toTerms(name).length === 0 ? isUppercase || isWholeQuery : isUppercase && isWholeQuery && stemmer(name) !== name;

@@ -13,13 +13,15 @@ interface SectionName {
   /** Set if the rest of the page is the handbook's. */
   readonly isOverride?: true;
   /** Set if the page's status says that it no longer applies, as "superseded" does. */
-  readonly isOutdated?: true;
+  readonly isSuperseded?: true;
 }
 
 /** A heading and the Markdown up to the next heading. */
 export interface Section extends SectionName {
   readonly depth: number;
   readonly markdown: string;
+  /** Set for an edition's answer, whose default may be under a subheading: the Markdown of its subsections. */
+  readonly subsections?: string;
   /** Set for an answer or a runbook. */
   readonly isAnswer?: true;
 }
@@ -61,7 +63,15 @@ function createAnchors(page: string): (heading: string, id?: string) => string {
   return (heading, id) => ids.take(id ?? slugify(heading).replace(/^(for-manager|for-executive)s$/, "$1"));
 }
 
-const outdatedNote = /^\*\*Written by:\*\* .* · Status: (?:superseded|deprecated|rejected|obsolete|archived)/im;
+const supersededNote = /^\*\*Written by:\*\* .* · Status: (?:superseded|deprecated|rejected|obsolete|archived)/im;
+
+function joinSubsections(sections: readonly Pick<Section, "depth" | "markdown">[], parent: number): string {
+  const end = sections.findIndex(({ depth }, index) => index > parent && depth <= sections[parent]!.depth);
+  return sections
+    .slice(parent + 1, end < 0 ? undefined : end)
+    .map(({ markdown }) => markdown)
+    .join("");
+}
 
 /** Splits a chapter or manual at its headings. Joining the sections gives the page back. */
 export function splitMarkdown(page: string, markdown: string): readonly Section[] {
@@ -85,18 +95,19 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
     sections.at(-1)!.markdown += piece;
   }
   const author = readHeadingNotes(intro.markdown).company;
-  const isOutdated = outdatedNote.test(removeCodeBlocks(intro.markdown));
+  const isSuperseded = supersededNote.test(removeCodeBlocks(intro.markdown));
   let isInProduction = false;
-  return sections.map((section) => {
+  return sections.map((section, index) => {
     const notes = readHeadingNotes(section.markdown);
     const id = section === intro ? page : `${page}#${takeAnchor(section.heading, notes.id)}`;
     if (section.depth <= 2) isInProduction = id.endsWith("#in-production") && !page.startsWith("docs/");
     // A handbook that 0.6.0 built has no notes.
     const isAnswer = notes.isAnswer || (isInProduction && section.depth === 3 && section.heading.endsWith("?"));
     const source = author
-      ? { company: author, ...(isOutdated && { isOutdated }) }
+      ? { company: author, ...(isSuperseded && { isSuperseded }) }
       : notes.editedBy && { company: notes.editedBy, isOverride: true as const };
-    return { id, ...section, title: intro.heading, ...(isAnswer && { isAnswer }), ...source };
+    const answer = isAnswer && { isAnswer, ...(source && { subsections: joinSubsections(sections, index) }) };
+    return { id, ...section, title: intro.heading, ...answer, ...source };
   });
 }
 
@@ -172,8 +183,16 @@ function findOpening(body: string): Pick<SearchEntry, "lead" | "warning"> {
   return { lead: joinParagraphs(versions.map(([first = ""]) => first)), ...(warning !== "" && { warning }) };
 }
 
+/** Drops an answer's headings and code, and turns its callouts into paragraphs such as "**Warning:** Don't." */
+const flattenAnswer = (markdown: string): string =>
+  removeCodeBlocks(markdown)
+    .replaceAll("\r\n", "\n")
+    .replaceAll(/^> \*\*([^*\n]*\w)\*\*\n>\n> /gm, "**$1:** ")
+    .replaceAll(/^(?:#+ .*|> ?)/gm, "")
+    .replaceAll(unsearchedLines, "");
+
 export function toSearchEntry(section: Section): SearchEntry {
-  const { id, title, heading, markdown, isAnswer, company, isOverride, isOutdated } = section;
+  const { id, title, heading, markdown, subsections, isAnswer, company, isOverride, isSuperseded } = section;
   const prose = removeCodeBlocks(markdown).replaceAll("\r\n", "\n");
   const code = splitAtFences(markdown)
     .map((span) => span.code ?? "")
@@ -186,12 +205,12 @@ export function toSearchEntry(section: Section): SearchEntry {
     id,
     title,
     heading,
-    ...(company !== undefined && { company, isOverride, isOutdated }),
+    ...(company !== undefined && { company, isOverride, isSuperseded }),
     text: toPlainText(body.replaceAll(editionMarks, "")),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),
     ...(errors.length > 0 && { errors }),
-    ...(isAnswer && findOpening(body)),
+    ...(isAnswer && findOpening(subsections === undefined ? body : flattenAnswer(markdown + subsections))),
   };
 }
 
