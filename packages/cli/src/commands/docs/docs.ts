@@ -7,7 +7,7 @@ import type { LoadedDocs } from "./load-docs.ts";
 import { findCompany, listPages, parseId, readSection, searchDocs } from "./look-up.ts";
 import { readOwnDocs } from "./own-docs.ts";
 import type { Docs } from "./read-docs.ts";
-import { formatEditionSkill, readSkill } from "./skill.ts";
+import { createSkill } from "./skill.ts";
 import { logIn, promptForToken } from "./tokens.ts";
 
 interface DocsOptions {
@@ -101,17 +101,13 @@ export const addDocs: AddCommand = (program, terminal, exitStatus, environment) 
         const site = parseSiteUrl(options.login, "--login");
         return terminal.out(await logIn(site, await promptForToken(site, terminal), environment));
       }
+      if (options.skill === true) return terminal.out(await createSkill(options.from, environment, terminal));
       const found = findSource(options.from, environment, process.cwd());
-      if (options.skill === true && found === undefined) return terminal.out(readSkill());
       const { docs, source, stale }: LoadedDocs =
         found === undefined ? { docs: await readOwnDocs() } : await loadDocs(found, environment, terminal);
-      // An assistant may only read stdout, so the warning goes there unless it would corrupt a file.
-      const warn = options.skill === true || options.json === true ? terminal.err : terminal.out;
+      // An assistant may only read stdout, so the warning goes there unless it would corrupt the JSON.
+      const warn = options.json === true ? terminal.err : terminal.out;
       if (stale !== undefined) warn(`${describeStaleness(stale)}\n\n`);
-      if (options.skill === true) {
-        const from = options.from || environment["FIELDBOOK_DOCS"] || environment["FIELDBOOK_EDITION"] || undefined;
-        return terminal.out(formatEditionSkill(docs.title, from));
-      }
       const { json, text, isEmpty } = respond(docs, words.join(" ").trim());
       if (options.json === true)
         terminal.out(`${JSON.stringify({ handbook: docs.title, source, stale, ...json }, null, 2)}\n`);

@@ -1,37 +1,30 @@
 /** Reads an edition's directory, which takes seconds unless its files are unchanged. */
 import { existsSync, lstatSync, readdirSync } from "node:fs";
-import { join } from "node:path";
-import { parseDocument } from "yaml";
-import { readTextFile } from "../../files.ts";
+import { join, posix } from "node:path";
+import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
 import { UserError } from "../../terminal.ts";
 import { identifyHandbook, renderDocs } from "./own-docs.ts";
 import { hashText } from "./private-files.ts";
 import type { Copy } from "./saved-copy.ts";
 
-/** The top-level entries that an edition's text comes from. The rest may be a built site or a large repository. */
-const inputName = /^(?:answers|base|drills|evidence|pages|.*\.ya?ml)$/;
+/** The files that an edition's text comes from. A page can use a service graph from any directory. */
+const inputPath = /^(?:answers|base|drills|evidence|pages)(?:\/|$)|\.ya?ml$/;
+const skippedPath = /^dist$|(?:^|\/)(?:\.git|node_modules)$/;
 
-/** Unlike the modification time, a file's change time can't be preserved by a copy. */
-function listFileStamps(path: string): readonly string[] {
+/** Lists each input's path, size, and ctime. Unlike mtime, ctime can't be preserved by a copy. */
+function listFileStamps(editionDir: string, subdir = ""): readonly string[] {
   try {
-    const stats = lstatSync(path);
-    if (!stats.isDirectory()) return [`${path} ${stats.size} ${stats.ctimeMs}`];
-    return readdirSync(path)
-      .filter((name) => name !== ".git" && name !== "node_modules")
-      .flatMap((name) => listFileStamps(join(path, name)));
+    return readdirSync(join(editionDir, subdir), { withFileTypes: true }).flatMap((entry) => {
+      const path = posix.join(subdir, entry.name);
+      if (entry.isDirectory()) return skippedPath.test(path) ? [] : listFileStamps(editionDir, path);
+      if (!inputPath.test(path)) return [];
+      const { size, ctimeMs } = lstatSync(join(editionDir, path));
+      return `${path} ${size} ${ctimeMs}`;
+    });
   } catch (error) {
-    // If the edition needs this file, rendering reports it with a fix.
-    return [`${path} ${(error as NodeJS.ErrnoException).code}`];
+    // If the edition needs this directory, rendering reports it with a fix.
+    return [`${subdir} ${(error as NodeJS.ErrnoException).code}`];
   }
-}
-
-/** Lists an edition's directory and those of its bases. Rendering reports a missing base or a cycle. */
-function listEditionDirs(dir: string, found: readonly string[] = []): readonly string[] {
-  const file = join(dir, "edition.yaml");
-  if (found.includes(dir) || !existsSync(file)) return found;
-  const base = parseDocument(readTextFile(file)).get("base");
-  const dirs = [...found, dir];
-  return typeof base === "string" && base !== "fieldbook" ? listEditionDirs(join(dir, "..", base), dirs) : dirs;
 }
 
 /**
@@ -39,15 +32,12 @@ function listEditionDirs(dir: string, found: readonly string[] = []): readonly s
  * @throws UserError if the edition is missing or doesn't build.
  */
 export async function readEditionDocs(dir: string, saved: Copy | undefined, render = renderDocs): Promise<Copy> {
-  const dirs = listEditionDirs(dir);
-  if (dirs.length === 0) {
+  if (!existsSync(join(dir, "edition.yaml"))) {
     const problem = existsSync(dir) ? "has no llms.txt or edition.yaml" : "doesn't exist";
     throw new UserError(`${dir} ${problem}. Name an edition's directory, a built site, or a URL with https://.`);
   }
-  const inputs = dirs.flatMap((parent) =>
-    readdirSync(parent).flatMap((name) => (inputName.test(name) ? join(parent, name) : [])),
-  );
   // This comes before rendering, so that the next query picks up an edit made in the meantime.
-  const version = hashText([identifyHandbook(), ...inputs.flatMap(listFileStamps)].join("\n"));
+  const stamps = listEditionDirs(dir).flatMap((editionDir) => listFileStamps(editionDir));
+  const version = hashText([identifyHandbook(), ...stamps].join("\n"));
   return saved?.version === version ? saved : { version, docs: await render(dir) };
 }

@@ -23,12 +23,6 @@ function createSignInError(site: string, hasToken: boolean): SignInError {
   );
 }
 
-/** Returns the header that asks whether a response is still current, as "NAME VALUE". */
-function readValidator(headers: Headers): string {
-  if (headers.has("ETag")) return `If-None-Match ${headers.get("ETag")}`;
-  return headers.has("Last-Modified") ? `If-Modified-Since ${headers.get("Last-Modified")}` : "";
-}
-
 /**
  * Downloads a site's Markdown with one conditional request.
  *
@@ -38,8 +32,8 @@ function readValidator(headers: Headers): string {
 export async function fetchDocs(site: string, token: string | undefined, saved?: Copy): Promise<Copy> {
   const url = site + docsBundleFile;
   const headers = new Headers(token === undefined ? [] : [["Authorization", `Bearer ${token}`]]);
-  const [, name, value] = /^(If-[\w-]+) ([ -~]+)$/.exec(saved?.version ?? "") ?? [];
-  if (name !== undefined) headers.set(name, value!);
+  // If-Modified-Since isn't a substitute: after a rollback to older files, a host would report the copy as current.
+  if (saved !== undefined && /^[ -~]+$/.test(saved.version)) headers.set("If-None-Match", saved.version);
   const request = new AbortController();
   const abortAfter = (ms: number) => setTimeout(() => request.abort(new Error(`timed out after ${ms / 1000} s`)), ms);
   let timer = abortAfter(saved === undefined ? downloadTimeoutMs : revalidateTimeoutMs);
@@ -53,7 +47,7 @@ export async function fetchDocs(site: string, token: string | undefined, saved?:
     timer = abortAfter(downloadTimeoutMs);
     const docs = parseDocsBundle(await response.text());
     if (docs === undefined) throw new UserError(`${url} didn't return a handbook. Check the URL and any proxy.`);
-    return { docs, version: readValidator(response.headers) };
+    return { docs, version: response.headers.get("ETag") ?? "" };
   } catch (error) {
     if (error instanceof UserError) throw error;
     const { message, code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;

@@ -53,6 +53,8 @@ const hasEntry = (path: string): boolean => lstatSync(path, { throwIfNoEntry: fa
 function findNearest(dir: string): Source | undefined {
   const [pointerFile, editionFile] = [join(dir, ".fieldbook.yaml"), join(dir, "edition.yaml")];
   if (hasEntry(pointerFile)) return readPointerFile(pointerFile);
+  const misnamedFile = join(dir, ".fieldbook.yml");
+  if (hasEntry(misnamedFile)) throw new UserError(`${misnamedFile}: rename this file to .fieldbook.yaml.`);
   if (hasEntry(editionFile)) return { kind: "edition", location: dir, namedBy: editionFile };
   return dirname(dir) === dir ? undefined : findNearest(dirname(dir));
 }

@@ -36,12 +36,12 @@ async function startSite() {
     url: "",
     advice: "twice",
     requests: [] as IncomingHttpHeaders[],
-    fail: undefined as Respond | undefined,
+    respond: undefined as Respond | undefined,
   };
   const server = createServer(({ headers, url }, response) => {
     site.requests.push(headers);
     const ETag = `"${site.advice}"`;
-    if (site.fail !== undefined) site.fail(response);
+    if (site.respond !== undefined) site.respond(response);
     else if (url !== "/handbook/docs.json") response.writeHead(404).end();
     else if (headers["if-none-match"] === ETag) response.writeHead(304).end();
     else response.writeHead(200, { ETag }).end(formatDocsBundle(createDocs(site.advice)));
@@ -86,7 +86,7 @@ it("makes one conditional request per query, and replaces an outdated or damaged
   expect(statSync(locateCopy(site.url)).mtimeMs).toBeGreaterThan(0);
   site.advice = "once";
   expect((await docs(site.url, "retry")).out).toContain("once");
-  writeFileSync(locateCopy(site.url), 'If-None-Match "once"\n{');
+  writeFileSync(locateCopy(site.url), '"once"\n{');
   expect((await docs(site.url, "retry")).out).toContain("once");
   expect(site.requests.map((headers) => headers["if-none-match"])).toEqual([
     undefined,
@@ -105,7 +105,7 @@ it.each<[string, Respond]>([
   await docs(site.url);
   const checkedAt = new Date(Math.floor(Date.now() / 1000 - 50 * 3_600) * 1000);
   utimesSync(locateCopy(site.url), checkedAt, checkedAt);
-  site.fail = fail;
+  site.respond = fail;
   const reason = expect.stringContaining(problem) as string;
   expect((await docs(site.url, "retry")).out).toMatch(/^Warning: using a saved copy from 2 days ago.*twice/s);
   expect(JSON.parse((await docs(site.url, "--json")).out)).toMatchObject({
@@ -118,7 +118,7 @@ it("only sends a token to the origin that it's paired with", async () => {
   const [ours, other] = [await startSite(), await startSite()];
   const saved = createUser({ FIELDBOOK_TOKEN: "unpaired" });
   await logIn(ours.url, "paired", saved.environment);
-  ours.fail = (response) => response.writeHead(302, { Location: `${other.url}docs.json` }).end();
+  ours.respond = (response) => response.writeHead(302, { Location: `${other.url}docs.json` }).end();
   for (const { docs } of [saved, createUser({ FIELDBOOK_TOKEN: "paired", FIELDBOOK_DOCS: ours.url })]) {
     expect((await docs(ours.url, "--json")).err).toContain("redirects to");
     await docs(other.url);
@@ -135,7 +135,7 @@ it("only sends a token to the origin that it's paired with", async () => {
 it("deletes only that server's copy when it rejects the token, and doesn't save a rejected token", async () => {
   const [ours, other, { docs, environment, locateCopy }] = [await startSite(), await startSite(), createUser()];
   for (const { url } of [ours, other]) await logIn(url, "first", environment);
-  ours.fail = (response) => response.writeHead(401).end();
+  ours.respond = (response) => response.writeHead(401).end();
   expect(await docs(ours.url)).toEqual({ code: 2, out: "", err: expect.stringContaining("--login") as string });
   expect([ours, other].map(({ url }) => existsSync(locateCopy(url)))).toEqual([false, true]);
   await expect(logIn(ours.url, "second", environment)).rejects.toThrow("rejected your token");
@@ -164,6 +164,8 @@ it("renders an edition again only after it or its base changes", async () => {
     [() => writeTempFile("team/pages/a/b.md", "A"), true],
     [() => writeTempFile("team/pages/a/b.md", "AB"), true],
     [() => rmSync(join(edition, "pages/a/b.md")), true],
+    [() => writeTempFile("team/graphs/checkout.yaml", "A"), true],
+    [() => writeTempFile("team/server.log", "A"), false],
     [() => writeTempFile("company/answers/a.md", "A"), true],
   ] as const) {
     const saved = await readEditionDocs(edition, undefined, render);
@@ -172,9 +174,43 @@ it("renders an edition again only after it or its base changes", async () => {
   }
 });
 
-it("uses the last copy of an edition whose directory is gone", async () => {
-  const [edition, { docs, locateCopy }] = [join(dir, "gone"), createUser()];
-  expect(await docs(edition)).toMatchObject({ code: 2, out: "" });
+it("fails if it can't read an edition's directory, even with a saved copy", async () => {
+  const edition = join(dir, "gone");
+  const { environment, locateCopy } = createUser({ FIELDBOOK_EDITION: edition });
   writeCopy(locateCopy(edition), { version: "", docs: createDocs("twice") });
-  expect((await docs(edition, "retry")).out).toMatch(/^Warning: using a saved copy.*doesn't exist.*twice/s);
+  expect(await runFieldbookWith(environment, "docs", "retry")).toMatchObject({ code: 2, out: "" });
+});
+
+it.each([
+  [{ FIELDBOOK_EDITION: "no-edition" }, "fieldbook docs --from no-edition "],
+  [{ FIELDBOOK_DOCS: "no-site" }, "fieldbook docs --from no-site "],
+  [{ FIELDBOOK_DOCS: "http://me:secret@127.0.0.1" }, 'fieldbook docs "'],
+])("prints the skill with a warning if it can't read %j", async (settings, command) => {
+  const { code, out, err } = await runFieldbookWith(createUser(settings).environment, "docs", "--skill");
+  expect(code).toBe(0);
+  expect(out).toContain(command);
+  expect(err).toContain("can't read the edition");
+  expect(out + err).not.toContain("me:secret");
+});
+
+it("doesn't ignore a .fieldbook.yml", () => {
+  const file = writeTempFile("misnamed/.fieldbook.yml", "edition: ../ours\n");
+  expect(() => findSource(undefined, {}, dirname(file))).toThrow("rename this file to .fieldbook.yaml");
+});
+
+it("notices a rollback on a host without ETags", async () => {
+  const [site, { docs }] = [await startSite(), createUser()];
+  for (const [advice, day] of [
+    ["twice", "2026-02-01"],
+    ["once", "2026-01-01"],
+  ] as const) {
+    const modified = new Date(day);
+    site.respond = (response) =>
+      new Date(response.req.headers["if-modified-since"] ?? 0) >= modified
+        ? response.writeHead(304).end()
+        : response
+            .writeHead(200, { "Last-Modified": modified.toUTCString() })
+            .end(formatDocsBundle(createDocs(advice)));
+    expect((await docs(site.url, "retry")).out).toContain(advice);
+  }
 });

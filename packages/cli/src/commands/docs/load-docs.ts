@@ -36,7 +36,7 @@ export function describeStaleness({ ageSeconds, reason }: Staleness): string {
   return `Warning: using a saved copy from ${count} ${unit}${count === 1 ? "" : "s"} ago, which may be out of date. ${reason}`;
 }
 
-/** @throws UserError if the server denies access, or if the source can't be read and there's no copy. */
+/** @throws UserError if the source can't be read. Only a server that's unavailable falls back to the saved copy. */
 export async function loadDocs(source: Source, environment: Environment, terminal: Terminal): Promise<LoadedDocs> {
   const { kind, location, namedBy } = source;
   if (kind === "built site") return { docs: readDocs(location) };
@@ -57,7 +57,7 @@ export async function loadDocs(source: Source, environment: Environment, termina
   } catch (error) {
     // Someone who has lost access shouldn't get it back by going offline.
     if (error instanceof SignInError) updateCopy(() => rmSync(file, { force: true }));
-    if (error instanceof SignInError || !isUserError(error)) throw error;
+    if (kind === "edition" || error instanceof SignInError || !isUserError(error)) throw error;
     if (saved === undefined)
       throw new UserError(`${error.message}\nThere's no saved copy of this edition, which ${namedBy} selects.`);
     const ageSeconds = Math.max(0, Math.round((Date.now() - saved.checkedAt.getTime()) / 1000));

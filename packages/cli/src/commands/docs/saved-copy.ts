@@ -6,7 +6,7 @@ import type { Docs } from "./read-docs.ts";
 
 export interface Copy {
   readonly docs: Docs;
-  /** One line that tells whether the source has changed, such as an ETag. Empty if there's no way to tell. */
+  /** A server's ETag, or a hash of a directory's file stamps. Empty if the server sent no ETag. */
   readonly version: string;
 }
 

@@ -1,24 +1,44 @@
 import { fileURLToPath } from "node:url";
+import type { Environment } from "../../command-line.ts";
 import { readTextFile } from "../../files.ts";
+import type { Terminal } from "../../terminal.ts";
+import { findSource } from "./find-source.ts";
+import { describeStaleness, loadDocs } from "./load-docs.ts";
 
 const packageFiles = new URL("../../../package-files/", import.meta.url);
-
-export const readSkill = (): string => readTextFile(fileURLToPath(new URL("SKILL.md", packageFiles)));
 
 const quoteForShell = (text: string): string =>
   /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
 /**
- * Returns the skill for an edition.
- *
- * @param from The `--from` to add to its commands, unless a file in the repository selects the edition.
+ * Returns the skill, adapted to the selected edition. An unreadable edition is only a warning, because the skill has no
+ * advice that an edition could override, and its queries will report the problem.
  */
-export function formatEditionSkill(title: string, from: string | undefined): string {
-  const flag = from === undefined ? "" : ` --from ${quoteForShell(from)}`;
-  return readSkill()
-    .replaceAll("npx --no -- fieldbook docs", (command) => command + flag)
-    .replace(
+export async function createSkill(
+  from: string | undefined,
+  environment: Environment,
+  terminal: Terminal,
+): Promise<string> {
+  let skill = readTextFile(fileURLToPath(new URL("SKILL.md", packageFiles)));
+  try {
+    // This rejects a URL with credentials before it can be copied into the skill.
+    const source = findSource(from, environment, process.cwd());
+    if (source === undefined) return skill;
+    // An assistant finds a file in the repository by itself, but may not have this shell's variables.
+    const argument = from || environment[source.namedBy];
+    if (argument)
+      skill = skill.replaceAll(
+        "npx --no -- fieldbook docs",
+        (command) => `${command} --from ${quoteForShell(argument)}`,
+      );
+    const { docs, stale } = await loadDocs(source, environment, terminal);
+    if (stale !== undefined) terminal.err(`${describeStaleness(stale)}\n`);
+    return skill.replace(
       "It may be this organization's edition",
-      () => `It's ${JSON.stringify(title)}, this organization's edition`,
+      () => `It's ${JSON.stringify(docs.title)}, this organization's edition`,
     );
+  } catch (error) {
+    terminal.err(`Warning: can't read the edition, so the skill doesn't name it. ${(error as Error).message}\n`);
+    return skill;
+  }
 }
