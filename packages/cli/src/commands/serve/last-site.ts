@@ -6,7 +6,7 @@ import type { Environment } from "../../command-line.ts";
 import { isSameEdition, locateState, readState } from "./server-state.ts";
 import { buildSettings } from "./site-source.ts";
 
-/** It's inside the site, so that one rename publishes both. Hidden files are never served. */
+/** Records a site's build settings. It's inside the site, so one rename publishes both. Hidden files are never served. */
 const stampFile = ".built-for";
 
 /** Lists the edition, the release, and the settings that the builder inherits, one per line. */

@@ -1,5 +1,14 @@
 import { release } from "@fieldbook/lab/release";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
@@ -18,6 +27,9 @@ async function serveOnce() {
   const environment = { FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) };
   createStateDir(environment, []);
   const site = locateState(environment, "site");
+  /** Each line of output, after the site that was in place when it was printed. */
+  const printed: string[] = [];
+  const out = (line: string) => void printed.push(`${existsSync(site) ? readSite(site) : "none"}: ${line.trim()}`);
   /** Runs a server until its builds have had these results, and returns what happened. */
   const serve = async (results: (string | Error)[], edition = ours): Promise<string> => {
     const events: string[] = [];
@@ -33,6 +45,7 @@ async function serveOnce() {
       if (readSite(site) === "") throw new Error("The site is invalid.");
       events.push(`serve ${readSite(site)}`);
       return {
+        url: "URL",
         reload: async (previous: string) => void events.push(`${readSite(previous)} to ${readSite(site)}`),
         reportBuild: async (failure = "ok") => void events.push(failure),
         stop: async () => {},
@@ -42,7 +55,7 @@ async function serveOnce() {
       if (timeoutMs < Infinity) events.push(`wait ${timeoutMs / 1_000} s`);
       return results.length > 0;
     };
-    const [terminal, { signal }] = [{ out: () => {}, err: () => {} }, new AbortController()];
+    const [terminal, { signal }] = [{ out, err: () => {} }, new AbortController()];
     const publisher = new Publisher({
       edition,
       environment,
@@ -56,7 +69,7 @@ async function serveOnce() {
     return events.join(", ");
   };
   expect(await serve(["v1"])).toBe("build, serve v1, ok");
-  return { environment, site, serve, stamp: join(site, ".built-for") };
+  return { environment, site, serve, printed, stamp: join(site, ".built-for") };
 }
 
 it("serves the last site before it builds, and retries a failed build with backoff", async () => {
@@ -98,6 +111,23 @@ it("recovers from crashes during a build and a swap, and leaves its neighbors al
   renameSync(site, swapping.previous);
   expect(await serve(["v2"])).toBe("serve v1, build, v1 to v2, ok");
   expect(readdirSync(dirname(site))).toEqual(["site", "site-copy"]);
+});
+
+it("prints that it's open once the text is current, and only announces later builds as published", async () => {
+  const { serve, printed } = await serveOnce();
+  await serve(["v2", invalid, "v3"]);
+  expect(printed.filter((line) => !line.includes("Building"))).toEqual([
+    "v1: Fieldbook is open at URL",
+    "v1: Serving the last site at URL during the build.",
+    "v2: Fieldbook is open at URL",
+    `v3: Published the new version of ${ours}.`,
+  ]);
+});
+
+it("doesn't restore a replaced site that a crash left partly deleted", async () => {
+  const { site, serve } = await serveOnce();
+  renameSync(site, createStaging(site).previous);
+  expect(await serve(["v2"])).toBe("build, serve v2, ok");
 });
 
 it("rebuilds a damaged site", async () => {

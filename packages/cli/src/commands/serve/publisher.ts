@@ -8,7 +8,7 @@ import type { EditionWatcher } from "./edition-watcher.ts";
 import { assessLastSite, stampSite } from "./last-site.ts";
 import { locateState } from "./server-state.ts";
 
-type Server = Pick<ReloadableServer, "reload" | "reportBuild" | "stop">;
+type Server = Pick<ReloadableServer, "reload" | "reportBuild" | "stop"> & { readonly url: string };
 
 export interface PublisherOptions {
   readonly edition: string | undefined;
@@ -29,11 +29,13 @@ const maxRetryMs = 15 * 60_000;
 export class Publisher {
   readonly #options: PublisherOptions;
   readonly #siteDir: string;
+  readonly #name: string;
   /** The latest build's error, if it failed. */
   #failure: Error | undefined;
 
   constructor(options: PublisherOptions) {
     this.#options = options;
+    this.#name = options.edition ?? "the handbook";
     this.#siteDir = locateState(options.environment, "site");
   }
 
@@ -43,14 +45,17 @@ export class Publisher {
    * @throws The build's error if there's no site to serve instead.
    */
   async run(): Promise<void> {
-    const { environment, edition, listen } = this.#options;
+    const { environment, edition, terminal, listen } = this.#options;
     const abandoned = recoverFromCrash(this.#siteDir);
     const lastSite = assessLastSite(environment, edition);
     let server = lastSite === "ready" ? await this.#tryToListen() : undefined;
     try {
+      if (server !== undefined) terminal.out(`Serving the last site at ${server.url} during the build.\n`);
       for (const staging of abandoned) await this.#cleanUp(staging);
       await this.#publish(server, lastSite !== "unusable");
       server ??= await listen();
+      // Scripts wait for this line, and then expect the current text.
+      terminal.out(`Fieldbook is open at ${server.url}\n`);
       await this.#watch(server);
     } finally {
       await server?.stop();
@@ -69,7 +74,7 @@ export class Publisher {
 
   /** Failed builds are retried, because no edit follows a reinstall or freeing up disk space. */
   async #watch(server: Server): Promise<void> {
-    const { watcher, signal } = this.#options;
+    const { watcher, terminal, signal } = this.#options;
     let failures = 0;
     for (;;) {
       await server.reportBuild(this.#failure && extractErrors(this.#failure));
@@ -78,14 +83,14 @@ export class Publisher {
       const backoffMs = failures === 0 ? Infinity : Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs);
       if (!(await watcher.waitForChange(signal, needsInstall ? installPollMs : backoffMs))) return;
       await this.#publish(server, true);
+      if (this.#failure === undefined) terminal.out(`Published the new version of ${this.#name}.\n`);
     }
   }
 
   async #publish(server: Server | undefined, hasFallback: boolean): Promise<void> {
     const { edition, terminal, signal, build } = this.#options;
-    const name = edition ?? "the handbook";
-    const isPolling = this.#failure instanceof MissingInstallError;
-    if (!isPolling) terminal.out(`Building ${name}...\n`);
+    const isAwaitingInstall = this.#failure instanceof MissingInstallError;
+    if (!isAwaitingInstall) terminal.out(`Building ${this.#name}...\n`);
     let staging: Staging | undefined;
     try {
       staging = createStaging(this.#siteDir);
@@ -96,19 +101,16 @@ export class Publisher {
       if (staging !== undefined) await this.#cleanUp(staging);
       if (signal.aborted || !hasFallback) throw error;
       this.#failure = toError(error);
-      if (isPolling && error instanceof MissingInstallError) return;
+      if (isAwaitingInstall && error instanceof MissingInstallError) return;
       terminal.err(`${this.#failure.message}\nServing the previous build instead.\n`);
       return;
     }
     this.#failure = undefined;
-    if (server !== undefined) {
-      await server.reload(staging.previous);
-      terminal.out(`Published the new version of ${name}.\n`);
-    }
+    await server?.reload(staging.previous);
     await this.#cleanUp(staging);
   }
 
-  /** A crashed server's builder may still be writing there. The next start tries again. */
+  /** Removal can fail while a crashed server's builder is still writing. The next start tries again. */
   async #cleanUp(staging: Staging): Promise<void> {
     await removeStaging(staging).catch((error: unknown) =>
       this.#options.terminal.err(`Couldn't remove ${staging.root}: ${toError(error).message}\n`),

@@ -87,22 +87,24 @@ async function planServer(
   return { built, edition, environment, address: { folder: built ?? locateState(given, "site"), host, port } };
 }
 
-async function listen({ built, edition, address, environment }: Plan, terminal: Terminal): Promise<ReloadableServer> {
+async function listen(
+  { built, edition, address, environment }: Plan,
+  terminal: Terminal,
+): Promise<ReloadableServer & { url: string }> {
   if (built === undefined) writeState(environment, "edition", edition === undefined ? "" : resolve(edition));
   else if (built !== shippedSite) writeState(environment, "edition", resolve(built));
   const { dataDir, databaseUrl, publicUrl } = readSettings(environment);
   writeState(environment, "url", publicUrl!);
   const started = await startServer(address, environment);
-  terminal.out(
-    `The data is in ${databaseUrl === undefined ? dataDir : "PostgreSQL"}.\nFieldbook is open at ${started.server.url}\n`,
-  );
-  return started;
+  terminal.out(`The data is in ${databaseUrl === undefined ? dataDir : "PostgreSQL"}.\n`);
+  return { ...started, url: started.server.url };
 }
 
 async function runServer(plan: Plan, watcher: EditionWatcher, terminal: Terminal, signal: AbortSignal): Promise<void> {
   const { built, edition, address, environment } = plan;
   if (built !== undefined) {
     const started = await listen(plan, terminal);
+    terminal.out(`Fieldbook is open at ${started.url}\n`);
     await untilAborted(signal);
     return started.stop();
   }
