@@ -173,7 +173,7 @@ async function openSite(
   return {
     text,
     options: { ...options, discussion: routes, additions },
-    /** Returns a function that stops them. */
+    /** Starts sending email. Returns a function that stops it and waits for dispute replays. */
     startJobs: () => {
       const stopMailing = people.start(services, text);
       return async (): Promise<void> => void (await Promise.all([replayed, stopMailing()]));

@@ -17,11 +17,14 @@ export interface AcceptedDecision {
   readonly reason: string;
 }
 
-/** Returns the ID of the decision block that a memo came from, which its last link has. A freeform memo has none. */
+/** Reads the decision block's ID from a memo's last link: `broker` in `#numbers:broker.chosen-option=a`. */
 const findBlockId = (memo: string): string | undefined =>
   /[:&]([\w-]+)\.chosen-option=/.exec(memo.match(/#numbers:[^\s)]*/g)?.at(-1) ?? "")?.[1];
 
-/** As on the decision's page, a memo replaces earlier ones for its block, even if that was reworded or moved. */
+/**
+ * Keeps the newest memo for each decision block, as the decision's page does. Block IDs are only unique within a page,
+ * so two memos also need the same title (the block may have moved) or the same page (it may have been reworded).
+ */
 function removeSuperseded(newestFirst: readonly AcceptedDecision[]): readonly AcceptedDecision[] {
   const newerByBlock = new Map<string, readonly AcceptedDecision[]>();
   return newestFirst.filter((decision) => {

@@ -20,7 +20,7 @@ function formatMemo({ memo, option }: AcceptedDecision): string {
   const text = memo
     .replaceAll(/\r\n?|[\u2028\u2029]/g, "\n")
     .replaceAll(/(?![\n\t])\p{Cc}/gu, "")
-    // A comment at the start of a line would be an instruction to search.
+    // Indent comments, or the search indexer would obey one such as `<!-- Search: off -->`.
     .replaceAll(/^<!--/gm, " <!--");
   const decided =
     option === null
@@ -33,7 +33,7 @@ function formatMemo({ memo, option }: AcceptedDecision): string {
 }
 
 export function formatDecisionPage(decision: AcceptedDecision, company: string): string {
-  // An answer's excerpt is its first paragraph. Without an option, that wouldn't say what was decided.
+  // `isAnswer` makes search show the first paragraph, which only states the decision if it names an option.
   const notes = formatHeadingNotes({ company, isAnswer: decision.option !== null });
   const byline = `**Written by:** ${escapeLine(company)}`;
   return `${[`# ${formatTitle(decision)}`, notes, formatOutcome(decision), byline, formatMemo(decision)].join("\n\n")}\n`;

@@ -20,7 +20,7 @@ interface DocsOptions {
   /** Default: the site's title. */
   readonly company: string | undefined;
   readonly publicUrl: string | undefined;
-  /** Anyone else only gets the built files. */
+  /** Whether a request may see decisions. If not, it gets the files as they were built. */
   readonly canReadThreads: (request: Request) => Promise<boolean>;
 }
 

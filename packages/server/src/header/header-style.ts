@@ -1,6 +1,6 @@
 export const headerStylePath = "/threads/header.css";
 
-/** It comes from the server, so that it also fits a site that an earlier release built. */
+/** Styles for the account menu and build errors. The server has them because older built sites don't. */
 export const headerStyle = `.site-header > .account-open { position: relative; }
 .site-header > .search-open[hidden] ~ .account-open { margin-inline-start: auto; }
 .account-unread { min-width: 1.1rem; padding-inline: 0.25rem; border-radius: 1rem; background: var(--accent);

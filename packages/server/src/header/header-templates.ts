@@ -2,7 +2,7 @@ import { markup } from "../threads/pages/html.ts";
 import type { Html } from "../threads/pages/html.ts";
 import { headerStylePath } from "./header-style.ts";
 
-/** It leaves out the user's name, so that most users share one compressed copy of a page. */
+/** The account menu's data. It omits the user's name, so that most users share one compressed copy of a page. */
 interface Menu {
   readonly unread: number;
   readonly isOwner: boolean;

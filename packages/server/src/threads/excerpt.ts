@@ -1,6 +1,6 @@
 import { extractSuggestion, replaceSuggestion } from "@fieldbook/content/discussion";
 
-/** Returns the default title for a thread's first post. A suggestion goes by its comment, or else by its new text. */
+/** Derives a thread's title from its first post. A suggestion without a comment is titled with its new text. */
 export function toTitle(body: string): string | null {
   const comment = toExcerpt(replaceSuggestion(body, ""));
   const suggestion = extractSuggestion(body);
