@@ -235,6 +235,8 @@ function adaptNode(node: RootContent): void {
  * redis.md. It's still the title if it has a word of the page's name, or no text before the next.
  */
 function startsWithSection({ children }: Root, name: string): boolean {
+  // A numbered name, such as rb-12.md, would make a worse title than any heading.
+  if (/\d/.test(name)) return false;
   const [first, second] = children.filter((node) => node.type === "heading" && node.depth === 1);
   if (first === undefined || second === undefined || children[children.indexOf(first) + 1] === second) return false;
   const letters = toCanonicalText(first).toLowerCase().replaceAll(/\P{L}/gu, "");

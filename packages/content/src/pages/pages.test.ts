@@ -300,7 +300,7 @@ describe("an imported page", () => {
     ["redis/README.md", "# Quick start\n\nText.\n\n# Alerts", "Redis", "Quick start"],
     ["failover.md", "# Fail over the ledger\n\nText.\n\n# Alerts", "Fail over the ledger", "Text."],
     ["redis.md", "# Our cache\n\n# Alerts", "Our cache", "Alerts"],
-    ["0012.md", "# Our cache\n\nText.\n\n# Alerts", "Our cache", "Text."],
+    ["rb-12.md", "# Our cache\n\nText.\n\n# Alerts", "Our cache", "Text."],
     ["README.md", "# Welcome\n\nText.\n\n# Alerts", "Welcome", "Text."],
   ])("%s with several titles, %j, is called %j", (name, markdown, title, firstBlock) => {
     writeEdition("", { [`pages/${name}`]: markdown });

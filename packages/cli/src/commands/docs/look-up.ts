@@ -112,9 +112,13 @@ export function readSection(docs: Docs, id: string): string {
     [];
   const company = getCompany(sections);
   const needsLabel = company !== undefined && !pageNotes.some((note) => note.startsWith("**Written by:"));
+  // Otherwise, a company's own answer would end with "Drafted and checked by a model."
+  const notes = needsLabel
+    ? pageNotes.map((note) => note.replace(/^\*\*Review status:\*\*/, "$& (the handbook's text only)"))
+    : pageNotes;
   return [
     text,
-    ...(sections[0] === intro ? [] : pageNotes),
+    ...(sections[0] === intro ? [] : notes),
     ...(needsLabel ? [`**Includes text from:** ${company}`] : []),
   ].join("\n\n");
 }
