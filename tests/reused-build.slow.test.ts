@@ -38,7 +38,8 @@ function writeEdition(dir: string, version: number): readonly string[] {
   const markdown = chapters.map(({ id }) => read(siteDir, `${id}.md`)).join("");
   const searchIndex = read(siteDir, "search-index.json");
   const phrases: string[] = [];
-  let unused = listAnswerPages(book);
+  // In edition.yaml, only a question's ID stands for its whole section.
+  let unused = listAnswerPages(book).filter(({ heading }) => heading.text.endsWith("?"));
   /** Picks an answer and one of its paragraphs, from a different chapter each time. */
   const take = (): { page: string; chapter: string; answer: string; paragraph: string } => {
     const { id, chapter, heading, body } = pick(unused);

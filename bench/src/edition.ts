@@ -134,13 +134,18 @@ function report(label: string, result: number, baseline: number, target?: number
 
 const [current, old] = [createProject("current", positionals[0]!), createProject("old", positionals[1]!)];
 
+/** Runs both packages in turn, and reports the round with the median ratio. */
 async function compare<Usage extends { seconds: number }>(
   label: string,
   target: number,
   run: (project: string) => Usage | Promise<Usage>,
+  roundCount = 1,
 ): Promise<Usage> {
-  const usage = await run(current);
-  report(`${label} (CPU seconds)`, usage.seconds, (await run(old)).seconds, target);
+  const rounds: { usage: Usage; baseline: number }[] = [];
+  while (rounds.length < roundCount) rounds.push({ usage: await run(current), baseline: (await run(old)).seconds });
+  rounds.sort((a, b) => a.usage.seconds / a.baseline - b.usage.seconds / b.baseline);
+  const { usage, baseline } = rounds[roundCount >> 1]!;
+  report(`${label} (CPU seconds)`, usage.seconds, baseline, target);
   return usage;
 }
 
@@ -149,10 +154,10 @@ const measureSize = (project: string): number =>
 
 report("Installed size (MiB)", measureSize(current), measureSize(old), 1);
 const one = await compare("First build, one page", 0.2, (project) => buildFirst(project, 1));
-await compare("edition check, one page", 0.35, (project) => runEdition(project, "check"));
+await compare("edition check, one page", 0.35, (project) => runEdition(project, "check"), 3);
 await compare("serve, from a restart to its first page", 0.25, (project) => serve(project).then(() => serve(project)));
 const hundreds = await compare("First build, 200 pages", 0.45, (project) => buildFirst(project, 200));
-await compare("Publishing an edit to one of 200 pages", 0.75, publishEdit);
+await compare("Publishing an edit to one of 200 pages", 0.75, publishEdit, 3);
 
 write(join(current, "mkdocs.yml"), "site_name: Ours\ndocs_dir: ours/pages\nsite_dir: peer\ntheme: material\n");
 const peer = measure(current, values.mkdocs, "build");
