@@ -55,7 +55,7 @@ function readCheckout(dir: string): Checkout {
 }
 
 /** Returns the editor's URL for the root of the edition's repository. */
-export function findEditBase({ edition }: EditionSource): string | undefined {
+function findEditBase({ edition }: EditionSource): string | undefined {
   if (edition === undefined) return undefined;
   const { prefix, editUrl } = readCheckout(edition.edition.dir);
   const setting = process.env["FIELDBOOK_EDIT_URL"]?.replace(/\/+$/, "") ?? "";
