@@ -19,6 +19,8 @@ beforeAll(() => {
   mkdirSync(join(site, "_astro"));
   writeFileSync(join(scratch, "secret.txt"), "secret");
   writeFileSync(join(site, ".built-from"), "secret");
+  mkdirSync(join(site, ".results"));
+  writeFileSync(join(site, ".results/pages"), "secret");
   writeFileSync(join(site, "index.html"), "<!doctype html><title>Home</title>");
   writeFileSync(join(site, "404.html"), "<!doctype html><title>Not here</title>");
   writeFileSync(join(site, "operate/ducks/index.html"), chapter);
@@ -85,6 +87,7 @@ describe("path traversal", () => {
     "//secret.txt",
     "/.built-from",
     "/%2ebuilt-from",
+    "/.results/pages",
     "/index.html%00.js",
     "/%E0%A4%A",
   ];

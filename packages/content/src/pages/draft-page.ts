@@ -94,7 +94,8 @@ export class PageReader {
     const source = new PageSource(file, dir.resolvePath(file), this.warnings);
     const original = dir.read(file);
     const { frontMatter, facts, body } = splitPage(original, source);
-    const { tree, text, lines } = source.reuse(["body", body], () => parseBody(body, source));
+    const { text, lines } = translateDialects(body, source);
+    const tree = source.reuse(["body", body], () => parseBody(text, lines, source));
     const context = { source, dir, vocabulary, chapterId, text };
     tree.children = tree.children.map((node) => readFigure(node, context));
     rewriteNodes(tree, (node, parent) => {
@@ -124,15 +125,14 @@ export class PageReader {
   }
 }
 
-/** Parses and sanitizes a page. It reads no other file, so the result can be stored. */
-function parseBody(body: string, source: PageSource) {
-  const { text, lines } = translateDialects(body, source);
+/** Parses and sanitizes a page. The result is stored with the built site, so it must not have the source's comments. */
+function parseBody(text: string, lines: readonly number[], source: PageSource): Root {
   const tree = readPageMarkdown(text);
   mapPositions(tree, lines);
   inlineReferences(tree, source);
   sanitizeHtml(tree, source);
   tree.children = toBlocks(tree.children);
-  return { tree, text, lines };
+  return tree;
 }
 
 /**

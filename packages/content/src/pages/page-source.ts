@@ -21,8 +21,8 @@ export function describeRest(places: readonly string[]): string {
   return places.length === 0 ? "" : ` The same goes for ${places.slice(0, 5).join(", ")}${more}.`;
 }
 
-/** A call that added a warning, in a form that can be stored and made again. */
-type Report =
+/** A recorded call to one of the warning methods, which `reuse` can replay. */
+type WarningCall =
   | readonly ["warn" | "advise", [line: number, problem: string, hint: string]]
   | readonly ["warnGrouped", Parameters<PageSource["warnGrouped"]>];
 
@@ -33,7 +33,7 @@ export class PageSource {
   /** The path for messages. */
   readonly path: string;
   readonly #warnings: ContentError[];
-  readonly #reports: Report[] = [];
+  readonly #calls: WarningCall[] = [];
 
   /** @param warnings The edition's list, which this adds to. */
   constructor(file: string, path: string, warnings: ContentError[]) {
@@ -44,18 +44,18 @@ export class PageSource {
 
   warn(at: Nodes | number, problem: string, hint: string): void {
     const line = typeof at === "number" ? at : (at.position?.start.line ?? 1);
-    this.#reports.push(["warn", [line, problem, hint]]);
+    this.#calls.push(["warn", [line, problem, hint]]);
     this.#warnings.push(new ContentError({ path: this.path, line }, problem, hint));
   }
 
   advise(line: number, problem: string, hint: string): void {
-    this.#reports.push(["advise", [line, problem, hint]]);
+    this.#calls.push(["advise", [line, problem, hint]]);
     this.#warnings.push(new Advisory({ path: this.path, line }, problem, hint));
   }
 
   /** Reports a problem that a whole collection can have, once per page. After a few pages, one warning covers the rest. */
   warnGrouped(line: number, problem: string, hint: string, { key = problem, isAdvisory = false } = {}): void {
-    this.#reports.push(["warnGrouped", [line, problem, hint, { key, isAdvisory }]]);
+    this.#calls.push(["warnGrouped", [line, problem, hint, { key, isAdvisory }]]);
     const earlier = this.#warnings.filter(
       (warning) => groups.get(warning)?.key === key && warning instanceof Advisory === isAdvisory,
     );
@@ -78,15 +78,16 @@ export class PageSource {
     );
   }
 
-  /** Like `reuse`, but a stored result repeats the step's warnings. The step can't use `attempt`. */
+  /** Runs a step, or returns its stored result and replays its warnings. Warnings from `attempt` aren't recorded. */
   reuse<Result>(inputs: readonly unknown[], step: () => Result): Result {
-    const start = this.#reports.length;
-    const { result, reports } = reuse("pages", [...inputs, this.path, this.listWarnedLines()], () => ({
+    const start = this.#calls.length;
+    const { result, calls } = reuse("pages", [...inputs, this.path, this.listWarnedLines()], () => ({
       result: step(),
-      reports: this.#reports.slice(start),
+      calls: this.#calls.slice(start),
     }));
-    const isReported = this.#reports.length > start;
-    for (const [method, args] of isReported ? [] : reports) {
+    // If the step ran just now, it has already added its warnings.
+    if (this.#calls.length > start) return result;
+    for (const [method, args] of calls) {
       if (method === "warnGrouped") this.warnGrouped(...args);
       else this[method](...args);
     }
