@@ -11,7 +11,7 @@ import { hashInputs } from "./stored-results.ts";
 export const reuseRendered = <Result>(inputs: readonly unknown[], render: () => Result): Result =>
   reuse("html", [uiText.tag, ...inputs], render);
 
-/** A claim has functions, so it can't be hashed. One that an edition changed is always rendered. */
+/** Reuses a stock claim's result. A claim contains functions and can't be hashed, so a changed one is always rendered. */
 export const reuseForClaim = <Result>(
   id: string,
   book: SiteBook,
@@ -19,18 +19,21 @@ export const reuseForClaim = <Result>(
   render: () => Result,
 ): Result => (!hasResultStore() || book.changedClaims.includes(id) ? render() : reuseRendered([...inputs, id], render));
 
-/** Hashes a chapter as the edition left it, and all that `renderOptions` reads for it. A changed claim gives no hash. */
+/**
+ * Hashes a chapter with its overrides, plus the data that `renderOptions` reads for it. Returns `undefined` if the
+ * chapter mentions a claim that the edition changed, because that claim can't be hashed.
+ */
 function hashChapter(chapter: Chapter, book: SiteBook): string | undefined {
   const { changedClaims, claims, glossary } = book;
   // Figures, numbers, and boxes all name claims, so any mention counts.
   const text = changedClaims.length === 0 ? "" : JSON.stringify(chapter.blocks);
   if (changedClaims.some((id) => text.includes(id))) return undefined;
-  const shownClaims = chapter.blocks.flatMap((block) => (block.kind === "lens" ? (block.picture ?? []) : []));
+  const picturedClaims = chapter.blocks.flatMap((block) => (block.kind === "lens" ? (block.picture ?? []) : []));
   return hashInputs([
     chapter,
     chapter.terms.map((term) => glossary.get(term)),
     chapter.numbers.map((number) => getEditionNumber(book, number)),
-    [...chapter.claims, ...shownClaims].map((id) => findClaimView(id, book)),
+    [...chapter.claims, ...picturedClaims].map((id) => findClaimView(id, book)),
     // A guess or a step can depend on a claim in another chapter.
     changedClaims.map((id) => [id, claims.get(id)?.experiment.id, book.here.has(id)]),
   ]);

@@ -1,4 +1,4 @@
-/** The results of a build's slow steps, addressed by a hash of their inputs. Nothing is ever invalidated. */
+/** The results of a build's slow steps, addressed by a hash of their inputs. A changed input is a cache miss. */
 import { hasResultStore, useResultStore } from "@fieldbook/content/internal";
 import type { ResultGroup, ResultStore } from "@fieldbook/content/internal";
 import { packageDir } from "@fieldbook/lab/installation";
@@ -16,7 +16,7 @@ interface Entry {
   readonly isAsync: boolean;
 }
 
-/** Keeps the differences that JSON would lose. */
+/** Converts maps, sets, and infinite numbers, which JSON would write as `{}` or `null`. */
 function toHashable(key: string, value: unknown): unknown {
   if (typeof value === "object") return value instanceof Map || value instanceof Set ? [...value] : value;
   if (typeof value === "function") throw new TypeError(`The input "${key}" is a function, which can't be hashed.`);
@@ -63,8 +63,8 @@ export class StoredResults implements ResultStore {
 
   reuse<Result>(group: ResultGroup, inputs: readonly unknown[], compute: () => Result): Result {
     const { stock, previous, next } = this.#open(group);
-    const isSaved = this.#dirs.next !== undefined;
-    if (!isSaved && stock.size + previous.size === 0) return compute();
+    const willSave = this.#dirs.next !== undefined;
+    if (!willSave && stock.size + previous.size === 0) return compute();
     const key = hashInputs(inputs);
     if (previous.has(key)) next.set(key, previous.get(key)!);
     const stored = next.get(key) ?? stock.get(key);
@@ -75,16 +75,16 @@ export class StoredResults implements ResultStore {
     const result = compute();
     const isAsync = result instanceof Promise;
     const keep = (value: unknown): unknown => {
-      if (isSaved) next.set(key, serialize({ value, isAsync } satisfies Entry));
+      if (willSave) next.set(key, serialize({ value, isAsync } satisfies Entry));
       return value;
     };
     return (isAsync ? result.then(keep) : keep(result)) as Result;
   }
 
   /**
-   * Writes the results that this build used and the stock handbook lacks, so a deleted page's text isn't kept.
+   * Writes the results that this build used, except the stock ones. Unused results, such as a deleted page's, are dropped.
    *
-   * @param quality Brotli's, from 0 (fastest) to 11 (smallest).
+   * @param quality The Brotli compression level, from 0 (fastest) to 11 (smallest).
    */
   save(quality = 0): void {
     const dir = this.#dirs.next!;
