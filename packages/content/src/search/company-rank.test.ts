@@ -100,3 +100,32 @@ it.each([
       .join(""),
   ).toContain(text);
 });
+
+it("ranks alert names by their words, and lists each page once", () => {
+  const hits = search("node not ready", {
+    "pages/a": ours("Operator NotReady", "## OperatorNotReady"),
+    "pages/b": ours("Kube Node Not Ready", "## KubeNodeNotReady"),
+    ...Object.fromEntries(Array.from({ length: 9 }, (_, id) => [`nodes/${id}`, `# Other\n\nA node. ${filler}\n`])),
+  });
+  expect(hits.slice(0, 2).map(({ entry }) => entry.title)).toEqual(["Kube Node Not Ready", "Operator NotReady"]);
+});
+
+it.each([
+  [9, 0.6, 1],
+  [7, 0.6, 0],
+  [9, 0.4, 0],
+])(
+  "with a score of %d against 10, and %d of the query in its questions, promotes %d answer",
+  (score, inSubject, count) => {
+    const coverage = { inText: 0.7, inSubject, inPageName: 0, pageNameWords: 0 };
+    const entry = {
+      id: "a/latency#timeout",
+      title: "Latency",
+      heading: "Which timeout?",
+      text: "",
+      lead: "Two seconds.",
+    };
+    const stock = { entry, score: 10, fits: true, coverage, isExactTitle: false };
+    expect(findPromoted([stock, { ...stock, score, entry: { ...entry, company: "Acme" } }])).toHaveLength(count);
+  },
+);

@@ -53,6 +53,13 @@ function matchesWell({ entry, coverage }: Candidate, scoreRatio: number): boolea
   return isOnTopic && scoreRatio >= minScoreRatio;
 }
 
+/**
+ * Reports whether a company's answer nearly ties with the handbook's best, and its questions have most of the query. An
+ * override is short, so it lacks incidental words, such as "payments" in "what timeout for the payments service."
+ */
+const isCloseAnswer = ({ entry, coverage }: Candidate, scoreRatio: number): boolean =>
+  entry.lead !== undefined && coverage.inSubject > 0.5 && scoreRatio >= 0.85;
+
 interface Candidate {
   readonly entry: SearchEntry;
   readonly score: number;
@@ -69,6 +76,9 @@ const maxPromoted = 2;
 export function findPromoted<Hit extends Candidate>(hits: readonly Hit[]): readonly Hit[] {
   const handbookScore = hits.find(({ entry }) => entry.company === undefined)?.score ?? 0;
   const current = hits.filter(({ entry }) => entry.company !== undefined && entry.isSuperseded !== true);
-  const good = current.filter((hit) => hit.fits && matchesWell(hit, hit.score / handbookScore));
+  const good = current.filter((hit) => {
+    const scoreRatio = hit.score / handbookScore;
+    return hit.fits && (matchesWell(hit, scoreRatio) || isCloseAnswer(hit, scoreRatio));
+  });
   return [...new Set([...hits.filter(({ isExactTitle }) => isExactTitle), ...good])].slice(0, maxPromoted);
 }

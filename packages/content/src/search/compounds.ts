@@ -1,4 +1,4 @@
-import { splitWords, toTerms } from "./terms.ts";
+import { splitCamelCase, splitWords, toTerms } from "./terms.ts";
 
 /** Shorter words join by accident: a server that won't come "back up" has nothing to do with backups. */
 const pairPattern = /(?<!\p{L})(\p{L}{3,})[- ](?=(\p{L}{3,}))/gu;
@@ -16,7 +16,9 @@ export class Compounds {
   readonly #parts = new Map<string, readonly string[]>();
 
   add(heading: string): void {
-    for (const term of splitWords(heading).flatMap(toTerms)) this.#words.add(term);
+    // "NotReady" is already indexed as two words. As a compound too, it would outrank every "Not Ready."
+    const words = splitWords(heading).flatMap(splitCamelCase);
+    for (const term of words.flatMap(toTerms)) this.#words.add(term);
     for (const { joined, parts } of listPairs(heading)) this.#parts.set(joined, parts);
   }
 

@@ -63,10 +63,13 @@ const fullNames = new Set(aliases.values());
 /** The boundaries in `maxRetries`, `HighCPU`, and `HTTPServer`, but not in `MySQL` or `SLOs`. */
 const caseBoundary = /(?<=[a-z\d])(?=[A-Z][a-z])|(?<=[A-Za-z][a-z]{2})(?=[A-Z]{2})|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})/;
 
+export const splitCamelCase = (word: string): string[] =>
+  fullNames.has(word.toLowerCase()) ? [word] : word.split(caseBoundary);
+
 /** Returns a word's stems: none for a stop word, and both the whole and its parts for `maxRetries`. */
 export function toTerms(word: string): string[] {
   if (unspacedLetter.test(word)) return toBigrams(word);
-  const parts = fullNames.has(word.toLowerCase()) ? [word] : word.split(caseBoundary);
+  const parts = splitCamelCase(word);
   return (parts.length > 1 ? [word, ...parts] : parts)
     .map(normalizeWord)
     .filter((part) => part !== "" && !stopWords.has(part))

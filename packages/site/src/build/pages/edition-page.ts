@@ -110,7 +110,7 @@ export function buildEditionPages(book: SiteBook): readonly Page[] {
   const groups = (Object.keys(titles) as OverrideTarget[]).map((target) => {
     const matching = overrides.filter((override) => override.target === target);
     if (matching.length === 0) return "";
-    return `<h2 id="${target}s">${titles[target]}</h2>\n<ul class="edition-list">${matching.map((item) => renderOverrideEntry(item, book)).join("\n")}</ul>`;
+    return `<h2 id="${target}s">${titles[target]}</h2>\n<ul class="edition-list" data-search-ignore>${matching.map((item) => renderOverrideEntry(item, book)).join("\n")}</ul>`;
   });
   const drills = readEditionDrills(book);
   const additions = [
