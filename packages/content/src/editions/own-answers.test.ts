@@ -145,8 +145,9 @@ describe("a file in answers/", () => {
     [file, "---\ndraft: true\n---\nSecret.", "is a draft", false],
     [file, '---\nbasedOn: "0"\n---\n<!-- Write here. -->', "is empty", true],
     ["answers/how-many", "Secret.", "doesn't end in .md", false],
-    ["answers/how-meny.md", "Secret.", 'Did you mean "how-many"?', false],
-    ["answers/how-meny.md", "---\nbasedOn: 0\n---\nSecret.", 'Did you mean "how-many"?', true],
+    ["answers/how-meny.md", "Secret.", 'Did you mean "how-many"?', true],
+    ["answers/interview.md", "Secret.", "There's no answer", false],
+    ["answers/retired.md", "---\nbasedOn: 0\n---\nSecret.", "There's no answer", true],
   ])("says why %s isn't published when it's %j", (name, text, reason, isWarning) => {
     const { book, texts, warnings } = publish({ [name]: text });
     expect(texts).toEqual(stock);

@@ -1,4 +1,5 @@
 /** An edition's `answers/SLUG.md` replaces the answer at `/answers/SLUG/`, with no entry in `edition.yaml`. */
+import { editDistance } from "@fieldbook/kernel";
 import { suggestNames } from "@fieldbook/schema";
 import type { RootContent } from "mdast";
 import { posix } from "node:path";
@@ -107,8 +108,9 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
       const problem = `There's no answer at /answers/${slug}/`;
       const slugs = pages.map(({ id }) => posix.basename(id));
       const hint = `${suggestNames(slug, slugs)} To add a new answer, put it in pages/.`;
-      // An edition may keep unrelated files here, which must not fail --strict. Only `basedOn` proves the intent.
-      if (isReadable && readBasedOn(dir.read(file)) !== undefined) skip(problem, hint);
+      // An edition may keep unrelated files here, so only one that's meant as an override fails --strict.
+      const isTypo = slugs.some((name) => editDistance(slug, name) <= slug.length / 5);
+      if (isTypo || (isReadable && readBasedOn(dir.read(file)) !== undefined)) skip(problem, hint);
       else reader.notices.push(`${path}: ${problem}, so this file isn't published. ${hint}`);
     } else if (!isReadable) {
       skip(`An answer has to be a regular file of up to ${describeLimit(sizeLimits.page)}`, "Put its text here.");

@@ -60,7 +60,7 @@ export class PageReader {
     const { tree, context, frontMatter, facts, original } = this.#parse(dir, file, toChapterId(file), vocabulary);
     const { source } = context;
     const anchors = new Map<string, string>();
-    const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|index))?\.\w+$/i, ""));
+    const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|_?index))?\.\w+$/i, ""));
     const isFrontPage = /^pages\/(?:readme|index)\.\w+$/i.test(file);
     const knownTitle = frontMatter.title || (!isFrontPage && startsWithSection(tree, name) ? name : "");
     const heading = takeTitle(tree, knownTitle, anchors);

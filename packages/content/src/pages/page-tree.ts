@@ -72,6 +72,9 @@ export function readSummary(source: PageSource, dir: EditionDir, files: Readonly
 export const flattenTree = <Node extends { readonly children: readonly Node[] }>(nodes: readonly Node[]): Node[] =>
   nodes.flatMap((node) => [node, ...flattenTree(node.children)]);
 
+/** Hugo's `_index.md` heads its directory in the list too, but keeps its own URL. */
+const headsDirectory = (file: string): boolean => isIndexPage(file) || /\/_index\.\w+$/.test(file);
+
 const collator = new Intl.Collator("en", { numeric: true });
 
 /** Matches a name that starts with a date, or a directory for a year or a month. */
@@ -106,7 +109,7 @@ export function buildPageTree(
     const anchor = slugify(path);
     const file = summaries.has(path)
       ? undefined
-      : members.find((member) => posix.dirname(member) === path && isIndexPage(member));
+      : members.find((member) => posix.dirname(member) === path && headsDirectory(member));
     const children = buildPageTree(
       members.filter((member) => member !== file),
       summaries,

@@ -308,6 +308,13 @@ describe("an imported page", () => {
     expect([page?.title, page?.blocks[0]?.text]).toEqual([title, firstBlock]);
   });
 
+  it("heads its directory if it's Hugo's _index.md", () => {
+    writeEdition("", { "pages/node/_index.md": "Alerts.", "pages/node/disk.md": "Full." });
+    expect(assemble().contents).toMatchObject([
+      { title: "Node", page: "pages/node/index", children: [{ title: "Disk" }] },
+    ]);
+  });
+
   it("is listed newest first if its name starts with a date", () => {
     const names = ["0001-first", "0002-second", "2026-06-02-certs", "2026-01-09-dns", "template"];
     writeEdition("", Object.fromEntries(names.map((name) => [`pages/${name}.md`, `# ${name}`])));

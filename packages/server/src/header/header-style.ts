@@ -13,6 +13,7 @@ export const headerStyle = `.site-header > .account-open { position: relative; }
 #account-menu a:hover { background: var(--paper-raised); }
 .build-failure { width: min(var(--page-width), 100% - 2 * var(--gutter)); margin: 1rem auto 0; padding: 0.75rem 1rem;
   border-inline-start: 4px solid var(--loss); background: var(--loss-soft); color: var(--ink); }
+.threads-header ~ .build-failure { width: min(44rem, 100% - 2rem); }
 .build-failure samp { display: block; margin-block: 0.5rem 0.25rem; font: 0.85rem / 1.45 var(--font-code);
   white-space: pre-wrap; overflow-wrap: anywhere; }
 @media (max-width: 59.99rem) { #account-menu { right: 0.45rem; } }

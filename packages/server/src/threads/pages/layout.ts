@@ -100,6 +100,7 @@ export const styleSheet = `body { background: var(--paper, #fff); color: var(--i
 .thread-post:target { background: var(--accent-soft, #e2eef4); box-shadow: 0 0 0 0.5rem var(--accent-soft, #e2eef4); }
 .thread-post :is(h1, h2, h3, h4) { margin-block: 1rem 0.5rem; font-size: 1.0625rem; }
 .threads-main :is(pre, code) { font-family: var(--font-code, ui-monospace, monospace); font-size: 0.9rem; }
+.thread-post .language-suggestion { white-space: pre-wrap; }
 .thread-post pre { overflow-x: auto; padding: 0.75rem; background: var(--paper-raised, #f6f6f6); }
 .thread-post table { border-collapse: collapse; }
 .thread-post :is(th, td) { padding: 0.25rem 0.75rem; border: 1px solid var(--line, #ccc); text-align: start; }
