@@ -6,6 +6,9 @@ const lineKinds: ReadonlySet<string> = new Set(["paragraph", "heading", "listIte
 
 const lineTags = /^(?:br|caption|d[dt]|div|figcaption|li|p|summary|t[dh])$/;
 
+/** Any whitespace but a single space. Replacing those too would rebuild every line in the book. */
+const irregularSpace = /\s{2,}|[^\S ]/gu;
+
 function collect(node: Nodes): string {
   if (node.type === "break") return " ";
   if (node.type === "image") return `${node.alt ?? ""}\n${collectLabels(node.data?.figure ?? "")}`;
@@ -25,7 +28,7 @@ export function toCanonicalText(node: Nodes): string {
   const lines = collect(node).normalize("NFC").split("\n");
   if (node.type === "code") return lines.map((line) => line.trimEnd()).join("\n");
   return lines
-    .map((line) => line.replace(/\s+/gu, " ").trim())
+    .map((line) => line.replace(irregularSpace, " ").trim())
     .filter((line) => line !== "")
     .join("\n");
 }
