@@ -129,3 +129,14 @@ it.each([
     expect(findPromoted([stock, { ...stock, score, entry: { ...entry, company: "Acme" } }])).toHaveLength(count);
   },
 );
+
+it("indexes a wrapped paragraph, a callout, and a list item as one line each", () => {
+  const page = ours("Etcd", "Wait 1\nminute.\n\n> **Note**\n>\n> It's made\n> up.\n\n- Stop\n  it.\n- Start it.");
+  const [entry] = listSearchEntries(new Map([["pages/etcd", page]]));
+  expect(entry!.text).toBe("Wait 1 minute.\nNote: It's made up.\nStop it.\nStart it.");
+});
+
+it("keeps the handbook's answer ahead of a page that's marked as an example", () => {
+  const example = ours("Our database deadlocks", "**Written by:** Acme · Status: example\n\nMade up.");
+  expect(search("database deadlocks", { "pages/example": example })[0]!.entry.id).toMatch(/^a\/deadlocks/);
+});

@@ -12,7 +12,7 @@ interface SectionName {
   readonly company?: string;
   /** Set if the rest of the page is the handbook's. */
   readonly isOverride?: true;
-  /** Set if the page's status says that it no longer applies, as "superseded" does. */
+  /** Set if the page's status says that it doesn't apply, as "superseded" and "example" do. */
   readonly isSuperseded?: true;
 }
 
@@ -63,7 +63,8 @@ function createAnchors(page: string): (heading: string, id?: string) => string {
   return (heading, id) => ids.take(id ?? slugify(heading).replace(/^(for-manager|for-executive)s$/, "$1"));
 }
 
-const supersededNote = /^\*\*Written by:\*\* .* · Status: (?:superseded|deprecated|rejected|obsolete|archived)/im;
+const supersededNote =
+  /^\*\*Written by:\*\* .* · Status: (?:superseded|deprecated|rejected|obsolete|archived|example)/im;
 
 function joinSubsections(sections: readonly Pick<Section, "depth" | "markdown">[], parent: number): string {
   const end = sections.findIndex(({ depth }, index) => index > parent && depth <= sections[parent]!.depth);
@@ -183,12 +184,18 @@ function findOpening(body: string): Pick<SearchEntry, "lead" | "warning"> {
   return { lead: joinParagraphs(versions.map(([first = ""]) => first)), ...(warning !== "" && { warning }) };
 }
 
-/** Drops an answer's headings and code, and turns its callouts into paragraphs such as "**Warning:** Don't." */
+/** Turns quotes into paragraphs. A callout keeps its label, as in "**Warning:** Don't." */
+const flattenQuotes = (markdown: string): string =>
+  markdown.replaceAll(/^> \*\*([^*\n]*\w)\*\*\n>\n> /gm, "**$1:** ").replaceAll(/^> ?/gm, "");
+
+/** Joins the lines of a wrapped paragraph or list item, so that an excerpt doesn't stop mid-sentence. */
+const joinWrappedLines = (markdown: string): string =>
+  markdown.replaceAll(/(?<=[^\s\\])\n *(?![\s|>]|[-*+] |\d+[.)] |$)/g, " ");
+
+/** Returns an answer's paragraphs, without its headings and code. */
 const flattenAnswer = (markdown: string): string =>
-  removeCodeBlocks(markdown)
-    .replaceAll("\r\n", "\n")
-    .replaceAll(/^> \*\*([^*\n]*\w)\*\*\n>\n> /gm, "**$1:** ")
-    .replaceAll(/^(?:#+ .*|> ?)/gm, "")
+  flattenQuotes(removeCodeBlocks(markdown).replaceAll("\r\n", "\n"))
+    .replaceAll(/^#+ .*/gm, "")
     .replaceAll(unsearchedLines, "");
 
 export function toSearchEntry(section: Section): SearchEntry {
@@ -206,7 +213,7 @@ export function toSearchEntry(section: Section): SearchEntry {
     title,
     heading,
     ...(company !== undefined && { company, isOverride, isSuperseded }),
-    text: toPlainText(body.replaceAll(editionMarks, "")),
+    text: toPlainText(joinWrappedLines(flattenQuotes(body.replaceAll(editionMarks, "")))),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),
     ...(errors.length > 0 && { errors }),

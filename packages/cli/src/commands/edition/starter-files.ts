@@ -1,6 +1,10 @@
 /** The example postmortem in a new edition, by path. */
 export const starterFiles: Readonly<Record<string, string>> = {
-  "pages/postmortems/example.md": `# Example postmortem: checkout stayed down after a spike
+  "pages/postmortems/example.md": `---
+status: example # Search ranks an example lower, so remove this from a real page.
+---
+
+# Example postmortem: checkout stayed down after a spike
 
 > [!NOTE]
 > This outage is made up. Replace it with one of yours, or delete it.
