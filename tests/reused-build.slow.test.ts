@@ -38,14 +38,13 @@ function writeEdition(dir: string, version: number): readonly string[] {
   const markdown = chapters.map(({ id }) => read(siteDir, `${id}.md`)).join("");
   const searchIndex = read(siteDir, "search-index.json");
   const phrases: string[] = [];
-  // In edition.yaml, only a question's ID stands for its whole section.
-  let unused = listAnswerPages(book).filter(({ heading }) => heading.text.endsWith("?"));
+  let unused = listAnswerPages(book);
   /** Picks an answer and one of its paragraphs, from a different chapter each time. */
-  const take = (): { page: string; chapter: string; answer: string; paragraph: string } => {
-    const { id, chapter, heading, body } = pick(unused);
+  const take = (candidates = unused): { page: string; chapter: string; answer: string; paragraph: string } => {
+    const { id, chapter, heading, body } = pick(candidates);
     const block = pick(body);
     const phrase = block.kind === "paragraph" ? findPhrase(block.text, markdown, searchIndex) : undefined;
-    if (phrase === undefined) return take();
+    if (phrase === undefined) return take(candidates);
     phrases.push(phrase);
     unused = unused.filter((page) => page.chapter !== chapter);
     return {
@@ -55,6 +54,8 @@ function writeEdition(dir: string, version: number): readonly string[] {
       paragraph: `${chapter.id}#${block.id}`,
     };
   };
+  // In edition.yaml, only a question's ID stands for its whole section.
+  const takeQuestion = (): string => take(unused.filter(({ heading }) => heading.text.endsWith("?"))).answer;
   const [why, text] = ["We differ.", `Ask team ${version}.`];
   const [replacedChapter, term] = [take().chapter, pick(pick(chapters.filter(({ terms }) => terms.length > 0)).terms)];
   const plan = {
@@ -68,9 +69,9 @@ function writeEdition(dir: string, version: number): readonly string[] {
       { replace: replacedChapter, why },
     ],
     blocks: [
-      { hide: take().answer, why },
+      { hide: takeQuestion(), why },
       { hide: take().paragraph, why },
-      { replace: take().answer, why, text },
+      { replace: takeQuestion(), why, text },
       { replace: take().paragraph, why, text },
     ],
     terms: [{ replace: term, why }],
@@ -128,6 +129,9 @@ it(
     const reused = await build("reused", "--reuse", previous.site);
     const full = await build("full", "--full");
 
+    // A build only stores what the stock site lacks, so this fails if both builds were full renders.
+    const hasStoredScripts = (site: string): boolean => fs.globSync(".results/*/scripts", { cwd: site }).length > 0;
+    expect([siteDir, reused.site].map(hasStoredScripts)).toEqual([true, false]);
     expect(full.output).toContain("warnings.md:3: warning");
     expect(reused.output).toBe(full.output);
     expect(reused.files).toEqual(full.files);

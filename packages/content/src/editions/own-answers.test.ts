@@ -144,7 +144,7 @@ describe("a file in answers/", () => {
   it.each([
     [file, "---\ndraft: true\n---\nSecret.", "is a draft", false],
     [file, '---\nbasedOn: "0"\n---\n<!-- Write here. -->', "is empty", true],
-    ["answers/how-many", "Secret.", "doesn't end in .md", false],
+    ["answers/how-many", "Secret.", "doesn't end in .md", true],
     ["answers/how-meny.md", "Secret.", 'Did you mean "how-many"?', true],
     ["answers/interview.md", "Secret.", "There's no answer", false],
     ["answers/retired.md", "---\nbasedOn: 0\n---\nSecret.", "There's no answer", true],

@@ -103,7 +103,9 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
     const isReadable = dir.has(file) && dir.getSize(file) <= sizeLimits.page;
     if (isReadable && isUnpublished(dir, file)) reader.unpublished.set(path, file);
     else if (!/\.(?:md|markdown)$/i.test(file)) {
-      reader.notices.push(`${path}: The name doesn't end in .md, so this file isn't published.`);
+      if (page === undefined)
+        reader.notices.push(`${path}: The name doesn't end in .md, so this file isn't published.`);
+      else skip("The name doesn't end in .md", "Rename it.");
     } else if (page === undefined) {
       const problem = `There's no answer at /answers/${slug}/`;
       const slugs = pages.map(({ id }) => posix.basename(id));

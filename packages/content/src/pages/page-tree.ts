@@ -73,7 +73,7 @@ export const flattenTree = <Node extends { readonly children: readonly Node[] }>
   nodes.flatMap((node) => [node, ...flattenTree(node.children)]);
 
 /** Hugo's `_index.md` heads its directory in the list too, but keeps its own URL. */
-const headsDirectory = (file: string): boolean => isIndexPage(file) || /\/_index\.\w+$/.test(file);
+const isLandingPage = (file: string): boolean => isIndexPage(file) || /\/_index\.\w+$/.test(file);
 
 const collator = new Intl.Collator("en", { numeric: true });
 
@@ -109,7 +109,7 @@ export function buildPageTree(
     const anchor = slugify(path);
     const file = summaries.has(path)
       ? undefined
-      : members.find((member) => posix.dirname(member) === path && headsDirectory(member));
+      : members.find((member) => posix.dirname(member) === path && isLandingPage(member));
     const children = buildPageTree(
       members.filter((member) => member !== file),
       summaries,

@@ -140,3 +140,9 @@ it("keeps the handbook's answer ahead of a page that's marked as an example", ()
   const example = ours("Our database deadlocks", "**Written by:** Acme · Status: example\n\nMade up.");
   expect(search("database deadlocks", { "pages/example": example })[0]!.entry.id).toMatch(/^a\/deadlocks/);
 });
+
+it("lists a section whose heading only starts like its page's title", () => {
+  expect(search("zebra", { "pages/a": ours("What's broken", "Zebra.\n\n## What's the fix\n\nZebra.") })).toHaveLength(
+    2,
+  );
+});

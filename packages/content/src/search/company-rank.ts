@@ -27,11 +27,11 @@ export const getFileName = ({ id }: SearchEntry): string =>
 
 /** A page that's named for the query counts up to double. One that only mentions some of its words counts less. */
 export function getCompanyWeight(
-  { company, isOverride, isSuperseded }: SearchEntry,
+  { company, isOverride, isDemoted }: SearchEntry,
   { inText, inSubject, inPageName }: Coverage,
 ): number {
   if (company === undefined || isOverride) return 1;
-  if (isSuperseded) return 0.5;
+  if (isDemoted) return 0.5;
   return inText < 1 && inSubject < 0.25 ? 0.7 : 1 + inPageName;
 }
 
@@ -75,7 +75,7 @@ const maxPromoted = 2;
 /** Returns the company's sections that go first, given the hits in order. */
 export function findPromoted<Hit extends Candidate>(hits: readonly Hit[]): readonly Hit[] {
   const handbookScore = hits.find(({ entry }) => entry.company === undefined)?.score ?? 0;
-  const current = hits.filter(({ entry }) => entry.company !== undefined && entry.isSuperseded !== true);
+  const current = hits.filter(({ entry }) => entry.company !== undefined && entry.isDemoted !== true);
   const good = current.filter((hit) => {
     const scoreRatio = hit.score / handbookScore;
     return hit.fits && (matchesWell(hit, scoreRatio) || isCloseAnswer(hit, scoreRatio));

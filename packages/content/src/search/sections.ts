@@ -13,7 +13,7 @@ interface SectionName {
   /** Set if the rest of the page is the handbook's. */
   readonly isOverride?: true;
   /** Set if the page's status says that it doesn't apply, as "superseded" and "example" do. */
-  readonly isSuperseded?: true;
+  readonly isDemoted?: true;
 }
 
 /** A heading and the Markdown up to the next heading. */
@@ -63,8 +63,8 @@ function createAnchors(page: string): (heading: string, id?: string) => string {
   return (heading, id) => ids.take(id ?? slugify(heading).replace(/^(for-manager|for-executive)s$/, "$1"));
 }
 
-const supersededNote =
-  /^\*\*Written by:\*\* .* · Status: (?:superseded|deprecated|rejected|obsolete|archived|example)/im;
+const demotedStatus =
+  /^\*\*Written by:\*\* .* · Status: (?:superseded|deprecated|rejected|obsolete|archived|example)\b/im;
 
 function joinSubsections(sections: readonly Pick<Section, "depth" | "markdown">[], parent: number): string {
   const end = sections.findIndex(({ depth }, index) => index > parent && depth <= sections[parent]!.depth);
@@ -96,7 +96,7 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
     sections.at(-1)!.markdown += piece;
   }
   const author = readHeadingNotes(intro.markdown).company;
-  const isSuperseded = supersededNote.test(removeCodeBlocks(intro.markdown));
+  const isDemoted = demotedStatus.test(removeCodeBlocks(intro.markdown));
   let isInProduction = false;
   return sections.map((section, index) => {
     const notes = readHeadingNotes(section.markdown);
@@ -105,7 +105,7 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
     // A handbook that 0.6.0 built has no notes.
     const isAnswer = notes.isAnswer || (isInProduction && section.depth === 3 && section.heading.endsWith("?"));
     const source = author
-      ? { company: author, ...(isSuperseded && { isSuperseded }) }
+      ? { company: author, ...(isDemoted && { isDemoted }) }
       : notes.editedBy && { company: notes.editedBy, isOverride: true as const };
     const answer = isAnswer && { isAnswer, ...(source && { subsections: joinSubsections(sections, index) }) };
     return { id, ...section, title: intro.heading, ...answer, ...source };
@@ -199,7 +199,7 @@ const flattenAnswer = (markdown: string): string =>
     .replaceAll(unsearchedLines, "");
 
 export function toSearchEntry(section: Section): SearchEntry {
-  const { id, title, heading, markdown, subsections, isAnswer, company, isOverride, isSuperseded } = section;
+  const { id, title, heading, markdown, subsections, isAnswer, company, isOverride, isDemoted } = section;
   const prose = removeCodeBlocks(markdown).replaceAll("\r\n", "\n");
   const code = splitAtFences(markdown)
     .map((span) => span.code ?? "")
@@ -212,7 +212,7 @@ export function toSearchEntry(section: Section): SearchEntry {
     id,
     title,
     heading,
-    ...(company !== undefined && { company, isOverride, isSuperseded }),
+    ...(company !== undefined && { company, isOverride, isDemoted }),
     text: toPlainText(joinWrappedLines(flattenQuotes(body.replaceAll(editionMarks, "")))),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),

@@ -54,7 +54,7 @@ export class Publisher {
       for (const staging of abandoned) await this.#cleanUp(staging);
       await this.#publish(server, lastSite !== "unusable");
       server ??= await listen();
-      // Scripts wait for this line, and then expect the current text.
+      // Scripts wait for this line, so it comes after the first build attempt.
       terminal.out(`Fieldbook is open at ${server.url}\n`);
       await this.#watch(server);
     } finally {

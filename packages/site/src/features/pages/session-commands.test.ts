@@ -24,6 +24,9 @@ it.each([
 
 it.each([
   "$HOME/bin/drain",
+  "$ gcloud compute ssh db2\n$ rm -r data",
+  "$ sudo -u postgres bash\n$ rm -r data",
+  "$ redis-cli\n127.0.0.1:6379[1]> SAVE",
   "# rm -r data\nls",
   "ls\n$ is a prompt",
   "$ dump \\\n> file",

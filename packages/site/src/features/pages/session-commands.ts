@@ -20,10 +20,11 @@ function isUnfinished(command: string): boolean {
 /** Such as `--dry-run` or `| head`, from a command that was wrapped without a backslash. */
 const wrappedLine = /^(?:\s*(?:--[a-z]|&& |\|\| |\| [^|]*$)|\s+(?:-[a-z]|>))/i;
 /** Such as "shop=# " or "mysql> ". The text after it is a step, but not one for the shell. */
-const clientPrompt = /^ *(?:[\w.:-]+(?: \[.*\])?(?:=[*!]?#|=?>)|>>>) /;
+const clientPrompt = /^ *(?:[\w.:-]+(?: ?\[.*\])?(?:=[*!]?#|=?>)|>>>) /;
 /** A space after a backslash ends the command, though its author meant to continue it. */
 const brokenContinuation = /\\[ \t]+(?:#.*)?$/m;
-const opensShell = /^(?:sudo )?(?:ssh|su|chroot)\b|^sudo\b.* -[is]u?\b|\b(?:exec|run|debug)\b.* -(?:it|ti)\b/;
+const opensShell =
+  /^(?:sudo )?(?:ssh|su|chroot)\b|^sudo\b.* -[is]u?\b|\b(?:exec|run|debug)\b.* -(?:it|ti)\b|\sssh\s|(?:^|[\s/])(?:ba|z)?sh$/;
 
 /** Whether later commands may be for another host or user. Pasted together, they would all run in the reader's shell. */
 function switchesShell(lines: readonly string[], commands: readonly string[]): boolean {
