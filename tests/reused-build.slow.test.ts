@@ -129,9 +129,10 @@ it(
     const reused = await build("reused", "--reuse", previous.site);
     const full = await build("full", "--full");
 
-    // A build only stores what the stock site lacks, so this fails if both builds were full renders.
+    // A build only stores what the stock site lacks, so this fails if it ignored the stock results. A stock site
+    // that `npm start` built has none.
     const hasStoredScripts = (site: string): boolean => fs.globSync(".results/*/scripts", { cwd: site }).length > 0;
-    expect([siteDir, reused.site].map(hasStoredScripts)).toEqual([true, false]);
+    expect(hasStoredScripts(reused.site)).toBe(!hasStoredScripts(siteDir));
     expect(full.output).toContain("warnings.md:3: warning");
     expect(reused.output).toBe(full.output);
     expect(reused.files).toEqual(full.files);
