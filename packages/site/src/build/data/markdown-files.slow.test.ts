@@ -78,6 +78,7 @@ it("doesn't search the advice that an edition replaced", () => {
     .join("");
   expect(text).toContain(why.slice(0, 30));
   expect(text).not.toContain(now!.text.slice(0, 30));
+  expect(text).not.toContain("The handbook says:");
 });
 
 it("lists each default as search shows it, with its citations", () => {

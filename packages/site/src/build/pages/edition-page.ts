@@ -14,7 +14,7 @@ import type { SiteBook } from "../data/site-book.ts";
 const renderQuote = (label: string, text: string | undefined): string =>
   text === undefined
     ? ""
-    : `<p>${label}</p><blockquote data-search-ignore><p>${escapeHtml(text).replaceAll("\n\n", "</p><p>")}</p></blockquote>`;
+    : `<p data-search-ignore>${label}</p><blockquote data-search-ignore><p>${escapeHtml(text).replaceAll("\n\n", "</p><p>")}</p></blockquote>`;
 
 /** Renders an override's reason, and the base text if it's no longer on the page. */
 function renderDetails(override: Override): string {
@@ -110,7 +110,7 @@ export function buildEditionPages(book: SiteBook): readonly Page[] {
   const groups = (Object.keys(titles) as OverrideTarget[]).map((target) => {
     const matching = overrides.filter((override) => override.target === target);
     if (matching.length === 0) return "";
-    return `<h2 id="${target}s">${titles[target]}</h2>\n<ul class="edition-list" data-search-ignore>${matching.map((item) => renderOverrideEntry(item, book)).join("\n")}</ul>`;
+    return `<h2 id="${target}s">${titles[target]}</h2>\n<ul class="edition-list">${matching.map((item) => renderOverrideEntry(item, book)).join("\n")}</ul>`;
   });
   const drills = readEditionDrills(book);
   const additions = [
