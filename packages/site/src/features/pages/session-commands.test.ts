@@ -24,6 +24,8 @@ it.each([
 
 it.each([
   "$HOME/bin/drain",
+  "$ vagrant ssh\n$ rm -r data",
+  "$ sudo -u postgres bash -l\n$ rm -r data",
   "$ gcloud compute ssh db2\n$ rm -r data",
   "$ sudo -u postgres bash\n$ rm -r data",
   "$ redis-cli\n127.0.0.1:6379[1]> SAVE",

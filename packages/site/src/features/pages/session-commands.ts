@@ -23,14 +23,24 @@ const wrappedLine = /^(?:\s*(?:--[a-z]|&& |\|\| |\| [^|]*$)|\s+(?:-[a-z]|>))/i;
 const clientPrompt = /^ *(?:[\w.:-]+(?: ?\[.*\])?(?:=[*!]?#|=?>)|>>>) /;
 /** A space after a backslash ends the command, though its author meant to continue it. */
 const brokenContinuation = /\\[ \t]+(?:#.*)?$/m;
-const opensShell =
-  /^(?:sudo )?(?:ssh|su|chroot)\b|^sudo\b.* -[is]u?\b|\b(?:exec|run|debug)\b.* -(?:it|ti)\b|\sssh\s|(?:^|[\s/])(?:ba|z)?sh$/;
+/** Commands that may open another shell. They err toward matching, which only leaves the prompts in the copy. */
+const shellOpeners = [
+  // vagrant ssh, su postgres, or sudo -u postgres bash -l
+  /(?:^|[\s/])(?:ssh|su|chroot|bash|zsh|sh)(?:\s|$)/,
+  // sudo -iu postgres
+  /^sudo\b.* -[is]u?\b/,
+  // kubectl exec -it db -- psql
+  /\b(?:exec|run|debug)\b.* -(?:it|ti)\b/,
+];
+
+const opensShell = (command: string): boolean =>
+  !command.startsWith("#") && shellOpeners.some((pattern) => pattern.test(command));
 
 /** Whether later commands may be for another host or user. Pasted together, they would all run in the reader's shell. */
 function switchesShell(lines: readonly string[], commands: readonly string[]): boolean {
   const prompts = lines.flatMap((line) => prompt.exec(line)?.[0] ?? []);
   const logins = new Set(prompts.map((text) => /[\w.-]+@[\w.-]+/.exec(text)?.[0]));
-  return logins.size > 1 || commands.slice(0, -1).some((command) => opensShell.test(command));
+  return logins.size > 1 || commands.slice(0, -1).some((command) => opensShell(command));
 }
 
 /** Returns a session's commands and comments. Other text, or a session that it can't split, is returned unchanged. */
