@@ -132,8 +132,7 @@ it(
     // A build only stores what the stock site lacks, so this fails if it ignored the stock results. A stock site
     // that `npm start` built has none.
     const hasStoredScripts = (site: string): boolean => fs.globSync(".results/*/scripts", { cwd: site }).length > 0;
-    const expectsStockResults = process.env["CI"] === "true" || hasStoredScripts(siteDir);
-    expect(hasStoredScripts(reused.site)).toBe(!expectsStockResults);
+    expect(hasStoredScripts(reused.site)).toBe(!hasStoredScripts(siteDir));
     expect(full.output).toContain("warnings.md:3: warning");
     expect(reused.output).toBe(full.output);
     expect(reused.files).toEqual(full.files);

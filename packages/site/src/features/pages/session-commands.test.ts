@@ -16,6 +16,9 @@ it.each([
   "cat <<'EOF' > note\nit's here\n\nEOF",
   "for host in a b; do\n  if up $host; then\n    drain $host\n  fi\ndone",
   "ids=`list\n  more`",
+  "bash deploy.sh",
+  "ls /etc/ssh",
+  "cat install | sh -s",
   "ids=$(\n  list\n)",
   'grep a <<< "$b" # it\'s a string',
 ])("keeps all of %j", (command) => {

@@ -23,10 +23,12 @@ const wrappedLine = /^(?:\s*(?:--[a-z]|&& |\|\| |\| [^|]*$)|\s+(?:-[a-z]|>))/i;
 const clientPrompt = /^ *(?:[\w.:-]+(?: ?\[.*\])?(?:=[*!]?#|=?>)|>>>) /;
 /** A space after a backslash ends the command, though its author meant to continue it. */
 const brokenContinuation = /\\[ \t]+(?:#.*)?$/m;
-/** Commands that may open another shell. They err toward matching, which only leaves the prompts in the copy. */
+/** Commands that may open another shell. A session with one is copied as it's written. */
 const shellOpeners = [
-  // vagrant ssh, su postgres, or sudo -u postgres bash -l
-  /(?:^|[\s/])(?:ssh|su|chroot|bash|zsh|sh)(?:\s|$)/,
+  // su postgres, or vagrant ssh
+  /^(?:sudo )?(?:ssh|su|chroot)\b|\sssh(?:\s|$)/,
+  // sudo -u postgres bash -l, but not bash deploy.sh or curl URL | sh
+  /(?:^|(?<!\|)[\s/])(?:ba|z)?sh(?: +-\S+)* *$/,
   // sudo -iu postgres
   /^sudo\b.* -[is]u?\b/,
   // kubectl exec -it db -- psql
