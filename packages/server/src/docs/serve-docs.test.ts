@@ -48,7 +48,7 @@ function createSite(store: Store) {
 }
 
 describeEachStore(({ open }) => {
-  it("publishes a decision only while it's accepted, and only to those who can read threads", async () => {
+  it("publishes a decision only while it's accepted, and only to users who can read threads", async () => {
     const store = await open();
     const { read, find, propose } = createSite(store);
     const id = await propose(formatMemo("Use SQS"));

@@ -12,6 +12,8 @@ export interface Source {
   readonly location: string;
   /** The flag, variable, or file that named it. */
   readonly namedBy: string;
+  /** Set if nothing selected it, and the working directory is merely inside it. */
+  readonly isImplicit?: true;
 }
 
 /** @throws UserError that doesn't repeat the text, which may contain a secret. */
@@ -55,7 +57,7 @@ function findNearest(dir: string): Source | undefined {
   if (hasEntry(pointerFile)) return readPointerFile(pointerFile);
   const misnamedFile = join(dir, ".fieldbook.yml");
   if (hasEntry(misnamedFile)) throw new UserError(`${misnamedFile}: rename this file to .fieldbook.yaml.`);
-  if (hasEntry(editionFile)) return { kind: "edition", location: dir, namedBy: editionFile };
+  if (hasEntry(editionFile)) return { kind: "edition", location: dir, namedBy: editionFile, isImplicit: true };
   return dirname(dir) === dir ? undefined : findNearest(dirname(dir));
 }
 

@@ -1,4 +1,4 @@
-/** Loads an edition, or its last copy. It never substitutes the stock handbook, whose advice may be overridden. */
+/** Loads an edition, or its last copy. The stock advice may be overridden, so it's never substituted silently. */
 import { rmSync } from "node:fs";
 import type { Environment } from "../../command-line.ts";
 import { isUserError, UserError } from "../../terminal.ts";
@@ -6,6 +6,7 @@ import type { Terminal } from "../../terminal.ts";
 import { readEditionDocs } from "./edition-docs.ts";
 import { fetchDocs, SignInError } from "./fetch-docs.ts";
 import type { Source } from "./find-source.ts";
+import { readOwnDocs } from "./own-docs.ts";
 import { locatePrivateFile } from "./private-files.ts";
 import { readDocs } from "./read-docs.ts";
 import type { Docs } from "./read-docs.ts";
@@ -21,11 +22,13 @@ interface Staleness {
   readonly reason: string;
 }
 
-export interface LoadedDocs {
+interface LoadedDocs {
   readonly docs: Docs;
   /** The edition's directory or URL. */
   readonly source?: string;
   readonly stale?: Staleness;
+  /** Set if `docs` is the stock handbook, because the edition couldn't be read. */
+  readonly editionError?: string;
 }
 
 const unitSeconds = { day: 86_400, hour: 3_600, minute: 60 };
@@ -66,4 +69,22 @@ export async function loadDocs(source: Source, environment: Environment, termina
   }
   updateCopy(() => (current === saved ? markChecked(file) : writeCopy(file, current)));
   return { docs: current.docs, source: location };
+}
+
+/**
+ * Loads the docs for a query. A broken `edition.yaml` that nothing selected doesn't fail it, because the file may be
+ * another tool's, or its author may need the manual to fix it.
+ */
+export async function loadForQuery(
+  source: Source | undefined,
+  environment: Environment,
+  terminal: Terminal,
+): Promise<LoadedDocs> {
+  if (source === undefined) return { docs: await readOwnDocs() };
+  try {
+    return await loadDocs(source, environment, terminal);
+  } catch (error) {
+    if (source.isImplicit !== true || !isUserError(error)) throw error;
+    return { docs: await readOwnDocs(), editionError: error.message };
+  }
 }
