@@ -12,7 +12,7 @@ export interface Source {
   readonly location: string;
   /** The flag, variable, or file that named it. */
   readonly namedBy: string;
-  /** Set if nothing selected it, and the working directory is merely inside it. */
+  /** Set for an `edition.yaml` that was found in the working directory or a parent. */
   readonly isImplicit?: true;
 }
 

@@ -72,7 +72,7 @@ export async function loadDocs(source: Source, environment: Environment, termina
 }
 
 /**
- * Loads the docs for a query. A broken `edition.yaml` that nothing selected doesn't fail it, because the file may be
+ * Loads the docs for a query. A broken implicit edition is only a warning, because its `edition.yaml` may be
  * another tool's, or its author may need the manual to fix it.
  */
 export async function loadForQuery(

@@ -18,6 +18,7 @@ it.each([
   "ids=`list\n  more`",
   "bash deploy.sh",
   "ls /etc/ssh",
+  "ssh-add key",
   "cat install | sh -s",
   "ids=$(\n  list\n)",
   'grep a <<< "$b" # it\'s a string',
@@ -48,3 +49,11 @@ it.each([
 ])("leaves %j as it is", (text) => {
   expect(extractCommands(text)).toBe(text);
 });
+
+it.each(["sudo -E su postgres", "/usr/bin/ssh db", "cd /mnt && chroot .", "sudo -u postgres bash # switch"])(
+  "keeps the prompts after %j, which opens another shell",
+  (command) => {
+    const session = `$ ${command}\n$ rm -r data`;
+    expect(extractCommands(session)).toBe(session);
+  },
+);

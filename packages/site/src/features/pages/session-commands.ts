@@ -26,9 +26,9 @@ const brokenContinuation = /\\[ \t]+(?:#.*)?$/m;
 /** Commands that may open another shell. A session with one is copied as it's written. */
 const shellOpeners = [
   // su postgres, or vagrant ssh
-  /^(?:sudo )?(?:ssh|su|chroot)\b|\sssh(?:\s|$)/,
+  /(?:^|[\s;&]|bin\/)(?:ssh|su|chroot)(?![\w.-])/,
   // sudo -u postgres bash -l, but not bash deploy.sh or curl URL | sh
-  /(?:^|(?<!\|)[\s/])(?:ba|z)?sh(?: +-\S+)* *$/,
+  /(?:^|(?<!\|)[\s/])(?:ba|z)?sh(?: +-\S+)* *(?:#.*)?$/,
   // sudo -iu postgres
   /^sudo\b.* -[is]u?\b/,
   // kubectl exec -it db -- psql
