@@ -28,5 +28,5 @@ it.each([
   };
   const edition = { ...book, here: new Map([[id, result]]) };
   for (const render of [renderEmbeddedClaim, renderEvidence])
-    expect(render(id, edition).includes("Confirmed in simulation")).toBe(isConfirmed);
+    expect(render(id, edition).includes("not verified")).toBe(!isConfirmed);
 });
