@@ -14,12 +14,12 @@ function readView(directive: string) {
 }
 
 test("reads a title with placeholders, parts, labels, and tones", () => {
-  const attributes = 'as=bars show="lost:bad:lost; sent-lost:ok:safe: {}" labels="One; {servers}" tones="bad ok"';
+  const attributes = 'as=bars show="lost/sent:bad:lost; sent-lost:ok:safe: {}" labels="One; {servers}" tones="bad ok"';
   expect(readView(`::claim[Waits {wait:unit}, not {control.wait:0}]{id="twenty" ${attributes}}`)).toEqual({
     title: "Waits {wait:unit}, not {control.wait:0}",
     form: "bars",
     parts: [
-      { of: "lost", tone: "bad", words: "lost" },
+      { of: "lost", total: "sent", tone: "bad", words: "lost" },
       { of: "sent", minus: "lost", tone: "ok", words: "safe: {}" },
     ],
     labels: ["One", "{servers}"],
@@ -31,6 +31,9 @@ test.each([
   ['{id="twenty" show="lots:bad:lost"}', 'no result "lots"'],
   ['{id="twenty" show="violations:bad:failed"}', 'no result "violations"'],
   ['{id="twenty" show="lost:red:lost"}', 'Unknown tone "red"'],
+  ['{id="twenty" show="lost/snet:bad:lost"}', 'The total "snet"'],
+  ['{id="twenty" show="lost/0:bad:lost"}', 'The total "0"'],
+  ['{id="twenty" axis="Lag (s)"}', "Only a time chart"],
   ['{id="twenty" show="lost"}', "METRIC:TONE:WORDS"],
   ['{id="twenty" labels="Only one"}', "needs two values"],
   ['[{control.severs}]{id="twenty"}', 'no result or parameter "severs"'],

@@ -19,6 +19,8 @@ export interface ClaimPart {
   readonly of: string;
   /** A metric to subtract. */
   readonly minus?: string;
+  /** The whole that this is a share of, and the length of a full bar: a constant, a parameter, or a metric. */
+  readonly total?: string;
   readonly tone: Tone;
   /** The words after the number, or around it if they contain `{}`. */
   readonly words: string;
@@ -29,6 +31,8 @@ export interface ClaimView {
   readonly form?: ClaimForm;
   /** The figure's title, or the whole sentence. It can have placeholders. */
   readonly title?: string;
+  /** The title of a time chart's vertical axis, with its unit. */
+  readonly axis?: string;
   readonly parts?: readonly ClaimPart[];
   /** For the claim and its control, in that order. */
   readonly labels?: readonly [string, string];
@@ -37,7 +41,7 @@ export interface ClaimView {
   readonly controls?: readonly FigureControl[];
 }
 
-export const viewAttributes = ["as", "show", "labels", "tones", "controls"] as const;
+export const viewAttributes = ["as", "show", "labels", "tones", "axis", "controls"] as const;
 
 type Attributes = Partial<Record<(typeof viewAttributes)[number], string>>;
 
@@ -75,13 +79,19 @@ function readChoice<Choice extends string>(
 export const readTone = (text: string, location: SourceLocation): Tone => readChoice(text, tones, "tone", location);
 
 function readPart(text: string, location: SourceLocation): ClaimPart {
-  const { of, minus, tone, words } =
-    /^(?<of>\w+)(?:-(?<minus>\w+))?:(?<tone>\w+):(?<words>.+)$/.exec(text)?.groups ?? {};
+  const { of, minus, total, tone, words } =
+    /^(?<of>\w+)(?:-(?<minus>\w+))?(?:\/(?<total>\w+))?:(?<tone>\w+):(?<words>.+)$/.exec(text)?.groups ?? {};
   if (of === undefined || tone === undefined || words === undefined) {
     const hint = 'Write METRIC:TONE:WORDS, with semicolons between parts: show="lost:bad:lost; kept:ok:safe".';
     throw new ContentError(location, `Can't read "${text}" in "show".`, hint);
   }
-  return { of, ...(minus !== undefined && { minus }), tone: readTone(tone, location), words: typeset(words) };
+  return {
+    of,
+    ...(minus !== undefined && { minus }),
+    ...(total !== undefined && { total }),
+    tone: readTone(tone, location),
+    words: typeset(words),
+  };
 }
 
 function readPair(items: readonly string[], name: string, example: string, location: SourceLocation): [string, string] {
@@ -98,7 +108,7 @@ function readPair(items: readonly string[], name: string, example: string, locat
  */
 export function readClaimView(
   title: string,
-  { as, show, labels, tones: sideTones, controls }: Attributes,
+  { as, show, labels, tones: sideTones, axis, controls }: Attributes,
   claim: ViewedClaim,
   location: SourceLocation,
 ): ClaimView {
@@ -107,6 +117,7 @@ export function readClaimView(
   const view: ClaimView = {
     ...(title !== "" && { title: typeset(title) }),
     ...(as !== undefined && { form: readChoice(as, forms, "form", location) }),
+    ...(axis !== undefined && { axis: typeset(axis) }),
     ...(show !== undefined && { parts: show.split(";").map((part) => readPart(part.trim(), location)) }),
     ...(Array.isArray(names) && { labels: [typeset(names[0]), typeset(names[1])] }),
     ...(Array.isArray(colors) && { tones: [readTone(colors[0], location), readTone(colors[1], location)] }),
@@ -141,7 +152,26 @@ function findProblem(view: ClaimView, claim: ViewedClaim): Problem | undefined {
     .find((name) => !known.includes(name));
   if (unknownName !== undefined)
     return [`The claim has no result or parameter "${unknownName}".`, suggestNames(unknownName, known)];
-  return findFormProblem(view, claim);
+  return findScaleProblem(view, experiment, claim.figure) ?? findFormProblem(view, claim);
+}
+
+function findScaleProblem(
+  { parts = [], axis }: ClaimView,
+  { metrics, parameters }: Claim["experiment"],
+  figure: Claim["figure"],
+): Problem | undefined {
+  if (axis !== undefined && figure?.kind !== "time") return ['Only a time chart can have an "axis".', "Remove it."];
+  const numbers = [...Object.keys(metrics), ...Object.keys(parameters).filter((name) => "min" in parameters[name]!)];
+  for (const { of, total } of parts) {
+    if (total === undefined) continue;
+    if (of === "violations") return ["Violations are always a share of the runs.", `Remove "/${total}".`];
+    if (!/^[1-9]\d*$/.test(total) && !numbers.includes(total))
+      return [
+        `The total "${total}" isn't a positive integer, a metric, or a numeric parameter.`,
+        suggestNames(total, numbers),
+      ];
+  }
+  return undefined;
 }
 
 function findFormProblem({ form, title, controls, parts = [] }: ClaimView, claim: ViewedClaim): Problem | undefined {

@@ -5,6 +5,8 @@ import { renderTitle } from "../../features/claim/claim-text.ts";
 import { buildRows } from "../../features/claim/comparison.ts";
 import { renderFrame } from "../../features/claim/figure-card.ts";
 import { measureFrames } from "../../features/claim/measure-frames.ts";
+import { expectLabeledScales } from "../../features/claim/scales.fixture.ts";
+import { getFigureData } from "./figure-data.ts";
 import { readSiteBook } from "./site-book.ts";
 
 const book = await readSiteBook("");
@@ -22,6 +24,13 @@ it("draws every curve from as many runs as the numbers below it", () => {
   expect(mixed.map(({ id }) => id)).toEqual([]);
 });
 
+it.each(figures)("labels the scales of $id", (data) => {
+  const { id, view, sides, results } = data;
+  const figure = view.form === "chart" ? getFigureData(book.claims.get(id)!, book.evidence.get(id)) : undefined;
+  const rows = buildRows(data, "claim", sides.claim, results ?? [undefined, undefined]);
+  expectLabeledScales(renderFrame("figure", data, rows, figure?.drawing));
+});
+
 describe.each(figures.filter(({ view }) => view.controls.length > 0))("$id", (data) => {
   const { experiment } = book.claims.get(data.id)!;
   const { view, sides } = data;
@@ -37,9 +46,10 @@ describe.each(figures.filter(({ view }) => view.controls.length > 0))("$id", (da
       runs: data.seeds,
     })) {
       const rows = buildRows(data, "claim", values, results);
-      expect(renderTitle(data, rows) + renderFrame("figure", data, rows, drawing)).not.toMatch(
-        /NaN|Infinity|undefined|[{}]|>–</,
-      );
+      const html = renderTitle(data, rows) + renderFrame("figure", data, rows, drawing);
+      expect(html).not.toMatch(/NaN|Infinity|undefined|[{}]|>–</);
+      expect(html.includes("claim-svg")).toBe(view.form === "chart");
+      expectLabeledScales(html);
       const shown = view.parts.flatMap(({ of, minus = of }) => [of, minus]);
       yield results
         .flatMap((result) => shown.map((name) => (name === "violations" ? result!.violations : result!.means[name])))

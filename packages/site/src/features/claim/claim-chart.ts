@@ -20,7 +20,7 @@ export function renderChart(id: string, data: ClaimData, rows: Pair<Row>, drawin
   const controlAt = figure?.kind === "sweep" ? rows[1].values[figure.parameter] : undefined;
   const says = joinPieces(fillTitle(data, rows));
   const sizes = Object.entries(chartWidths).map(([size, width]) => {
-    const canvas = { width, id: `${id}-${size}`, says, tones: view.tones, minAxisMax, controlAt };
+    const canvas = { width, id: `${id}-${size}`, says, tones: view.tones, axisTitle: view.axis, minAxisMax, controlAt };
     return element("div", { class: `figure-${size}` }, drawClaim(drawing, canvas));
   });
   return sizes.join("");

@@ -64,6 +64,7 @@ export function completeView(claim: Claim, view: ClaimView = {}): FullView {
   return {
     form,
     title: view.title ?? claim.says.replaceAll(/[{}]/g, ""),
+    axis: view.axis ?? (claim.figure?.kind === "time" ? claim.figure.panel : ""),
     parts: view.parts ?? chooseParts(claim),
     labels: view.labels ?? [claim.label ?? uiText.asClaimed, claim.control.label],
     controls: view.controls ?? (form === "scene" || form === "sentence" ? [] : chooseControls(claim)),

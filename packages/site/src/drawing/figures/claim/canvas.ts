@@ -9,6 +9,8 @@ export interface Canvas {
   readonly height: number;
   /** The colors of the run and of the comparison run. */
   readonly tones: readonly [string, string];
+  /** The title of a time chart's vertical axis. */
+  readonly axisTitle?: string;
   /** The control's value of a swept parameter. */
   readonly controlAt?: number | string | boolean;
   /** The minimum axis range, so that consecutive runs are comparable. */

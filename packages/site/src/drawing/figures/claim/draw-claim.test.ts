@@ -28,6 +28,17 @@ describe("a run over time", () => {
     return axis! - line!;
   };
 
+  it.each([340, 624])("labels the time axis at %i px, wherever the fault ends", (width) => {
+    for (let seconds = 5; seconds < 1e6; seconds *= 1.3) {
+      for (const share of [0.2, 0.5, 0.85, 0.89, 1]) {
+        const span = { from: 0.1 * seconds, to: share * seconds, label: "fault" };
+        const drawing = { kind: "time", times: [0, seconds], run: [1, 1], runEnd: "1000 served", span } as const;
+        const ticks = drawClaim(drawing, { ...canvas, width }).match(/\d (?:s|min|h|d)</g) ?? [];
+        expect(ticks.length, `${share} of ${seconds} s`).toBeGreaterThan(1);
+      }
+    }
+  });
+
   it("is a quarter as high at a quarter of the rate", () => {
     const minAxisMax = findAxisMax(buildTimeDrawing(80))!;
     expect(measureHeight(20, minAxisMax) / measureHeight(80, minAxisMax)).toBeCloseTo(0.25, 2);

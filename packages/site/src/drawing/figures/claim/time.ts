@@ -8,9 +8,9 @@ import { isLost, computeTailMean } from "./time-loss.ts";
 
 type Values = readonly (number | null)[];
 
-/** Room for two lines of text: the span's label, and the label of a line near the top. */
-const top = 30;
-const spanLabelY = 12;
+/** Room for three lines of text: the axis title, the span's label, and the label of a line near the top. */
+const top = 49;
+const spanLabelY = 31;
 const minLabelY = top - 3;
 const bottom = 26;
 /** The minimum vertical spacing between stacked labels. */
@@ -47,6 +47,7 @@ export function drawTime(drawing: TimeDrawing, canvas: Canvas): string {
   const placer = new LabelPlacer(obstacles);
   const [tone, otherTone] = canvas.tones;
   const parts = [
+    drawText("note", { x: 0, y: 13, maxWidth: canvas.width }, canvas.axisTitle ?? ""),
     span === undefined ? "" : drawSpan(plot, span),
     // A reference line already gives the scale.
     reference === undefined ? drawScale(plot, max, placer) : "",
@@ -66,7 +67,8 @@ export function drawTime(drawing: TimeDrawing, canvas: Canvas): string {
 function drawScale({ y, end }: Plot, max: number, placer: LabelPlacer): string {
   const tick = computeTicks(max).at(-1)!;
   const line = element("path", { class: "cf-grid", d: `M2 ${Math.round(y(tick))}H${end}` });
-  if (tick === 0) return "";
+  // A line that stays at zero has no scale.
+  if (tick <= 1e-9) return "";
   const label = formatTick(tick);
   const positions = sideOffsets.flatMap((dx) => [14, -5].map((dy) => ({ x: 2 + dx, y: y(tick) + dy })));
   return line + drawText("note", placer.find("note", label, positions), label);
@@ -157,25 +159,27 @@ function drawLabels(plot: Plot, placer: LabelPlacer): string {
   ].join("");
 }
 
+/** Seconds between ticks. Each is at most twice the one before, so even a phone has room for two ticks. */
 const steps = [
-  1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 14_400, 21_600, 43_200, 86_400,
+  1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 300, 600, 900, 1_800, 3_600, 7_200, 14_400, 21_600, 43_200, 86_400,
 ] as const;
+const minTickSpacing = 52;
 
-/** Draws ticks with times relative to the fault. */
+/** Draws ticks along the whole axis, with times relative to the fault. */
 function drawTicks({ drawing, canvas, x, end }: Plot, from: number, to: number): string {
   const { span } = drawing;
   const zero = span === undefined ? from : chooseTimeZero(drawing, span);
-  const maxTicks = Math.max(1, Math.floor((end - x(zero)) / 60));
-  const step =
-    steps.find((candidate) => (to - zero) / candidate <= maxTicks) ??
-    Math.ceil((to - zero) / maxTicks / 86_400) * 86_400;
+  const minStep = ((to - from) * Math.max(minTickSpacing, end / 8)) / end;
+  const step = steps.find((candidate) => candidate >= minStep) ?? Math.ceil(minStep / 86_400) * 86_400;
   const [unit, name]: readonly [number, string] =
     step < 60 ? [1, "s"] : step < 3_600 ? [60, "min"] : step < 86_400 ? [3_600, "h"] : [86_400, "d"];
   const ticks: string[] = [];
-  for (let after = step; zero + after <= to; after += step) {
-    if (x(zero + after) > end - 12) break;
-    const text = `${span === undefined ? "" : "+"}${after / unit} ${name}`;
-    ticks.push(drawText("note", { x: x(zero + after), y: canvas.height - 7, anchor: "middle" }, text));
+  for (let offset = Math.ceil((from - zero) / step) * step; zero + offset <= to; offset += step) {
+    const sign = span === undefined || offset === 0 ? "" : offset < 0 ? "−" : "+";
+    const text = `${sign}${Math.abs(offset) / unit} ${name}`;
+    const [middle, halfWidth] = [x(zero + offset), (text.length * noteCharWidth) / 2];
+    if (middle >= halfWidth && middle + halfWidth <= canvas.width)
+      ticks.push(drawText("note", { x: middle, y: canvas.height - 7, anchor: "middle" }, text));
   }
   return ticks.join("");
 }
