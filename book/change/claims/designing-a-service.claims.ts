@@ -47,6 +47,21 @@ export const claims: readonly Claim[] = [
   }),
   claim({
     ...shared,
+    id: "a-design-has-to-pass-both-incidents",
+    experiment: deviceAlerts,
+    description: "If one customer can hold all hundred workers, alerts are late when that customer hangs.",
+    parameters: { ...reviewed, perCustomer: 100, incident: "hang" },
+    label: "One customer hangs",
+    control: {
+      label: "A city loses power",
+      description: "The same design sends a burst on time, so testing only the burst would miss the flaw.",
+      parameters: { ...reviewed, perCustomer: 100, incident: "burst" },
+      expect: onTime,
+    },
+    breaksWhen: "The limit leaves enough workers for everyone else.",
+  }),
+  claim({
+    ...shared,
     id: "slower-writes-break-the-design",
     experiment: deviceAlerts,
     description: "If a database write takes 5 ms, the reviewed design can't send the burst within two minutes.",

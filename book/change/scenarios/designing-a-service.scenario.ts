@@ -4,7 +4,6 @@ import type { ValuesOf } from "@fieldbook/lab";
 import type { Incident, ServiceGraph, Step } from "@fieldbook/load";
 
 const objectiveMinutes = 2;
-const workersPerCustomer = 10;
 const unlimited = 100_000;
 
 const parameters = {
@@ -15,7 +14,8 @@ const parameters = {
     "Either 30,000 events arrive in 30 s, or one customer stops responding for half an hour.",
   ),
   workers: integer("workers", { min: 16, max: 200, step: 4, default: 16 }, "Each sends one alert at a time."),
-  limit: flag("limit each customer to ten workers", false, "Only the largest customer's limit is modeled."),
+  limit: flag("limit each customer's workers", false, "Only the largest customer's limit is modeled."),
+  perCustomer: integer("workers per customer", { min: 1, max: 200, default: 10 }, "Applies when the limit is on."),
   writeMs: integer("database write", { unit: "ms", min: 1, max: 10, default: 2 }, "Each alert takes three writes."),
   share: integer(
     "largest customer's alerts",
@@ -35,16 +35,21 @@ const call = (to: string, request: string): Step => ({ kind: "call", call: { to,
 const post = (to: string): Step[] => [{ kind: "call", call: { to, timeout: seconds(15) } }];
 const respond: Step = { kind: "work", time: { kind: "log-normal", median: milliseconds(200), p99: seconds(2) } };
 
-function buildGraph({ incident, workers, limit, writeMs, share }: ValuesOf<typeof parameters>): ServiceGraph {
+function buildGraph({
+  incident,
+  workers,
+  limit,
+  perCustomer,
+  writeMs,
+  share,
+}: ValuesOf<typeof parameters>): ServiceGraph {
+  const isLimited = limit && perCustomer < workers;
   // Two message queues give each group of customers its own lag. Without limits, both feed the sender's FIFO queue.
   const enqueue = (to: string, maxInFlight: number) => ({
     to,
-    async: { redeliverAfter: seconds(60), maxInFlight: limit ? maxInFlight : unlimited },
+    async: { redeliverAfter: seconds(60), maxInFlight: isLimited ? maxInFlight : unlimited },
   });
-  const calls = [
-    { ...enqueue("largest-jobs", workersPerCustomer), share: share / 100 },
-    enqueue("other-jobs", workers),
-  ];
+  const calls = [{ ...enqueue("largest-jobs", perCustomer), share: share / 100 }, enqueue("other-jobs", workers)];
   return {
     name: "Device alerts",
     duration: seconds(incident === "burst" ? 900 : 2_400),

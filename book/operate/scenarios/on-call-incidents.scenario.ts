@@ -20,7 +20,7 @@ function sampleNormal(random: KeyedRandom, a: number, b: number): number {
 }
 
 /** Minutes to find an incident's cause. */
-const sampleDiagnosisMinutes = (random: KeyedRandom, series: number, incident: number): number =>
+export const sampleDiagnosisMinutes = (random: KeyedRandom, series: number, incident: number): number =>
   median * naturalExponential(spread * sampleNormal(random, series, incident));
 
 const sum = (count: number, value: (index: number) => number): number =>

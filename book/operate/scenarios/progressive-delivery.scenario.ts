@@ -107,14 +107,32 @@ export const canarySample: AnyExperiment = smallModel({
 });
 
 const instances = 1_000;
-const waveSizes = [10, 100, instances];
+export const waveSizes = [10, 100, instances];
+
+/** Returns the hour of the first crash, and how many instances have the leak by then. */
+export function rollOutLeak(
+  bakeHours: number,
+  seed: number,
+): { readonly reached: number; readonly firstCrash: number } {
+  const random = keyedRandom(seed);
+  let reached = 0;
+  let firstCrash = Infinity;
+  for (const [wave, size] of waveSizes.entries()) {
+    const now = wave * bakeHours;
+    if (firstCrash <= now) break;
+    // Weibull with scale 6 and shape 4.
+    for (; reached < size; reached += 1)
+      firstCrash = Math.min(firstCrash, now + 6 * Math.sqrt(Math.sqrt(-naturalLogarithm(1 - random.unit(1, reached)))));
+  }
+  return { reached, firstCrash };
+}
 
 /** A version that leaks memory, rolled out with too short a bake time. */
 export const slowLeak: AnyExperiment = smallModel({
   id: "slow-leak",
   title: "A slow memory leak",
   summary:
-    "A new version leaks memory. An instance crashes four to eight hours after the update, six on average. The release goes to 10, 100, and then all 1,000 instances. The first crash halts it.",
+    "A new version leaks memory. Most instances crash four to eight hours after the update, and a few much sooner. The release goes to 10, 100, and then all 1,000 instances. The first crash halts it.",
   leavesOut: "All instances are equally busy, and the first crash is noticed immediately.",
   parameters: {
     watched: integer(
@@ -125,22 +143,7 @@ export const slowLeak: AnyExperiment = smallModel({
   },
   metrics: { reached: { label: "instances with the leak at the first crash", unit: "", digits: 0 } },
   chart: { metric: "reached", parameter: "watched", at: [1, 2, 3, 4, 6, 8, 12] },
-  measure({ watched: bakeHours }, seed) {
-    const random = keyedRandom(seed);
-    let reached = 0;
-    let firstCrash = Infinity;
-    for (const [wave, size] of waveSizes.entries()) {
-      const now = wave * bakeHours;
-      if (firstCrash <= now) break;
-      // Weibull with scale 6 and shape 4.
-      for (; reached < size; reached += 1)
-        firstCrash = Math.min(
-          firstCrash,
-          now + 6 * Math.sqrt(Math.sqrt(-naturalLogarithm(1 - random.unit(1, reached)))),
-        );
-    }
-    return { reached };
-  },
+  measure: ({ watched }, seed) => ({ reached: rollOutLeak(watched, seed).reached }),
 });
 
 const durationSeconds = 120;

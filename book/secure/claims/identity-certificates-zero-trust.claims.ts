@@ -128,14 +128,16 @@ const deployToolExposesAll = claim({
   breaksWhen: "The tool only deploys changes that two people have approved, no matter who asks.",
 });
 
+const everySystem = { value: 100, formula: "every system", seeds: 3_000 };
+
 const unusedGrantsWidenReach = claim({
   id: "unused-grants-reach-far",
   says:
-    "If services keep only the 20% of their permissions that they use, a stolen identity reaches at most a tenth " +
-    "of 100 services on average.",
+    "If services keep only the 20% of their permissions that they use, a stolen identity reaches more than a tenth " +
+    "of 100 services, on average, in fewer than 1% of random systems.",
   experiment: leastPrivilege,
   parameters: { least: true },
-  expect: holds("contained", { seeds: 100 }),
+  expect: differs("uncontained", { ...everySystem, by: 99 }),
   inFigure: "only permissions in use",
   label: "Only permissions in use",
   control: {
@@ -143,7 +145,7 @@ const unusedGrantsWidenReach = claim({
     label: "Everything ever granted",
     says: "If each service has access to four others, an attacker can reach almost everything, hop by hop.",
     parameters: { least: false },
-    expect: violated("contained", { seeds: 100, atLeast: 100 }),
+    expect: agrees("uncontained", { ...everySystem, within: 0.1 }),
   },
   knobs: ["least", "grants", "usedPercent"],
   figure: {

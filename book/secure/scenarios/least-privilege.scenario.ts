@@ -64,16 +64,20 @@ export const leastPrivilege = defineExperiment({
     "hubs, which increase the reach with or without least privilege.",
   parameters: grantParameters,
   properties: { contained: { says: "On average, a stolen identity reaches at most a tenth of the other services." } },
-  metrics: { reach: { label: "mean services reached", unit: "%", digits: 1 } },
+  metrics: {
+    reach: { label: "mean services reached", unit: "%", digits: 1 },
+    uncontained: { label: "systems where it exceeds a tenth", unit: "%", digits: 1 },
+  },
   run(values, seed) {
     const counts = countReachable(values, seed);
     const hash = new RunningHash();
     for (const count of counts) hash.add(count);
     const reach = computeMeanReach(values, counts);
+    const isContained = reach <= 10;
     const says = `A stolen identity reaches ${reach.toFixed(1)}% of the other services on average, and at most ${Math.max(...counts)} of ${values.services - 1}.`;
     return {
-      verdicts: { contained: { verdict: reach <= 10 ? "holds" : "violated", says } },
-      metrics: { reach },
+      verdicts: { contained: { verdict: isContained ? "holds" : "violated", says } },
+      metrics: { reach, uncontained: isContained ? 0 : 100 },
       traceHash: hash.digest(),
       events: values.services,
     };
