@@ -18,7 +18,8 @@ describe.skipIf(whyNoChromium !== undefined)(
     let page: Page;
 
     beforeAll(async () => {
-      [browser, site] = await Promise.all([connectToChromium(), serveDir(siteDir)]);
+      const settings = { NODE_OPTIONS: `--import=${import.meta.resolve("./overstate-claim.fixture.ts")}` };
+      [browser, site] = await Promise.all([connectToChromium(), serveDir(siteDir, settings)]);
       page = await browser.newPage({ viewport: { width: 1280, height: 900 }, serviceWorkers: "block" });
     }, 240_000);
 
@@ -168,24 +169,35 @@ describe.skipIf(whyNoChromium !== undefined)(
     });
 
     it("posts a failing run from the evidence page, after which no page confirms the claim", async () => {
-      // This claim holds for its evidence's 100 seeds, but not for every seed.
-      const id = "unused-grants-reach-far";
+      const id = "ten-deployments-say-nothing";
+      // Like the server's fixture, make the page claim that the property always holds.
+      await page.route(
+        `**/c/${id}/evidence/?*`,
+        async (route) => {
+          const response = await route.fetch();
+          await route.fulfill({
+            response,
+            body: (await response.text()).replace(/(expects[^}]*?)violated/, "$1holds"),
+          });
+        },
+        { times: 1 },
+      );
       const claim = page.locator(`#claim-${id}`);
       const confirmed = claim.getByText("Confirmed in simulation");
       const offer = claim.locator(".claim-details").getByRole("button", { name: "Post this counterexample" });
-      await page.goto(`${site.url}/c/${id}/evidence/?claim=${id}&seed=151`);
-      await claim.getByText("Seed 151. All checks passed.").waitFor();
+      await page.goto(`${site.url}/c/${id}/evidence/?claim=${id}&seed=5`);
+      await claim.getByText("Seed 5. All checks passed.").waitFor();
       expect([await confirmed.isVisible(), await offer.count()]).toEqual([true, 0]);
       await claim.getByRole("button", { name: "Next seed" }).click();
       await claim.getByText("This run contradicts the claim.").waitFor();
       expect(await confirmed.isVisible()).toBe(false);
       await offer.click();
-      await claim.locator("textarea").fill("It reaches more than a tenth.");
+      await claim.locator("textarea").fill("This report is far off.");
       await claim.getByRole("button", { name: "Post counterexample" }).click();
       await claim.getByRole("link", { name: "the counterexample" }).click();
-      await page.locator('a[href*="seed=152"]').click();
-      await claim.getByText("Seed 152. Failed check").waitFor();
-      for (const path of [`/c/${id}/`, `/c/${id}/evidence/`, `/secure/identity-certificates-zero-trust/#claim-${id}`]) {
+      await page.locator('a[href*="seed=6"]').click();
+      await claim.getByText("Seed 6. Failed check").waitFor();
+      for (const path of [`/c/${id}/`, `/c/${id}/evidence/`, `/operate/delivery/#claim-${id}`]) {
         await expect
           .poll(() => page.goto(site.url + path).then(() => claim.innerText()), { timeout: 20_000 })
           .toContain("Disputed");

@@ -10,9 +10,9 @@ const site = useSite();
 
 /** Tests a live claim's slider, its standalone page, and links to it. */
 
-const chapter = "/physics/replication/";
-const id = "two-servers-both-lead";
-const chart = "a-minute-of-work-is-five-minutes-of-lag";
+const chapter = "/physics/time-and-order/";
+const id = "true-clocks-do-not-save-two-editors";
+const chart = "half-a-lifetime-of-grace";
 const dots = "a-retry-outlives-a-longer-lease";
 const sweep = "five-teams-one-release";
 const sentence = "a-failover-loses-what-never-arrived";
@@ -24,7 +24,7 @@ describe.skipIf(whyNoChromium !== undefined)(`a live claim ${whyNoChromium ?? ""
     await site.visit(`/c/${id}/`, { viewport: narrow }, async (page) => {
       const claim = page.locator("fieldbook-claim");
       const before = await readResults(claim);
-      const benefitAndCost: unknown = expect.stringMatching(/\d\slost\s+[\d,]+\srejected/);
+      const benefitAndCost: unknown = expect.stringMatching(/\d%?\sundo someone’s change\s+[\d,.]+%?\srejected/);
       expect(await claim.locator(".claim-row").allInnerTexts()).toEqual([benefitAndCost, benefitAndCost]);
       expect(await claim.innerText()).not.toMatch(/claim|control|seed/i);
       expect((await claim.boundingBox())!.height).toBeLessThan(narrow.height / 2);
@@ -58,14 +58,14 @@ describe.skipIf(whyNoChromium !== undefined)(`a live claim ${whyNoChromium ?? ""
   });
 
   it("relabels a side once the slider changes what defines it", async () => {
-    await site.visit("/c/equal-patience-elects-nobody/", {}, async (page) => {
+    await site.visit("/c/twenty-clean-tests/", {}, async (page) => {
       const claim = page.locator("fieldbook-claim");
       await readResults(claim);
       const labels = claim.locator(".claim-side");
       const [, control] = await labels.allTextContents();
       await getSlider(claim).press("ArrowRight");
       await readResults(claim);
-      expect(await labels.allTextContents()).toEqual(["Jitter: 1\u00A0ms", control]);
+      expect(await labels.allTextContents()).toEqual(["Tests that our team runs: 40", control]);
     });
   });
 
@@ -79,8 +79,8 @@ describe.skipIf(whyNoChromium !== undefined)(`a live claim ${whyNoChromium ?? ""
           input.dispatchEvent(new Event("input", { bubbles: true }));
         }
       });
-      // Without a partition, neither side loses a write.
-      expect(await readResults(claim)).toMatch(/(\b0 lost.*){2}/);
+      // With one editor, neither side loses a change.
+      expect(await readResults(claim)).toMatch(/(\b0%? undo.*){2}/);
     });
   });
 

@@ -28,10 +28,10 @@ async function playScene(page: Page): Promise<string> {
 
 async function runClaim(page: Page): Promise<string> {
   const { id, experiment, parameters } = claims.find((claim) => claim.id === "dip-with-naive-retries")!;
-  await page.open("/c/two-servers-both-lead/");
+  await page.open("/c/true-clocks-do-not-save-two-editors/");
   await page.click(".figure-card input");
   await page.press(keys.home);
-  await page.read('[data-state="done"] .claim-row', /\b0 lost/);
+  await page.read('[data-state="done"] .claim-row', /\b0%? undo/);
   await page.open(`/c/${id}/evidence/`);
   const trace = /Trace ([0-9a-f]{16})/.exec(await page.read(`#claim-${id} .claim-hash`))?.[1];
   const seed = Number(/Seed (\d+)/.exec(await page.read(`#claim-${id} .claim-note`))?.[1]);
