@@ -34,6 +34,8 @@ test.each([
   ['{id="twenty" show="lost/snet:bad:lost"}', 'The total "snet"'],
   ['{id="twenty" show="lost/0:bad:lost"}', 'The total "0"'],
   ['{id="twenty" axis="Lag (s)"}', "Only a time chart"],
+  ['{id="twenty" as=bars pass=2min}', "positive number"],
+  ['{id="twenty" as=bars pass=2}', "A pass line needs"],
   ['{id="twenty" show="lost"}', "METRIC:TONE:WORDS"],
   ['{id="twenty" labels="Only one"}', "needs two values"],
   ['[{control.severs}]{id="twenty"}', 'no result or parameter "severs"'],

@@ -33,6 +33,8 @@ export interface ClaimView {
   readonly title?: string;
   /** The title of a time chart's vertical axis, with its unit. */
   readonly axis?: string;
+  /** The longest bar that passes, in the bar's unit. It's drawn as a line. */
+  readonly pass?: number;
   readonly parts?: readonly ClaimPart[];
   /** For the claim and its control, in that order. */
   readonly labels?: readonly [string, string];
@@ -41,7 +43,7 @@ export interface ClaimView {
   readonly controls?: readonly FigureControl[];
 }
 
-export const viewAttributes = ["as", "show", "labels", "tones", "axis", "controls"] as const;
+export const viewAttributes = ["as", "show", "labels", "tones", "axis", "pass", "controls"] as const;
 
 type Attributes = Partial<Record<(typeof viewAttributes)[number], string>>;
 
@@ -108,7 +110,7 @@ function readPair(items: readonly string[], name: string, example: string, locat
  */
 export function readClaimView(
   title: string,
-  { as, show, labels, tones: sideTones, axis, controls }: Attributes,
+  { as, show, labels, tones: sideTones, axis, pass, controls }: Attributes,
   claim: ViewedClaim,
   location: SourceLocation,
 ): ClaimView {
@@ -118,6 +120,7 @@ export function readClaimView(
     ...(title !== "" && { title: typeset(title) }),
     ...(as !== undefined && { form: readChoice(as, forms, "form", location) }),
     ...(axis !== undefined && { axis: typeset(axis) }),
+    ...(pass !== undefined && { pass: Number(pass) }),
     ...(show !== undefined && { parts: show.split(";").map((part) => readPart(part.trim(), location)) }),
     ...(Array.isArray(names) && { labels: [typeset(names[0]), typeset(names[1])] }),
     ...(Array.isArray(colors) && { tones: [readTone(colors[0], location), readTone(colors[1], location)] }),
@@ -152,7 +155,16 @@ function findProblem(view: ClaimView, claim: ViewedClaim): Problem | undefined {
     .find((name) => !known.includes(name));
   if (unknownName !== undefined)
     return [`The claim has no result or parameter "${unknownName}".`, suggestNames(unknownName, known)];
-  return findScaleProblem(view, experiment, claim.figure) ?? findFormProblem(view, claim);
+  return (
+    findScaleProblem(view, experiment, claim.figure) ?? findPassProblem(view, expect) ?? findFormProblem(view, claim)
+  );
+}
+
+function findPassProblem({ pass, form }: ClaimView, expect: Claim["expect"]): Problem | undefined {
+  if (pass === undefined) return undefined;
+  if (!Number.isFinite(pass) || pass <= 0) return ['"pass" must be a positive number.', "Leave out the unit: pass=2."];
+  if (form === "bars" && "property" in expect) return undefined;
+  return ["A pass line needs as=bars and a claim about a property.", 'Change the form, or remove "pass".'];
 }
 
 function findScaleProblem(

@@ -74,5 +74,5 @@ export function findScale(bar: Bar, rows: Pair<Row>, data: ClaimData): number {
   // The evidence sets the smallest scale, so a number that falls gets a shorter bar.
   const longest = findLongest([bar, ...peers], [...results, ...(data.results ?? [])]);
   const isOutOf100 = unit === "%" && (longest >= smallPercent || longest === 0 || listBars(data).some(countsRuns));
-  return Math.max(roundUp(longest), isOutOf100 ? 100 : 0);
+  return Math.max(roundUp(longest), data.view.pass ?? 0, isOutOf100 ? 100 : 0);
 }

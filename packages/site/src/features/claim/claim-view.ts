@@ -4,7 +4,7 @@ import type { Claim, ClaimSide } from "@fieldbook/lab";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 
 /** A claim's presentation, with every default filled in. */
-export type FullView = Required<ClaimView>;
+export type FullView = Required<Omit<ClaimView, "pass">> & Pick<ClaimView, "pass">;
 
 /** More columns than this don't fit on a phone. */
 const maxDefaultParts = 3;
@@ -65,6 +65,7 @@ export function completeView(claim: Claim, view: ClaimView = {}): FullView {
     form,
     title: view.title ?? claim.says.replaceAll(/[{}]/g, ""),
     axis: view.axis ?? (claim.figure?.kind === "time" ? claim.figure.panel : ""),
+    pass: view.pass,
     parts: view.parts ?? chooseParts(claim),
     labels: view.labels ?? [claim.label ?? uiText.asClaimed, claim.control.label],
     controls: view.controls ?? (form === "scene" || form === "sentence" ? [] : chooseControls(claim)),
