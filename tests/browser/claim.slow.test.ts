@@ -144,6 +144,15 @@ describe.skipIf(whyNoChromium !== undefined)(`a live claim ${whyNoChromium ?? ""
     });
   });
 
+  it("opens a link to a slider that's gone on the evidence page, with its value", async () => {
+    const demoted = "two-leaders-swap-their-values";
+    await site.visit(`/c/${demoted}/`, {}, async (page) => {
+      await page.goto(`${site.url}/c/${demoted}/?claim=${demoted}&changed=100`, { waitUntil: "commit" });
+      await page.waitForURL(/\/evidence\//);
+      expect(await readResults(page.locator("fieldbook-claim"))).toContain("100 end up different");
+    });
+  });
+
   it("has a link preview with its title and its sides", async () => {
     await site.visit("/c/a-failover-loses-what-never-arrived/", { javaScriptEnabled: false }, async (page) => {
       const readTag = (name: string) => page.locator(`meta[property="og:${name}"]`).getAttribute("content");
