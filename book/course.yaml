@@ -3,7 +3,7 @@
 #
 # IDs    chapter: its path in book/. lab: /lab/ID/. exercise: its ID. drill: book/drills/ID.drill.yaml.
 # needs  The step's prerequisite chapters (an editorial call). An exercise or drill always needs its own chapter.
-# core   On the default path, which Start, Next, and Continue follow. A core step can only need core chapters.
+# core   In the short book, which Start, Next, and Continue follow. A core step can only need core chapters.
 # new    Added to a unit that was already released. Readers who did all its other steps keep their finished unit.
 # short  A shorter title for the front page.
 #
@@ -46,7 +46,6 @@ units:
         blurb: "Fan-out, hedged requests, and load balancing."
         needs: [operate/queues, robust/timeouts-retries-idempotency]
       - chapter: robust/overload
-        core: true
         blurb: "Load shedding, priorities, and backpressure."
         needs: [operate/queues, robust/metastable-failure]
       - exercise: load-shedding
@@ -60,7 +59,6 @@ units:
     buildsOn: [load]
     steps:
       - chapter: robust/caching
-        core: true
         blurb: "Stampedes, stale reads, and cold starts."
         needs: [operate/queues, robust/overload]
       - exercise: single-flight
@@ -72,9 +70,8 @@ units:
       - chapter: robust/failure-domains
         core: true
         blurb: "Cells, shuffle sharding, and bulkheads."
-        needs: [operate/queues, robust/timeouts-retries-idempotency]
+        needs: [operate/queues, robust/timeouts-retries-idempotency, robust/metastable-failure]
       - drill: pages-do-not-load
-        core: true
   - id: on-call
     title: Operations and on-call
     goal: "Keep a service healthy, set an SLO, find the cause, and run an incident."
@@ -84,7 +81,6 @@ units:
         core: true
         blurb: "What fills up and expires, who owns it, and toil."
       - chapter: operate/measuring
-        core: true
         blurb: "A first dashboard, and three ways that it can mislead you."
         needs: [operate/queues]
       - chapter: operate/error-budgets
@@ -92,14 +88,15 @@ units:
         blurb: "What to promise, and when to page."
       - drill: web-servers-are-idle
       - chapter: operate/finding-the-cause
+        core: true
         blurb: "Debug an incident with heatmaps, wide events, and traces."
-        needs: [operate/tail-latency]
+        needs: [physics/why-more-than-one-machine]
       - drill: the-database-is-busy
         core: true
       - chapter: operate/on-call-incidents
         core: true
         blurb: "The first fifteen minutes, and the blameless postmortem."
-        needs: [operate/error-budgets, operate/measuring]
+        needs: [operate/error-budgets]
       - chapter: cases/outages-replayed
         blurb: "GitLab, Cloudflare, and Roblox, as the responders saw them."
         needs: [operate/on-call-incidents, robust/metastable-failure, robust/caching]
@@ -110,15 +107,14 @@ units:
     buildsOn: [on-call]
     steps:
       - chapter: operate/delivery
+        core: true
         blurb: "Small batches, cheap deployments, and what the research shows."
-        needs: [operate/measuring]
       - chapter: operate/progressive-delivery
         core: true
         blurb: "Canaries, waves, and automatic rollback."
         needs: [operate/error-budgets]
       - exercise: canary-gate
       - chapter: change/configuration-rollout
-        core: true
         blurb: "Feature flags, kill switches, and last known good."
         needs: [operate/progressive-delivery]
       - chapter: robust/service-discovery
@@ -126,42 +122,19 @@ units:
         blurb: "TTLs, negative caching, and empty responses."
         needs: [robust/caching, robust/connections, operate/progressive-delivery]
       - drill: a-third-of-the-orders-fail
-        core: true
       - chapter: change/controllers
         short: Controllers
         blurb: "Reconcile loops, stale caches, and deletion budgets."
         needs: [change/configuration-rollout, robust/timeouts-retries-idempotency]
       - chapter: change/schema-api-change
-        core: true
         blurb: "Migrations while two versions are live."
         needs: [operate/progressive-delivery]
       - drill: one-order-in-twenty-fails
-  - id: consistency
-    title: Time and consistency
-    goal: "Say exactly what a read may return, and what that guarantee costs."
-    buildsOn: [failure]
-    steps:
-      - chapter: physics/time-and-order
-        blurb: "Clock skew, happens-before, and logical clocks."
-        needs: [physics/partial-failure]
-      - lab: lamport-mutual-exclusion
-      - lab: causal-broadcast
-      - exercise: answer-before-question
-      - lab: hybrid-logical-clocks
-      - exercise: steady-clock
-      - lab: chandy-lamport-snapshot
-      - chapter: physics/cap-and-pacelc
-        blurb: "What you give up in a partition, and the rest of the time."
-        needs: [physics/partial-failure]
-      - chapter: physics/consistency-models
-        blurb: "From linearizable to eventual, on a single register."
-        needs: [physics/time-and-order, physics/cap-and-pacelc]
-      - lab: quorum-register
-      - exercise: new-then-old
+        core: true
   - id: replication
     title: Replicas and shards
     goal: "Know which writes survive a failover, and move data under load."
-    buildsOn: [consistency]
+    buildsOn: [failure]
     steps:
       - chapter: physics/replication
         core: true
@@ -182,6 +155,31 @@ units:
         blurb: "Shard keys, hot spots, and live resharding."
         needs: [physics/replication]
       - lab: consistent-hashing
+      - drill: the-shop-cannot-reach-its-database
+        core: true
+  - id: consistency
+    title: Time and consistency
+    goal: "Say exactly what a read may return, and what that guarantee costs."
+    buildsOn: [replication]
+    steps:
+      - chapter: physics/time-and-order
+        blurb: "Clock skew, happens-before, and logical clocks."
+        needs: [physics/partial-failure]
+      - lab: lamport-mutual-exclusion
+      - lab: causal-broadcast
+      - exercise: answer-before-question
+      - lab: hybrid-logical-clocks
+      - exercise: steady-clock
+      - lab: chandy-lamport-snapshot
+      - chapter: physics/cap-and-pacelc
+        core: true
+        blurb: "What you give up in a partition, and the rest of the time."
+        needs: [physics/partial-failure, physics/replication]
+      - chapter: physics/consistency-models
+        blurb: "From linearizable to eventual, on a single register."
+        needs: [physics/time-and-order, physics/cap-and-pacelc]
+      - lab: quorum-register
+      - exercise: new-then-old
       - chapter: physics/crdts-and-working-offline
         blurb: "Replicas that merge without coordination."
         needs: [physics/time-and-order, physics/cap-and-pacelc]
@@ -191,16 +189,15 @@ units:
       - lab: or-set
       - exercise: removed-is-removed
       - lab: sequence-crdt
-      - drill: the-shop-cannot-reach-its-database
-        core: true
   - id: consensus
     title: Consensus and locks
     goal: "Implement the core of Raft and Paxos, and use locks safely."
-    buildsOn: [replication]
+    buildsOn: [consistency]
     steps:
       - chapter: physics/consensus
+        core: true
         blurb: "Terms, quorums, commits, and an isolated leader."
-        needs: [physics/consistency-models, physics/replication, physics/membership-and-failure-detection]
+        needs: [physics/replication, physics/cap-and-pacelc]
       - lab: raft
       - exercise: your-vote
       - exercise: figure-8
@@ -258,8 +255,9 @@ units:
         needs: [physics/time-and-order, physics/replication]
       - exercise: confused-deputy
       - chapter: secure/tenants-personal-data-audit
+        core: true
         blurb: "Isolation, encryption, erasure, and audits."
-        needs: [robust/caching, secure/identity-certificates-zero-trust]
+        needs: [secure/how-a-breach-spreads, robust/failure-domains]
       - drill: certificates-are-not-renewed
       - chapter: secure/supply-chain-firmware-updates
         blurb: "Signing, staged rollouts, and recovery."
@@ -287,7 +285,6 @@ units:
     buildsOn: [change, consensus, transactions, security]
     steps:
       - chapter: robust/regions-and-recovery
-        core: true
         short: Disaster recovery
         blurb: "RPO, RTO, and restores that really work."
         needs: [physics/replication, robust/failure-domains]
@@ -300,15 +297,16 @@ units:
       - drill: a-zone-is-gone
         core: true
       - chapter: change/designing-a-service
-        core: true
         new: true
         blurb: "From a request to a priced, reviewed, one-page design."
         needs: [robust/failure-domains, operate/error-budgets, physics/transactions-and-sagas]
       - drill: you-lead
       - chapter: operate/fleet
+        core: true
         blurb: "Case study: 300,000 devices and one cloud."
-        needs: [secure/supply-chain-firmware-updates, robust/metastable-failure, operate/measuring]
+        needs: [robust/metastable-failure, robust/failure-domains, operate/progressive-delivery]
       - drill: access-points-are-offline
+        core: true
 
 # Chapters that follow the course and aren't part of it.
 appendix:

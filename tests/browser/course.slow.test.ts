@@ -13,6 +13,7 @@ const readUpNext = (page: Page): Promise<string | null> => page.locator('.resume
 
 describe.skipIf(whyNoChromium !== undefined)("the course", () => {
   it.each([
+    [[".front-links a", "main ol a"], "/physics/why-more-than-one-machine/"],
     [[".resume .button"], "/physics/why-more-than-one-machine/"],
     [['.site-tabs [href="/practice/"]', "[data-exercise]"], "/exercises/pay-once/"],
     [['.site-tabs [href="/practice/"]', "[data-drill]"], "/on-call/nobody-can-open-the-shop/"],
@@ -63,7 +64,7 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
       storageState = await page.context().storageState();
     });
     await site.visit("/", { storageState }, async (page) => {
-      expect(await readDoneCount(page)).toBe("Unit 2: 0 of 2");
+      expect(await readDoneCount(page)).toBe("Unit 2: 0 of 1");
       await page.getByRole("link", { name: "Continue", exact: true }).click();
       await page.waitForURL(/\/operate\/queues\/$/);
     });
@@ -135,10 +136,10 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
     });
   });
 
-  it("opens unit 1 from the front page, wherever the reader is", async () => {
+  it("opens unit 1 from a link to the start, wherever the reader is", async () => {
     await site.visit("/", {}, async (page) => {
       await page.evaluate('localStorage.setItem("fieldbook-last-chapter", "chapter:operate/error-budgets")');
-      await page.getByRole("link", { name: "Start with unit 1" }).click();
+      await page.goto(`${site.url}/course/#start`);
       await page.locator("#unit-on-call [data-next]").waitFor({ state: "attached" });
       expect(await page.locator(".unit:has([open])").getAttribute("id")).toBe("unit-failure");
     });

@@ -41,6 +41,7 @@ export const pageTypes = [
 
 const generatedPages = [
   "/about/",
+  "/short-book/",
   "/course/failure/",
   "/tools/",
   "/databases/",

@@ -4,3 +4,5 @@ export { buildMarkdownPages, formatPageList } from "./data/markdown-files.ts";
 export { getBookTitle, readSiteBook } from "./data/site-book.ts";
 export { groupAnswers } from "./data/answers.ts";
 export { renderAnswerLead } from "./sections/answer-html.ts";
+export { listCoreChapters } from "./data/course.ts";
+export { renderOpening } from "./sections/opening.ts";

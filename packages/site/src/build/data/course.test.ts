@@ -45,6 +45,27 @@ it("keeps every unit finished for a reader who did all of 0.5.0", () => {
   expect(counted.filter(({ key }) => added.has(key))).toEqual([]);
 });
 
+it.each([
+  ["security", "secure/how-a-breach-spreads secure/people-and-agents"],
+  ["production", "robust/regions-and-recovery a-zone-is-gone change/designing-a-service"],
+  [
+    "change",
+    "operate/progressive-delivery change/configuration-rollout a-third-of-the-orders-fail change/schema-api-change",
+  ],
+  [
+    "on-call",
+    "operate/ducks-in-a-row operate/measuring operate/error-budgets the-database-is-busy operate/on-call-incidents",
+  ],
+])("keeps %s finished for a reader who did its core in 0.6.0, and not for one who did less", (id, former) => {
+  const unit = course.units.find((candidate) => candidate.id === id)!;
+  const steps = unit.steps.map((step) => ({ ...step, unit: unit.number }));
+  const isFinished = (done: readonly string[]): boolean => {
+    const isDone = (key: string): boolean => steps.some((step) => step.key === key && done.includes(step.id));
+    return listCountedSteps(steps, unit.number, isDone).every(({ key }) => isDone(key));
+  };
+  expect([isFinished(former.split(" ")), isFinished(former.split(" ").slice(1))]).toEqual([true, false]);
+});
+
 it.each(course.units)("has at most three chapters in a row before practice or the review in $id", ({ steps }) => {
   expect(steps.map(({ kind }) => kind).join(" ")).not.toContain("chapter chapter chapter chapter");
 });

@@ -18,6 +18,7 @@ import { readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { listDrills } from "./drill-files.ts";
 import { probeLab } from "./probe-lab.ts";
+import { listRequiredKeys, toFormerPlan } from "./required-steps.ts";
 
 export interface Step {
   readonly kind: StepKind;
@@ -38,6 +39,8 @@ export interface Step {
   readonly isCore?: boolean | undefined;
   /** Whether its unit can be finished without it. */
   readonly isOptional?: boolean;
+  /** Whether its unit needed it before the core changed. */
+  readonly wasRequired?: true | undefined;
   readonly isNew?: boolean | undefined;
   readonly short?: string | undefined;
   readonly blurb?: string | undefined;
@@ -198,6 +201,11 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
   );
   if (edition === undefined) checkCourse(base, catalog);
   const plan = edition === undefined ? base : buildEditionCourse(base, { catalog, parts, changes, report });
+  // Only today's course can have problems that an author should fix.
+  const formerPlan =
+    edition === undefined
+      ? toFormerPlan(base)
+      : buildEditionCourse(toFormerPlan(base), { catalog, parts, changes, report: () => undefined });
   const counts = { chapter: 0, lab: 0, exercise: 0, drill: 0, page: 0 };
   const units = plan.units.map(({ id, title, goal, buildsOn, steps }, index) => ({
     id,
@@ -208,9 +216,18 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
     steps: steps.map(({ key, kind, short, blurb, isCore, isNew }): Step => {
       const step = catalog.get(key)!;
       counts[kind] += 1;
-      // A unit outside the core is finished by everything except its exercises.
-      const isOptional = isCore !== true && (kind === "exercise" || hasCore({ steps }));
-      return { ...step, number: counts[kind], isCore, isOptional, isNew, short, blurb: blurb ?? step.blurb };
+      const isOptional = !listRequiredKeys(plan, id).has(key);
+      const wasRequired = listRequiredKeys(formerPlan, id).has(key) || undefined;
+      return {
+        ...step,
+        number: counts[kind],
+        isCore,
+        isOptional,
+        wasRequired,
+        isNew,
+        short,
+        blurb: blurb ?? step.blurb,
+      };
     }),
   }));
   const steps = units.flatMap((unit) => unit.steps);
@@ -278,6 +295,15 @@ export function groupChaptersByUnit({
 /** Lists the chapters in course order, so that each one's position is its number. */
 export const listChaptersInOrder = (book: Parameters<typeof groupChaptersByUnit>[0]): readonly Chapter[] =>
   groupChaptersByUnit(book).flatMap(({ chapters }) => chapters);
+
+export const listCoreChapterSteps = ({ steps }: Course): readonly Step[] =>
+  steps.filter(({ kind, isCore }) => kind === "chapter" && isCore === true);
+
+/** Lists the short book's chapters, in order. */
+export function listCoreChapters(book: Parameters<typeof groupChaptersByUnit>[0]): readonly Chapter[] {
+  const ids = new Set(listCoreChapterSteps(book.course).map(({ id }) => id));
+  return listChaptersInOrder(book).filter(({ id }) => ids.has(id));
+}
 
 /** Earlier releases grouped chapters by part. This keeps links to a part working: they lead to its first chapter. */
 export function renderPartAnchor({ parts }: Pick<Book, "parts">, chapter: Chapter, prefix = ""): string {

@@ -31,6 +31,7 @@ import { buildRadarPage } from "./radar-page.ts";
 import { buildRecipesPage } from "./recipes-page.ts";
 import { buildGlossaryPage, buildSourcesPage, notFoundPage } from "./reference-pages.ts";
 import { buildReviewPages } from "./review-page.ts";
+import { buildShortBookPage } from "./short-book-page.ts";
 import { buildSummaryPage } from "./summary-pages.ts";
 import { buildUnitPages } from "./unit-pages.ts";
 import { buildVersionPages } from "./version-pages.ts";
@@ -65,6 +66,7 @@ export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual
   { ids: ["consistency-map"], render: () => buildMapPage(book) },
   { ids: ["check"], render: () => buildCheckPage() },
   { ids: ["playground"], render: () => reuseRendered(["playground"], buildPlaygroundPage) },
+  { ids: ["short-book"], render: () => buildShortBookPage(book) },
   { ids: ["course"], render: () => buildCoursePage(book) },
   { ids: ["course/*"], render: () => buildUnitPages(book) },
   { ids: ["practice"], render: () => buildPracticePage(book) },

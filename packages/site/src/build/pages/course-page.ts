@@ -46,7 +46,7 @@ function describeCore({ steps }: Course): string {
   const core = chapters.filter(({ isCore }) => isCore === true);
   const rest =
     core.length === chapters.length ? "" : " The rest are marked optional, and are there when you need them.";
-  return `<b>The core is ${pluralize(core.length, "chapter")}, about ${formatMinutes(sumMinutes(core))} of reading.</b>${rest}`;
+  return `<b>The core, or <a href="/short-book/">the short book</a>, is ${pluralize(core.length, "chapter")}, about ${formatMinutes(sumMinutes(core))} of reading.</b>${rest}`;
 }
 
 const renderUnitCard = (

@@ -6,7 +6,7 @@ import type { IconName } from "../../features/navigation/icons.ts";
 import { drawOpening } from "../../features/puzzle/thumbnail.ts";
 import { groupAnswersByTopic } from "../data/answers.ts";
 import { countPuzzles, featuredPuzzle } from "../data/card-chapters.ts";
-import { groupChaptersByUnit, renderPartAnchor } from "../data/course.ts";
+import { groupChaptersByUnit, listCoreChapterSteps, renderPartAnchor } from "../data/course.ts";
 import type { ChapterGroup } from "../data/course.ts";
 import { readFirstDrill } from "../data/drills.ts";
 import { reuseRendered } from "../data/reuse-rendered.ts";
@@ -149,7 +149,11 @@ export function buildHomePage(book: SiteBook): Page {
   const { course } = book;
   const groups = groupChaptersByUnit(book).filter(({ chapters }) => chapters.length > 0);
   const chapters = groups.flatMap((group) => group.chapters);
-  const core = course.steps.filter(({ kind, isCore }) => kind === "chapter" && isCore === true);
+  const core = listCoreChapterSteps(course);
+  const start =
+    course.start.steps.length === 0
+      ? renderArrowLink("/short-book/", "Read the short book")
+      : renderArrowLink("/course/#start", course.start.title);
   return {
     id: "index",
     title: getBookTitle(book),
@@ -158,10 +162,10 @@ export function buildHomePage(book: SiteBook): Page {
     html: `<div class="front landing not-content">
 <div class="front-hero"><div><h1 id="_top">Break it <br>here first.</h1>
 <p class="front-lead">A hands-on guide to distributed systems. <b>Solve puzzles, run the figures, and take the pager.</b></p>${renderEditionLine(book)}
-<p class="front-links">${renderArrowLink("/course/#start", course.start.steps.length === 0 ? "Start with unit 1" : course.start.title)} ${renderArrowLink("/practice/", "Play a puzzle")} ${renderArrowLink("/summary/", "For leaders")} ${renderArrowLink("/answers/", "Something broken?")}</p></div>
+<p class="front-links">${start} ${renderArrowLink("/practice/", "Play a puzzle")} ${renderArrowLink("/summary/", "For leaders")} ${renderArrowLink("/answers/", "Something broken?")}</p></div>
 ${renderFrontStage(book)}</div>
 ${renderResumePanel(course, false)}
-<section id="book"><div class="section-header"><h2 id="chapters">Chapters</h2><p>Start with the ${core.length} in bold. The other ${chapters.length - core.length} are there when you need them.</p>${renderArrowLink("/course/", "Your progress")}</div>
+<section id="book"><div class="section-header"><h2 id="chapters">Chapters</h2><p>The ${core.length} in bold are the short book. The other ${chapters.length - core.length} are there when you need them.</p>${renderArrowLink("/course/", "Your progress")}</div>
 <ol class="front-contents" data-search-ignore>${groups.map((group) => renderUnitColumn(group, book)).join("\n")}</ol></section>
 ${renderAnswersSection(book)}
 <section><div class="section-header"><h2 id="learn-by-doing">Learn by doing</h2><p>Break a protocol, fix a bug, take the pager.</p>${renderArrowLink("/practice/", "All practice")}</div>

@@ -195,6 +195,7 @@ export function renderResumePanel({ units, start }: Course, hasActions: boolean)
       unit: unit.number,
       isCore: step.isCore,
       isOptional: step.isOptional,
+      wasRequired: step.wasRequired,
       isNew: step.isNew,
     })),
   );

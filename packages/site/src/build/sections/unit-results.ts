@@ -107,7 +107,13 @@ export function renderUnitResults(unit: Unit, chapters: readonly Chapter[], book
   const required = chapters.filter(({ id }) => steps.some((step) => step.id === id));
   const data: UnitData = {
     number: unit.number,
-    steps: unit.steps.map(({ key, isOptional, isNew }) => ({ key, unit: unit.number, isOptional, isNew })),
+    steps: unit.steps.map(({ key, isOptional, wasRequired, isNew }) => ({
+      key,
+      unit: unit.number,
+      isOptional,
+      wasRequired,
+      isNew,
+    })),
     guesses: listGuesses(chapters, required, book),
     questions: required.flatMap((chapter) => listQuestions(chapter)),
   };

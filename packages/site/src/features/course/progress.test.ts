@@ -89,6 +89,26 @@ it("doesn't count a unit as finished because all its steps are new", () => {
   expect(findNextStep([{ key: "chapter:new", unit: 1, isCore: true, isNew: true }])?.key).toBe("chapter:new");
 });
 
+describe("a unit whose core grew", () => {
+  const path = [
+    { key: "chapter:old", unit: 1, isCore: true, wasRequired: true as const },
+    { key: "chapter:promoted", unit: 1, isCore: true },
+  ];
+
+  it("stays finished for an earlier reader, who can also read a chapter again", () => {
+    useStorage(createMemoryStorage({ "fieldbook-step:chapter:old": "done" }));
+    setDone("chapter:old", true);
+    expect(findNextStep(path)).toBeUndefined();
+  });
+
+  it("needs the whole core from a new reader, in another browser too", () => {
+    const storage = useStorage(createMemoryStorage());
+    setDone("chapter:old", true);
+    importProgress(useStorage(createMemoryStorage()), exportProgress(storage));
+    expect(findNextStep(path)?.key).toBe("chapter:promoted");
+  });
+});
+
 describe("a progress file", () => {
   it.each(["fieldbook-drill-result:outage", "fieldbook-guessed:key-ttl"])("carries %s", (key) => {
     const other = createMemoryStorage();

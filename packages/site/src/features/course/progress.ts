@@ -3,7 +3,7 @@ import { getPlayedKey } from "../drill/drill-data.ts";
 import { getSolvedKey } from "../exercise/exercise-data.ts";
 import { getCardSolvedKey } from "../stage/card-link.ts";
 import { deleteItem, storeItem, loadItem, storedEvent } from "../../shared/storage.ts";
-import { listCountedSteps } from "./resume-data.ts";
+import { getCurrentCoreKey, listCountedSteps } from "./resume-data.ts";
 import type { PathStep } from "./resume-data.ts";
 
 /** Holds "done" or "open". It overrides what the step's own records imply. */
@@ -31,8 +31,11 @@ export function isDone(step: string): boolean {
 }
 
 export function setDone(step: string, done: boolean): void {
+  const isFirstMark = loadItem(getMarkKey(step)) === undefined;
   storeItem(getMarkKey(step), done ? "done" : "open");
-  if (done && step.startsWith("chapter:")) storeItem(lastChapterKey, step);
+  if (!done || !step.startsWith("chapter:")) return;
+  if (isFirstMark) storeItem(getMarkKey(getCurrentCoreKey(step)), "done");
+  storeItem(lastChapterKey, step);
 }
 
 /** Marks a chapter as done when the reader reaches its summary, unless they've set it themselves. */

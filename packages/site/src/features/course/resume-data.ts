@@ -4,6 +4,7 @@ export interface PathStep {
   readonly unit: number;
   readonly isCore?: boolean | undefined;
   readonly isOptional?: boolean | undefined;
+  readonly wasRequired?: true | undefined;
   readonly isNew?: boolean | undefined;
 }
 
@@ -16,15 +17,32 @@ export interface ResumeStep extends PathStep {
   readonly minutes: number;
 }
 
-/** Returns the steps that finish a unit. A new step doesn't reopen a unit for a reader who did all the others. */
+/** Returns the key of a second mark, which says that a chapter was first finished with today's core. */
+export const getCurrentCoreKey = (step: string): string => `core-2:${step}`;
+
+/**
+ * Whether the reader finished a unit before its core changed. For example, the security unit used to end after two
+ * chapters. It stays finished for someone who read both back then, but someone who reads them today has a third to go.
+ */
+function hasFinishedFormerCore(inUnit: readonly PathStep[], isDone: (key: string) => boolean): boolean {
+  const former = inUnit.filter(({ wasRequired }) => wasRequired === true);
+  return former.length > 0 && former.every(({ key }) => isDone(key) && !isDone(getCurrentCoreKey(key)));
+}
+
+/** Whether the reader did everything that a unit had before it gained its new steps. */
+function hasFinishedOlderSteps(inUnit: readonly PathStep[], isDone: (key: string) => boolean): boolean {
+  const older = inUnit.filter(({ isNew }) => isNew !== true);
+  return older.length > 0 && older.every(({ key }) => isDone(key));
+}
+
+/** Returns the steps that finish a unit. A change to the course doesn't reopen a unit that the reader had finished. */
 export function listCountedSteps<Step extends PathStep>(
   steps: readonly Step[],
   unit: number,
   isDone: (key: string) => boolean,
 ): readonly Step[] {
   const inUnit = steps.filter((step) => step.unit === unit);
-  const older = inUnit.filter(({ isNew }) => isNew !== true);
-  const wasFinished = older.length > 0 && older.every(({ key }) => isDone(key));
+  const wasFinished = hasFinishedFormerCore(inUnit, isDone) || hasFinishedOlderSteps(inUnit, isDone);
   const candidates = inUnit.filter(({ key }) => !wasFinished || isDone(key));
   const required = candidates.filter(({ isOptional }) => isOptional !== true);
   return required.length > 0 ? required : candidates;
