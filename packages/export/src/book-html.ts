@@ -7,21 +7,16 @@ import { renderHeading } from "./section.ts";
 import type { Section } from "./section.ts";
 import { buildPrintStylesheet, embedFonts } from "./styles.ts";
 import { element } from "./tree.ts";
-import { renderTitlePage, assembleWholeBook } from "./whole-book.ts";
+import { listSections, renderTitlePage, assembleWholeBook } from "./whole-book.ts";
 import type { LayoutOptions, WholeBook } from "./whole-book.ts";
 
 /** Page numbers by section name. */
 export type PageNumbers = ReadonlyMap<string, number>;
 
-const listSections = ({ parts, back }: WholeBook): readonly Section[] => [
-  ...parts.flatMap(({ piece: item, chapters }) => [item, ...chapters]),
-  ...back,
-];
-
 /** Returns the names of all sections in the table of contents. */
 export const listSectionNames = (book: WholeBook): readonly string[] => listSections(book).map(({ name }) => name);
 
-const singleDocument: LayoutOptions = {
+export const singleDocument: LayoutOptions = {
   headingOffset: 1,
   prefixOf: (name) => `${name}--`,
   urlOf: (name, fragment) => `#${name}${fragment === undefined ? "" : `--${fragment}`}`,
@@ -60,18 +55,23 @@ function renderContents(book: WholeBook, pages: PageNumbers): Element {
       ),
     ]),
   );
-  const list = element("ol", {}, [...parts, ...book.back.map((item) => renderTocEntry(item, pages))]);
+  const front = (book.front ?? []).map((item) => ({
+    ...renderTocEntry(item, pages),
+    properties: { className: ["contents-lesson"] },
+  }));
+  const list = element("ol", {}, [...front, ...parts, ...book.back.map((item) => renderTocEntry(item, pages))]);
   return element("nav", { className: ["contents"], ariaLabelledBy: ["contents"] }, [
     element("h1", { id: "contents" }, ["Contents"]),
     list,
   ]);
 }
 
-const getHeadingTag = ({ kind }: Section): "h1" | "h2" => (kind === "chapter" || kind === "drill" ? "h2" : "h1");
+const getHeadingTag = (item: Section, { parts }: WholeBook): "h1" | "h2" =>
+  parts.some(({ chapters }) => chapters.includes(item)) ? "h2" : "h1";
 
-const renderSection = (item: Section): Element =>
+const renderSection = (item: Section, book: WholeBook): Element =>
   element("section", { className: ["prose", "piece", `piece-${item.kind}`], dataPiece: item.name }, [
-    ...renderHeading(item, getHeadingTag(item), item.name),
+    ...renderHeading(item, getHeadingTag(item, book), item.name),
     ...item.content,
   ]);
 
@@ -113,7 +113,11 @@ export function bookHtml(book: WholeBook, pages: PageNumbers = new Map()): strin
   const body = element("body", {}, [
     element("section", { className: ["title-page"] }, renderTitlePage(book)),
     renderContents(book, pages),
-    element("main", {}, listSections(book).map(renderSection)),
+    element(
+      "main",
+      {},
+      listSections(book).map((item) => renderSection(item, book)),
+    ),
   ]);
   const head = element("head", {}, [
     element("meta", { charSet: "utf-8" }, []),

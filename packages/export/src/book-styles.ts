@@ -10,15 +10,18 @@ export const bookStyles = `
 .contents > ol > li { margin-top: 1rem; break-inside: avoid; }
 .contents > ol > li > a { font-weight: 640; }
 .contents a { display: flex; align-items: baseline; gap: 0.75rem; text-decoration: none; }
+.contents > ol > .contents-lesson { margin-top: 0.6rem; }
+.contents > ol > .contents-lesson > a { font-weight: 400; }
 .contents-label { flex: 0 0 5.5rem; color: var(--ink-muted); font: 0.95rem var(--font-interface); text-align: right; }
 .contents-title { flex: 1; }
-.contents li li .contents-title { display: flex; align-items: baseline; gap: 0.5rem; }
-.contents li li .contents-title::after { flex: 1; border-bottom: 1px dotted var(--line-strong); content: ""; }
+.contents :is(li li, .contents-lesson) .contents-title { display: flex; align-items: baseline; gap: 0.5rem; }
+.contents :is(li li, .contents-lesson) .contents-title::after { flex: 1; border-bottom: 1px dotted var(--line-strong); content: ""; }
 .contents-page { flex: 0 0 2.25rem; text-align: right; font-variant-numeric: tabular-nums; }
 
 .prose.piece { --measure: none; font-size: 1.125rem; line-height: 1.48; }
 .piece a, .piece a.term { text-decoration: none; }
 .piece a[data-chapter]::after { content: " (ch.\\A0" attr(data-chapter) ")"; color: var(--ink-muted); }
+.piece a[data-online]:not([class])::after { content: " (online)"; color: var(--ink-muted); }
 .piece > :is(p, ul, ol) { margin-top: 0.7em; }
 .piece li + li { margin-top: 0.3em; }
 .piece > .section-label { margin: 0; color: var(--ink-muted); font: 600 1rem var(--font-interface); letter-spacing: 0.09em; text-transform: uppercase; }

@@ -14,7 +14,7 @@ import type { LinkRules } from "./tree.ts";
 
 /** Renders a chapter for print, and moves its claims' proofs to `proofs`. */
 export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules: LinkRules, proofs: Proofs): Section {
-  const { chapter, number } = item;
+  const { chapter, number, isExcerpt = false } = item;
   const { html } = renderChapter(chapter, {
     ...renderOptions(book),
     medium: "paper",
@@ -27,7 +27,7 @@ export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules
   numberFigures(tree, number);
   formatRecipes(tree, item, rules.prefix);
   renderMarkdownFiles(tree);
-  numberSources(tree);
+  numberSources(tree, { keepsUncited: !isExcerpt });
   return {
     name: toSectionName(chapter.id),
     title: chapter.title,

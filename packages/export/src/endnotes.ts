@@ -28,7 +28,7 @@ function trimSpaceBefore(previous: ElementContent | Root["children"][number] | u
 }
 
 /** Converts citations to numbered endnotes, listed in citation order at the end of the chapter. */
-export function numberSources(chapter: Root): void {
+export function numberSources(chapter: Root, { keepsUncited }: { readonly keepsUncited: boolean }): void {
   const sources = findSourceList(chapter);
   if (sources === undefined) return;
   const cited: Element[] = [];
@@ -59,5 +59,7 @@ export function numberSources(chapter: Root): void {
   for (const [entry, parts] of locators) entry.children.push({ type: "text", value: ` See ${[...parts].join("; ")}.` });
   const uncited = [...sources.entries.values()].filter((entry) => !cited.includes(entry));
   sources.list.tagName = "ol";
-  sources.list.children = [...cited, ...uncited];
+  sources.list.children = keepsUncited ? [...cited, ...uncited] : cited;
+  if (sources.list.children.length === 0)
+    chapter.children = chapter.children.filter((child) => child.type !== "element" || !hasClass(child, "sources"));
 }

@@ -6,10 +6,10 @@ import { createHash } from "node:crypto";
  * Returns a name-based UUID (RFC 9562, version 8, SHA-256). It doesn't depend on the text, so e-readers treat a new
  * release as an update to the same book.
  */
-export function computeIdentifier({ edition }: Pick<SiteBook, "edition">, lens: Lens = "engineer"): string {
+export function computeIdentifier({ edition }: Pick<SiteBook, "edition">, variant: Lens | "core" = "engineer"): string {
   const editionNames = edition === undefined ? [] : [edition.edition.name, edition.edition.title];
   const hex = createHash("sha256")
-    .update(["fieldbook", lens, ...editionNames].join("\0"))
+    .update(["fieldbook", variant, ...editionNames].join("\0"))
     .digest("hex");
   const parts = [
     hex.slice(0, 8),

@@ -10,10 +10,11 @@ import { computeIdentifier, formatModifiedTime } from "./epub-release.ts";
 import { bookStyles } from "./book-styles.ts";
 import { formatEntry, renderHeading } from "./section.ts";
 import type { Section } from "./section.ts";
+import { assembleShortBook } from "./short-book.ts";
 import { buildFontFaces, buildPrintStylesheet, readFonts } from "./styles.ts";
 import { element } from "./tree.ts";
-import { renderTitlePage, assembleWholeBook } from "./whole-book.ts";
-import type { WholeBook } from "./whole-book.ts";
+import { listSections, renderTitlePage, assembleWholeBook } from "./whole-book.ts";
+import type { LayoutOptions, WholeBook } from "./whole-book.ts";
 
 /* Writes EPUB 3.3 (W3C Recommendation) from the content model, with one XHTML document per section. */
 
@@ -41,6 +42,7 @@ const renderXhtml = (title: string, type: string, content: readonly ElementConte
   );
 
 const epubTypes: Readonly<Record<Section["kind"], string>> = {
+  opening: "frontmatter preface",
   part: "bodymatter part",
   chapter: "bodymatter chapter",
   drill: "bodymatter chapter",
@@ -64,6 +66,7 @@ const renderTocEntry = (section: Section, children: readonly Element[] = []): El
 
 function renderNavigation(book: WholeBook): string {
   const list = element("ol", {}, [
+    ...(book.front ?? []).map((section) => renderTocEntry(section)),
     ...book.parts.map(({ piece: section, chapters }) =>
       renderTocEntry(section, [
         element(
@@ -75,7 +78,7 @@ function renderNavigation(book: WholeBook): string {
     ),
     ...book.back.map((section) => renderTocEntry(section)),
   ]);
-  const first = book.parts[0]?.chapters[0]?.name ?? "title";
+  const first = (book.front?.[0] ?? book.parts[0]?.chapters[0])?.name ?? "title";
   const landmarks = element("ol", {}, [
     element("li", {}, [element("a", { "epub:type": "titlepage", href: "title.xhtml" }, ["Title page"])]),
     element("li", {}, [element("a", { "epub:type": "bodymatter", href: `${first}.xhtml` }, ["Start of content"])]),
@@ -139,25 +142,34 @@ const container = `<?xml version="1.0" encoding="UTF-8"?>
 </container>
 `;
 
+const separateDocuments: LayoutOptions = {
+  headingOffset: 0,
+  prefixOf: () => "",
+  urlOf: (name, fragment) => `${name}.xhtml${fragment === undefined ? "" : `#${fragment}`}`,
+};
+
 /** Exports the whole book as EPUB 3. The output is byte-for-byte reproducible. */
 export function bookEpub(siteBook: SiteBook, lens?: Lens): Uint8Array {
-  const layout = {
-    headingOffset: 0,
-    prefixOf: () => "",
-    urlOf: (name: string, fragment: string | undefined) =>
-      `${name}.xhtml${fragment === undefined ? "" : `#${fragment}`}`,
-  };
-  const book = assembleWholeBook(siteBook, layout, lens);
+  return packBook(assembleWholeBook(siteBook, separateDocuments, lens), siteBook, computeIdentifier(siteBook, lens));
+}
+
+/** Like `bookEpub`, for the short book. E-readers list it separately from the whole book. */
+export function shortBookEpub(siteBook: SiteBook, siteUrl?: string): Uint8Array {
+  return packBook(
+    assembleShortBook(siteBook, separateDocuments, siteUrl),
+    siteBook,
+    computeIdentifier(siteBook, "core"),
+  );
+}
+
+function packBook(book: WholeBook, siteBook: SiteBook, identifier: string): Uint8Array {
   const documents = new Map([
     ["title", renderXhtml(book.title, "frontmatter titlepage", renderTitlePage(book))],
     ["nav", renderNavigation(book)],
-    ...book.parts
-      .flatMap(({ piece: section, chapters }) => [section, ...chapters])
-      .map((item) => [item.name, renderSection(item)] as const),
-    ...book.back.map((item) => [item.name, renderSection(item)] as const),
+    ...listSections(book).map((item) => [item.name, renderSection(item)] as const),
   ]);
   const release = {
-    identifier: computeIdentifier(siteBook, lens),
+    identifier,
     modified: formatModifiedTime(findLastCommitDate(siteBook), book.date),
   };
   const files: Record<string, [Uint8Array, { level: 0 | 9 }]> = {};

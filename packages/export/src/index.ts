@@ -10,11 +10,11 @@
  */
 export { bookHtml, bookInOne } from "./book-html.ts";
 export { whyNoChromium } from "./chromium.ts";
-export { bookEpub } from "./epub.ts";
+export { bookEpub, shortBookEpub } from "./epub.ts";
 export { claimFigures } from "./figures.ts";
 export { offlineZip } from "./offline-zip.ts";
 export { OfflineError } from "./static-site.ts";
-export { bookPdf, summaryPdf } from "./pdf.ts";
+export { bookPdf, shortBookPdf, summaryPdf } from "./pdf.ts";
 export { readSiteBook } from "@fieldbook/site/static";
 /** @deprecated Use `isUserError` from `@fieldbook/kernel`. */
 export { isForPeople as isAuthorsError } from "@fieldbook/kernel";

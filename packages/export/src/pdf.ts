@@ -1,12 +1,14 @@
 import type { Lens } from "@fieldbook/content";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Page } from "playwright-core";
-import { assemblePrintedBook, bookHtml, listSectionNames, textArea } from "./book-html.ts";
+import { assemblePrintedBook, bookHtml, listSectionNames, singleDocument, textArea } from "./book-html.ts";
 import type { PageNumbers } from "./book-html.ts";
 import { launchChromium } from "./chromium.ts";
 import { floatFigures } from "./float-figures.ts";
+import { assembleShortBook } from "./short-book.ts";
 import { renderSummaryHtml } from "./summary-html.ts";
 import { findLatestDate } from "./whole-book.ts";
+import type { WholeBook } from "./whole-book.ts";
 
 /** Matches the timestamps that the browser writes. Replacements must be the same length to preserve byte offsets. */
 const timestampPattern = /\((?<time>D:\d{14}[+-Z][\d'+-]*)\)/g;
@@ -64,12 +66,18 @@ async function findDestinationPages(pdf: Uint8Array, names: readonly string[]): 
   return pages;
 }
 
-/**
- * Exports the whole book as a tagged PDF with an outline. It's printed twice, because the table of contents needs the
- * page numbers from the first pass. Requires Chromium (see `launchChromium`).
- */
+/** Exports the whole book as a tagged PDF with an outline. Requires Chromium (see `launchChromium`). */
 export async function bookPdf(siteBook: SiteBook, lens?: Lens): Promise<Buffer> {
-  const book = assemblePrintedBook(siteBook, lens);
+  return printBook(assemblePrintedBook(siteBook, lens));
+}
+
+/** Like `bookPdf`, for the short book. */
+export async function shortBookPdf(siteBook: SiteBook, siteUrl?: string): Promise<Buffer> {
+  return printBook(assembleShortBook(siteBook, singleDocument, siteUrl));
+}
+
+/** Prints twice, because the table of contents needs the page numbers from the first pass. */
+function printBook(book: WholeBook): Promise<Buffer> {
   return withDocument(bookHtml(book), async (page) => {
     await page.evaluate(floatFigures, textArea);
     const pages = await findDestinationPages(await page.pdf({ preferCSSPageSize: true }), listSectionNames(book));

@@ -70,7 +70,7 @@ export class Proofs {
 
   /**
    * @param prefix The prefix for IDs in the proofs section.
-   * @param urlOf Returns the URL that links from the text to a proof.
+   * @param urlOf Returns the URL of a claim's proof, given the claim's ID.
    * @param isPrinted Whether the book includes the proofs. If not, a claim shows its ID, which readers need to look it up.
    */
   constructor(prefix: string, urlOf: (id: string) => string, isPrinted = true) {
@@ -88,7 +88,7 @@ export class Proofs {
       // The ID looks like `robust-caching--claim-ID`, with no chapter prefix if each chapter is a separate document.
       const id = String(node.properties["id"]).replace(/^(?:.*?--)?claim-/, "");
       const label = [this.isPrinted ? String(this.#count) : element("code", {}, [id])];
-      const proof = extractProof(node, { label, url: this.#urlOf(`proof-${id}`) });
+      const proof = extractProof(node, { label, url: this.#urlOf(id) });
       const backLink = element("a", { href: getClaimUrl(id) }, [`Claim ${this.#count}`]);
       extracted.push(
         element("section", { className: ["proof"], id: `${this.#prefix}proof-${id}` }, [

@@ -9,10 +9,15 @@ const maxPrintedLines = 30;
 
 const appendixLabel = "Appendix B";
 
-const listNumberedRecipes = ({ chapter, number }: NumberedChapter) =>
+const listNumberedRecipes = ({ chapter, number, isExcerpt = false }: NumberedChapter) =>
   listRecipes(chapter).map((recipe, index) => {
     const lines = recipe.text.trimEnd().split("\n").length;
-    return { ...recipe, name: `Recipe ${number}.${index + 1}`, lines, isPrinted: lines <= maxPrintedLines };
+    return {
+      ...recipe,
+      name: `Recipe ${number}.${index + 1}`,
+      lines,
+      isPrinted: isExcerpt || lines <= maxPrintedLines,
+    };
   });
 
 /** Numbers a chapter's recipes, and replaces each long file with a pointer to the appendix. */

@@ -8,13 +8,15 @@ export interface Section {
   readonly title: string;
   /** For example, "Chapter 3" or "Appendix A". */
   readonly label?: string | undefined;
-  readonly kind: "part" | "chapter" | "drill" | "proofs" | "recipes" | "answers" | "glossary" | "sources";
+  readonly kind: "opening" | "part" | "chapter" | "drill" | "proofs" | "recipes" | "answers" | "glossary" | "sources";
   readonly content: readonly ElementContent[];
 }
 
 export interface NumberedChapter {
   readonly chapter: Chapter;
   readonly number: number;
+  /** Whether some of its sections are left out. An excerpt has no appendices to refer to. */
+  readonly isExcerpt?: boolean;
 }
 
 export const toSectionName = (id: string): string => id.replaceAll("/", "-");

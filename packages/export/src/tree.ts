@@ -10,6 +10,8 @@ export interface LinkRules {
   readonly urlOf: (page: string, fragment: string | undefined) => string | undefined;
   /** Returns the chapter number to print after a link to a site page, if any. */
   readonly chapterNumberOf?: (page: string) => number | undefined;
+  /** Returns the full URL of a site path or a fragment that the export leaves out. By default, its link is dropped. */
+  readonly toSiteUrl?: (href: string) => string;
   /** The number of levels to demote headings by. */
   readonly headingOffset: number;
 }
@@ -68,7 +70,7 @@ export function getText(node: ElementContent): string {
  */
 export function toStaticTree(html: string, rules: LinkRules): Root {
   const tree = fromHtml(html, { fragment: true });
-  dropDeadLinks(tree);
+  rewriteDeadLinks(tree, rules);
   visit(tree, "element", (node, index, parent) => {
     if (parent === undefined || index === undefined) return;
     if (interactiveClasses.some((name) => hasClass(node, name))) {
@@ -87,15 +89,25 @@ export function toStaticTree(html: string, rules: LinkRules): Root {
   return tree;
 }
 
-/** Converts a link within the page to plain text if the lens hides its target. */
-function dropDeadLinks(tree: Root): void {
+/** Points a link whose target isn't in the export at the site, or else converts it to plain text. */
+function linkToSite(link: Element, href: string, { toSiteUrl }: LinkRules): void {
+  if (toSiteUrl === undefined) {
+    link.tagName = "span";
+    delete link.properties["href"];
+    return;
+  }
+  link.properties["href"] = toSiteUrl(href);
+  link.properties["dataOnline"] = "";
+}
+
+/** Rewrites the links within a page whose targets are left out. */
+function rewriteDeadLinks(tree: Root, rules: LinkRules): void {
   const ids = new Set<unknown>();
   visit(tree, "element", ({ properties }) => void ids.add(properties["id"]));
   visit(tree, "element", (node) => {
     const { href } = node.properties;
     if (node.tagName !== "a" || typeof href !== "string" || !href.startsWith("#") || ids.has(href.slice(1))) return;
-    node.tagName = "span";
-    delete node.properties["href"];
+    linkToSite(node, href, rules);
   });
 }
 
@@ -133,8 +145,9 @@ function rewriteIds(properties: Properties, prefix: string): void {
   if (typeof href === "string" && href.startsWith("#")) properties["href"] = `#${prefix}${href.slice(1)}`;
 }
 
-/** Rewrites a link to another site page, or replaces it with its text if the page has no URL in the export. */
-function rewriteLink(node: Element, { urlOf, chapterNumberOf }: LinkRules): void {
+/** Rewrites a link to another site page. */
+function rewriteLink(node: Element, rules: LinkRules): void {
+  const { urlOf, chapterNumberOf } = rules;
   const href = node.properties["href"];
   if (typeof href !== "string" || !href.startsWith("/")) return;
   const [path = "", fragment] = href.split("#");
@@ -145,8 +158,7 @@ function rewriteLink(node: Element, { urlOf, chapterNumberOf }: LinkRules): void
     node.properties["dataChapter"] = chapterNumberOf?.(page);
     return;
   }
-  node.tagName = "span";
-  delete node.properties["href"];
+  linkToSite(node, href, rules);
 }
 
 export const element = (

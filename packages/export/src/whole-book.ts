@@ -20,9 +20,17 @@ export interface WholeBook {
   readonly engine: string;
   /** The number of claims with no evidence from the current engine. */
   readonly unproved: number;
+  /** The sections before the first unit. The short book has no units, so all of its sections are here. */
+  readonly front?: readonly Section[];
   readonly parts: readonly { readonly piece: Section; readonly chapters: readonly Section[] }[];
   readonly back: readonly Section[];
 }
+
+export const listSections = ({ front = [], parts, back }: WholeBook): readonly Section[] => [
+  ...front,
+  ...parts.flatMap(({ piece, chapters }) => [piece, ...chapters]),
+  ...back,
+];
 
 /** How sections are laid out and linked in the output. */
 export interface LayoutOptions {
@@ -86,7 +94,7 @@ export function assembleWholeBook(fullBook: SiteBook, layout: LayoutOptions, len
   const { hasProofs = true } = layout;
   const proofs = new Proofs(
     layout.prefixOf("proofs"),
-    (id) => layout.urlOf("proofs", hasProofs ? id : undefined),
+    (claim) => layout.urlOf("proofs", hasProofs ? `proof-${claim}` : undefined),
     hasProofs,
   );
   const drills = lens === "engineer" ? readDrills(book) : [];
@@ -104,11 +112,8 @@ export function assembleWholeBook(fullBook: SiteBook, layout: LayoutOptions, len
     return { piece: buildUnitSection(group, index + 1, sorted, layout), chapters: sorted };
   });
   return {
-    title: getBookTitle(book),
+    ...collectTitleFacts(book, chapters),
     subtitle: `Distributed Systems: A Practitioner’s Guide${lens === "engineer" ? "" : `, for ${audiences[lens]}`}`,
-    date: findLatestDate(book),
-    engine: `${book.engine.version} (${book.engine.digest})`,
-    unproved: countUnproved(chapters, book),
     parts: parts.filter((part) => part.chapters.length > 0),
     back: [
       buildProofsSection(proofs),
@@ -170,16 +175,27 @@ function countUnproved(chapters: readonly Chapter[], { evidence, engine }: SiteB
   return statuses.reduce((sum, { claims, proved }) => sum + claims - proved, 0);
 }
 
+export const collectTitleFacts = (
+  book: SiteBook,
+  chapters: readonly Chapter[],
+): Pick<WholeBook, "title" | "date" | "engine" | "unproved"> => ({
+  title: getBookTitle(book),
+  date: findLatestDate(book),
+  engine: `${book.engine.version} (${book.engine.digest})`,
+  unproved: countUnproved(chapters, book),
+});
+
 const describeVerified = (unproved: number): string => {
   if (unproved === 0) return "Every claim was verified";
   return `${unproved} ${unproved === 1 ? "claim is" : "claims are"} marked as not verified. All others were verified`;
 };
 
 /** Renders the title page's content. */
-export const renderTitlePage = ({ title, subtitle, date, engine, unproved }: WholeBook): readonly Element[] => [
+export const renderTitlePage = ({ title, subtitle, date, engine, unproved, back }: WholeBook): readonly Element[] => [
   element("h1", { className: ["book-title"] }, [title]),
   element("p", { className: ["book-subtitle"] }, [subtitle]),
   element("p", { className: ["chapter-facts"] }, [
-    `As of ${date}. ${describeVerified(unproved)} with engine ${engine}. For the evidence, see Appendix A.`,
+    `As of ${date}. ${describeVerified(unproved)} with engine ${engine}.`,
+    back.some(({ kind }) => kind === "proofs") ? " For the evidence, see Appendix A." : "",
   ]),
 ];

@@ -19,7 +19,7 @@ export async function withFreshBuild<Value>(use: (site: string) => Value): Promi
 }
 
 /** Returns FIELDBOOK_URL without a trailing slash. The build would silently ignore an invalid value. */
-function readPublicUrl(): string | undefined {
+export function readPublicUrl(): string | undefined {
   const text = process.env["FIELDBOOK_URL"]?.trim() ?? "";
   if (text === "") return undefined;
   const url = URL.parse(text);

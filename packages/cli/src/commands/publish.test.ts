@@ -34,3 +34,22 @@ it.each(["example.org/handbook", "/handbook/", "https://example.org/?a"])("rejec
   onTestFinished(() => void vi.unstubAllEnvs());
   expect((await runFieldbook("publish", "site", "-o", join(dir, "site"))).err).toContain("FIELDBOOK_URL: expected");
 });
+
+it("writes the short book, unless FIELDBOOK_URL is invalid", { timeout: 180_000 }, async () => {
+  const file = join(dir, "short.epub");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv("FIELDBOOK_URL", "example.org");
+  expect((await runFieldbook("publish", "epub", "--core", "-o", file)).err).toContain("FIELDBOOK_URL: expected");
+  vi.stubEnv("FIELDBOOK_URL", "https://example.org/");
+  expect((await runFieldbook("publish", "epub", "--core", "-o", file)).code).toBe(0);
+  const archive = readFileSync(file);
+  expect(["opening.xhtml", "robust-caching.xhtml"].map((name) => archive.includes(name))).toEqual([true, false]);
+});
+
+it.each([
+  [["html"], "--core works with pdf and epub"],
+  [["epub", "--lens", "manager"], "Remove --core or --lens"],
+])("rejects --core with %j", async (args, message) => {
+  const { code, err } = await runFieldbook("publish", ...args, "--core", "-o", join(dir, "rejected"));
+  expect([code, err]).toEqual([2, expect.stringContaining(message)]);
+});

@@ -8,7 +8,7 @@ import { assertWritable, writeFile } from "../files.ts";
 import type { Terminal } from "../terminal.ts";
 import { UserError } from "../terminal.ts";
 import { installSkipped } from "./install-skipped.ts";
-import { publishSite, withFreshBuild } from "./publish-site.ts";
+import { publishSite, readPublicUrl, withFreshBuild } from "./publish-site.ts";
 
 /** Loaded on demand so that other commands don't import the browser driver. */
 const loadExport = () => import("@fieldbook/export");
@@ -37,11 +37,12 @@ export function addPublish(program: Command, terminal: Terminal): void {
       .requiredOption("-o, --output <path>", isDir ? "the directory to create" : "the file to write")
       .option("--force", kind === "site" ? "replace an existing site" : "overwrite an existing file")
       .addOption(createLensOption(kind as Kind))
-      .action(async ({ output, force, lens }: PublishOptions) => {
+      .addOption(createCoreOption(kind as Kind))
+      .action(async ({ output, force, lens, core }: PublishOptions) => {
         if (lens !== undefined && !isLens(lens)) {
           throw new UserError(`Unknown lens "${lens}". Lenses: ${lenses.join(", ")}.`);
         }
-        await write(kind as Kind, output, force === true, lens);
+        await write(kind as Kind, output, force === true, { lens, isCore: core === true });
         terminal.out(`Wrote ${output}.\n`);
       });
   }
@@ -51,7 +52,19 @@ interface PublishOptions {
   readonly output: string;
   readonly force?: true;
   readonly lens?: string;
+  readonly core?: true;
 }
+
+/** The part of the book to include. */
+interface Selection {
+  readonly lens: Lens | undefined;
+  readonly isCore: boolean;
+}
+
+const hasShortBook = (kind: Kind): boolean => kind === "pdf" || kind === "epub";
+
+const createCoreOption = (kind: Kind): Option =>
+  new Option("--core", "include only the short book's lessons").hideHelp(!hasShortBook(kind));
 
 /** Only the book formats take `--lens`. The others always cover one fixed lens or all of them. */
 function createLensOption(kind: Kind): Option {
@@ -59,15 +72,33 @@ function createLensOption(kind: Kind): Option {
   return kind === "pdf" || kind === "epub" || kind === "html" ? option : option.hideHelp();
 }
 
-async function write(kind: Kind, output: string, force: boolean, lens: Lens | undefined): Promise<void> {
+function assertSelection(kind: Kind, { lens, isCore }: Selection): void {
   if (lens !== undefined && kind !== "pdf" && kind !== "epub" && kind !== "html") {
     throw new UserError(`--lens works with pdf, epub, and html, not with ${kind}.`);
   }
+  if (isCore && !hasShortBook(kind)) throw new UserError(`--core works with pdf and epub, not with ${kind}.`);
+  if (isCore && lens !== undefined) throw new UserError("The short book has no lenses. Remove --core or --lens.");
+}
+
+async function write(kind: Kind, output: string, force: boolean, selection: Selection): Promise<void> {
+  assertSelection(kind, selection);
+  const { lens, isCore } = selection;
+  const siteUrl = isCore ? readPublicUrl() : undefined;
   if (kind === "site") return publishSite(output, force);
   assertWritable(output, force);
   if (kind === "pdf" || kind === "summary") installSkipped("pdfjs-dist", "the browser that prints PDFs");
-  const { bookEpub, bookHtml, bookInOne, bookPdf, claimFigures, offlineZip, summaryPdf, whyNoChromium } =
-    await loadExport();
+  const {
+    bookEpub,
+    bookHtml,
+    bookInOne,
+    bookPdf,
+    claimFigures,
+    offlineZip,
+    shortBookEpub,
+    shortBookPdf,
+    summaryPdf,
+    whyNoChromium,
+  } = await loadExport();
   if (kind === "zip") {
     return writeFile(output, await withFreshBuild(offlineZip), force);
   }
@@ -75,11 +106,11 @@ async function write(kind: Kind, output: string, force: boolean, lens: Lens | un
   const book = await readBook();
   switch (kind) {
     case "pdf":
-      return writeFile(output, await bookPdf(book, lens), force);
+      return writeFile(output, await (isCore ? shortBookPdf(book, siteUrl) : bookPdf(book, lens)), force);
     case "summary":
       return writeFile(output, await summaryPdf(book), force);
     case "epub":
-      return writeFile(output, bookEpub(book, lens), force);
+      return writeFile(output, isCore ? shortBookEpub(book, siteUrl) : bookEpub(book, lens), force);
     case "html":
       return writeFile(output, bookHtml(bookInOne(book, lens)), force);
     case "figures":

@@ -33,6 +33,17 @@ function groupByTab(blocks: readonly Block[]): ReadonlyMap<Tab, readonly Block[]
   });
 }
 
+/** Returns a chapter with only its lesson and its Limits section. */
+export function selectLessonAndLimits(chapter: Chapter): Chapter {
+  const lesson = new Set(groupByTab(chapter.blocks).get("lesson"));
+  let isInLimits = false;
+  const blocks = chapter.blocks.filter((block) => {
+    if (block.kind === "heading" && block.depth === 2) isInLimits = block.id === "limits";
+    return lesson.has(block) || (isInLimits && block.kind !== "lens");
+  });
+  return { ...chapter, blocks, claims: blocks.flatMap((block) => (block.kind === "claim" ? block.claim : [])) };
+}
+
 /**
  * Renders a chapter for its page, with citations numbered in reading order.
  *

@@ -1,0 +1,66 @@
+import { EpubCheck } from "@likecoin/epubcheck-ts";
+import { strFromU8, unzipSync } from "fflate";
+import { fileURLToPath } from "node:url";
+import { expect, it } from "vitest";
+import { bookHtml, singleDocument } from "./book-html.ts";
+import { computeIdentifier } from "./epub-release.ts";
+import { readSiteBook, shortBookEpub } from "./index.ts";
+import { assembleShortBook } from "./short-book.ts";
+
+const site = "https://example.org/handbook";
+const book = await readSiteBook("");
+const html = bookHtml(assembleShortBook(book, singleDocument, site));
+const findAll = (text: string, pattern: RegExp): readonly string[] =>
+  [...text.matchAll(pattern)].map(([, value]) => value!);
+const ids = findAll(html, /\sid="([^"]+)"/g);
+
+it("prints the opening, and then only the core's lessons and limits", () => {
+  const names = book.course.steps
+    .filter(({ kind, isCore }) => kind === "chapter" && isCore)
+    .map(({ id }) => id.replace("/", "-"));
+  expect(findAll(html, /<section [^>]*data-piece="([^"]+)"/g)).toEqual(["opening", ...names]);
+  expect(
+    ids.filter((id) => /--(?:summary|limits|in-production|try-it-yourself|more-simulations|for-manager)$/.test(id)),
+  ).toEqual(names.flatMap((name) => [`${name}--summary`, `${name}--limits`]));
+  expect(html.match(/Read the \d+ chapters|no person has reviewed it|Appendix [AB]|\{time\}/g)).toEqual([
+    "Read the 20 chapters",
+    "no person has reviewed it",
+  ]);
+});
+
+it("links to what it prints by chapter number, and to the site for everything else", () => {
+  expect(findAll(html, /href="#([^"]+)"/g).filter((id) => !ids.includes(id))).toEqual([]);
+  expect(findAll(html, /href="(\/[^"]*)"/g)).toEqual([]);
+  expect(findAll(html, /href="#physics-cap-and-pacelc--the-cap-theorem" data-chapter="(\d+)"/g)).toEqual(["14"]);
+  const online = [
+    "/robust/overload/#every-layer-retries",
+    "/operate/ducks-in-a-row/#hard-dependencies",
+    "/physics/consensus/#replacing-a-dead-member",
+    "/c/large-batches-fail/",
+    "/summary/",
+  ];
+  expect(online.filter((path) => !html.includes(`href="${site}${path}"`))).toEqual([]);
+});
+
+it("lists exactly the sources that it cites", () => {
+  const cited = new Set(findAll(html, /<sup><a href="#([^"]+)"/g));
+  expect(cited.size).toBeGreaterThan(50);
+  expect(ids.filter((id) => id.includes("--source-"))).toEqual([...cited]);
+});
+
+it("is a valid EPUB that doesn't replace the whole book on an e-reader", async () => {
+  const epub = shortBookEpub(book);
+  const { messages } = await EpubCheck.validate(epub);
+  expect(messages.filter(({ severity }) => severity !== "usage" && severity !== "info")).toEqual([]);
+  const files = unzipSync(epub);
+  expect(strFromU8(files["OEBPS/content.opf"]!)).not.toContain(computeIdentifier(book));
+  expect(strFromU8(files["OEBPS/nav.xhtml"]!)).toContain('href="operate-fleet.xhtml">20. ');
+  expect(strFromU8(files["OEBPS/opening.xhtml"]!)).toContain("fieldbook open");
+});
+
+it("has an edition's order, chapters, and wording", async () => {
+  const edition = await readSiteBook(fileURLToPath(new URL("../../../editions/beacon-wireless", import.meta.url)));
+  const [, first, second] = assembleShortBook(edition, singleDocument).front!;
+  expect([first!.name, second!.name]).toEqual(["operate-fleet", "operate-two-regions"]);
+  expect(JSON.stringify(first).includes("Each of our regions has")).toBe(true);
+});
