@@ -7,8 +7,8 @@ import { freePort, Supervisor } from "@fieldbook/harness";
 import { execSync } from "node:child_process";
 import { cpSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { Confirmation } from "./http-clients.ts";
-import { confirmationsFile, readConfirmations, settingsDir, settingsLanguages } from "./http-clients.ts";
+import type { Confirmation } from "./manuals/http-clients.ts";
+import { confirmationsFile, readConfirmations, settingsDir, settingsLanguages } from "./manuals/http-clients.ts";
 
 const [step, dir, ...ids] = process.argv.slice(2);
 if (dir === undefined || (step !== "install" && step !== "run"))

@@ -1,9 +1,9 @@
 // Generates docs/reference/http-clients.md from the stored results.
 import { clientSettings } from "@fieldbook/faults/internal";
 import { readFileSync, writeFileSync } from "node:fs";
-import type { StoredClient, StoredFinding, StoredResults } from "./http-clients.ts";
-import { resultsFile, settingsLanguages } from "./http-clients.ts";
-import { repoPath } from "./paths.mjs";
+import type { StoredClient, StoredFinding, StoredResults } from "./manuals/http-clients.ts";
+import { resultsFile, settingsLanguages } from "./manuals/http-clients.ts";
+import { repoPath } from "./shared/paths.mjs";
 
 const find = ({ findings }: StoredClient, check: string, method = "GET"): StoredFinding | undefined =>
   findings.find((finding) => finding.check === check && finding.request.startsWith(method));

@@ -6,7 +6,7 @@ import type { Retry, Service, ServiceGraph } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { repoPath } from "./paths.mjs";
+import { repoPath } from "./shared/paths.mjs";
 
 const file = "editions/beacon-wireless/objectives/radius.csv";
 const startTime = Date.UTC(2026, 10, 30);

@@ -7,8 +7,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { HttpClient, StoredClient, StoredFinding, StoredResults } from "./http-clients.ts";
-import { clients, examplesDir, languages, resultsFile } from "./http-clients.ts";
+import type { HttpClient, StoredClient, StoredFinding, StoredResults } from "./manuals/http-clients.ts";
+import { clients, examplesDir, languages, resultsFile } from "./manuals/http-clients.ts";
 
 /** Above five minutes, the longest default timeout among these clients. */
 const waitSeconds = 320;

@@ -1,8 +1,8 @@
 // Builds the `fieldbook` package into dist/, and packs it. npm runs this with --prepare, which only builds, when it
 // installs from a Git URL. It has to start on Node 20, and without dev dependencies.
 import * as fs from "node:fs";
-import { repoPath, pinnedNode } from "./paths.mjs";
-import { runProgram } from "./run-program.mjs";
+import { repoPath, pinnedNode } from "./shared/paths.mjs";
+import { runProgram } from "./shared/run-program.mjs";
 
 const repository = process.env["FIELDBOOK_REPOSITORY_URL"] ?? "";
 

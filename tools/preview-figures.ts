@@ -3,7 +3,7 @@
 import { ContentError, renderFigureFile } from "@fieldbook/content";
 import { launchChromium } from "@fieldbook/export/chromium";
 import { existsSync, readFileSync } from "node:fs";
-import { repoPath } from "./paths.mjs";
+import { repoPath } from "./shared/paths.mjs";
 
 const layout = `
 body { margin: 0; display: flex; flex-wrap: wrap; width: fit-content; max-width: 1600px; }

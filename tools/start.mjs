@@ -1,9 +1,9 @@
 // npm start: installs missing dependencies and serves the site on loopback, rebuilding it if it changed.
-import { prepare } from "./install.mjs";
-import { checkPort, choosePort } from "./port.mjs";
-import { onRequestProgram, runServerProgram, serverProgram } from "./server.mjs";
-import { buildSiteIfStale, hasEarlierEdition, isSiteBuilt, siteDir } from "./site.mjs";
-import { runCommand, UserError } from "./user-error.mjs";
+import { prepare } from "./install/install.mjs";
+import { checkPort, choosePort } from "./serving/port.mjs";
+import { onRequestProgram, runServerProgram, serverProgram } from "./serving/server.mjs";
+import { buildSiteIfStale, hasEarlierEdition, isSiteBuilt, siteDir } from "./serving/site.mjs";
+import { runCommand, UserError } from "./shared/user-error.mjs";
 
 /** A mistake in an edition must not take its site down. @param {unknown} error */
 function keepEarlierSite(error) {

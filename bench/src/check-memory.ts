@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { root } from "../../tools/paths.mjs";
+import { root } from "../../tools/shared/paths.mjs";
 import type { Bench } from "./measure.ts";
 import { compare } from "./measure.ts";
 import { checkOutRelease, release } from "./release.ts";

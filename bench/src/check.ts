@@ -2,7 +2,7 @@ import { checkLinearizable, checkListAppend, models, readHistory } from "@fieldb
 import type { History, Operation } from "@fieldbook/check";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { measureElle } from "./elle.ts";
 import type { Bench, BenchOptions, Listener, Row } from "./measure.ts";
 import { repeat, summarize, measureTime } from "./measure.ts";

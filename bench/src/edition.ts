@@ -8,7 +8,7 @@ import { loadavg, tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

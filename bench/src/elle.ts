@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 
 /**
  * Returns Elle's time in seconds for each check of a strict serializable history, or the reason it wasn't measured.

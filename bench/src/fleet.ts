@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { root } from "../../tools/paths.mjs";
+import { root } from "../../tools/shared/paths.mjs";
 import type { Storm } from "./fleet-storm.ts";
 import type { Bench, Row } from "./measure.ts";
 import { compare, repeat, summarize } from "./measure.ts";

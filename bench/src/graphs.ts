@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { repoPath, root } from "../../tools/paths.mjs";
+import { repoPath, root } from "../../tools/shared/paths.mjs";
 import type { Bench, Row } from "./measure.ts";
 import { compare } from "./measure.ts";
 import { checkOutRelease, release } from "./release.ts";

@@ -6,7 +6,7 @@ import { loadavg, tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { repoPath, root } from "../../tools/paths.mjs";
+import { repoPath, root } from "../../tools/shared/paths.mjs";
 
 const { values, positionals } = parseArgs({
   options: { against: { type: "string", default: "9a7636525" } },

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { exponential, milliseconds, uniform } from "@fieldbook/kernel";
 import type { Distribution } from "@fieldbook/kernel";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 
 /** A program in `peers/` that passes tokens around a ring on another simulator. */
 export interface Peer {

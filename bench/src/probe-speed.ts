@@ -8,7 +8,7 @@ import { writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { isDeepStrictEqual, parseArgs } from "node:util";
-import { repoPath, root } from "../../tools/paths.mjs";
+import { repoPath, root } from "../../tools/shared/paths.mjs";
 import { checkOutRelease } from "./release.ts";
 
 interface Finding {

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { repoPath, root } from "../../tools/paths.mjs";
+import { repoPath, root } from "../../tools/shared/paths.mjs";
 import { PeerError } from "./peers.ts";
 
 /** The release that benchmarks compare against. */

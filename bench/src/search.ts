@@ -2,7 +2,7 @@
 import { findRenamedId, isWeakMatch, listSearchEntries, SectionSearch } from "@fieldbook/content/internal";
 import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/internal";
 import { readFileSync } from "node:fs";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 
 const columns = ["id", "kind", "question", "url", "usable"];
 const file = process.argv[2] ?? repoPath("bench", "search-questions.tsv");

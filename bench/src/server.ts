@@ -2,7 +2,7 @@ import type { ChildProcess } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { startPostgres } from "../../packages/trials/src/index.ts";
 import { drive, measureThroughput, replies, seedWorkloads } from "./server-load.ts";
 import type { Workload } from "./server-load.ts";

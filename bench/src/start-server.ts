@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { setTimeout as wait } from "node:timers/promises";
 import { freePort } from "@fieldbook/trials";
-import { serverEnvironment, serverFlags, serverProgram } from "../../tools/server.mjs";
+import { serverEnvironment, serverFlags, serverProgram } from "../../tools/serving/server.mjs";
 
 const taskset = "/usr/bin/taskset";
 

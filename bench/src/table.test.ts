@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { formatResults, mergeResults, withResults } from "./table.ts";
 import type { Results } from "./table.ts";
 

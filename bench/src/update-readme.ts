@@ -1,7 +1,7 @@
 // Regenerates the results table in bench/README.md from bench/results.json. Given a file with a partial run, it first
 // merges that run into results.json.
 import { readFileSync, writeFileSync } from "node:fs";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { benchNames } from "./benches.ts";
 import { mergeResults, withResults } from "./table.ts";
 import type { Results } from "./table.ts";

@@ -7,7 +7,7 @@ import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { launchChromium } from "@fieldbook/export/chromium";
-import { root } from "../../tools/paths.mjs";
+import { root } from "../../tools/shared/paths.mjs";
 
 const { values, positionals: names } = parseArgs({
   options: { against: { type: "string", default: "9a7636525" } },
@@ -79,7 +79,7 @@ function measureStart(commit: string): Promise<number> {
 /** Times one complete build, without the install. */
 async function measureBuild(commit: string): Promise<number> {
   const cwd = clone(commit, "build");
-  execFileSync(process.execPath, ["tools/install-all.mjs"], { cwd, stdio: "ignore" });
+  execFileSync(process.execPath, ["tools/install/install-all.mjs"], { cwd, stdio: "ignore" });
   return timeCommand(cwd, "npm run build --workspace=packages/site");
 }
 

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import type { Bench, Row } from "./measure.ts";
 import { summarize, measureTime } from "./measure.ts";
 

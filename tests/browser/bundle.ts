@@ -1,5 +1,5 @@
 import { build } from "vite";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 
 /**
  * Bundles and minifies a module like the site's own scripts. Its exports are assigned to a global variable.

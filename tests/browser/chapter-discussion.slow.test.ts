@@ -2,7 +2,7 @@ import { openFieldbookStore } from "@fieldbook/server";
 import { disputeWithRun } from "@fieldbook/server/testing";
 import type { Browser, Locator, Page, Route } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { siteDir } from "../../tools/site.mjs";
+import { siteDir } from "../../tools/serving/site.mjs";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { serveDir } from "./serve-site.ts";
 import type { ServedSite } from "./serve-site.ts";

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { fieldbookScript } from "../../packages/cli/src/fieldbook.fixture.ts";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { findViolations } from "./axe.ts";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { serveDir } from "./serve-site.ts";

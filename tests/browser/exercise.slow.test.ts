@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { deflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { findProblems } from "./axe.ts";
 import { whyNoChromium } from "./chromium.ts";
 import { narrow, useSite } from "./site-visits.ts";

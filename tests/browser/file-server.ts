@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { afterAll, beforeAll } from "vitest";
-import { siteDir } from "../../tools/site.mjs";
+import { siteDir } from "../../tools/serving/site.mjs";
 
 const contentTypes: Readonly<Record<string, string>> = {
   ".css": "text/css",

@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { visit } from "unist-util-visit";
 import { expect, it } from "vitest";
-import { siteDir } from "../../tools/site.mjs";
+import { siteDir } from "../../tools/serving/site.mjs";
 import { whyNoChromium } from "./chromium.ts";
 import { useSite } from "./site-visits.ts";
 

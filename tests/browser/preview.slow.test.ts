@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
 
 /** Runs `npm run dev` on an edition until the test ends, and returns its URL. */

@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { freePort } from "@fieldbook/trials";
-import { repoPath } from "../../tools/paths.mjs";
-import { buildSiteIfStale, siteDir } from "../../tools/site.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
+import { buildSiteIfStale, siteDir } from "../../tools/serving/site.mjs";
 
 /** The built handbook, served as `npm start` serves it. */
 export interface ServedSite {

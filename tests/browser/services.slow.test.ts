@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { whyNoChromium } from "./chromium.ts";
 import { isVisible, narrow, useSite } from "./site-visits.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { siteDir } from "../../tools/site.mjs";
+import { siteDir } from "../../tools/serving/site.mjs";
 import { whyNoChromium } from "./chromium.ts";
 import { pageTypes, useSite } from "./site-visits.ts";
 

@@ -2,7 +2,7 @@ import { bookDir } from "@fieldbook/book/folder";
 import { globSync } from "node:fs";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject } from "vitest";
-import { siteDir } from "../../tools/site.mjs";
+import { siteDir } from "../../tools/serving/site.mjs";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { serveDir } from "./serve-site.ts";
 import type { ServedSite, ServerSettings } from "./serve-site.ts";

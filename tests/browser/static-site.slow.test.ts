@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { whyNoChromium } from "./chromium.ts";
 import { useFileServer } from "./file-server.ts";
 import { openEvidence } from "./open-claim.ts";

@@ -6,8 +6,8 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
-import { repoPath } from "../../tools/paths.mjs";
-import { buildSiteIfStale, siteDir } from "../../tools/site.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
+import { buildSiteIfStale, siteDir } from "../../tools/serving/site.mjs";
 
 /** A team server that a test can kill and restart. */
 export class TeamServer {

@@ -1,6 +1,6 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { siteDir } from "../../tools/site.mjs";
+import { siteDir } from "../../tools/serving/site.mjs";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { serveDir } from "./serve-site.ts";
 import type { ServedSite } from "./serve-site.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { claims } from "@fieldbook/book";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { checkLayout } from "./layout.ts";
 import { keys } from "./page.ts";
 import type { Page } from "./page.ts";

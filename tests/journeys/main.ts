@@ -1,7 +1,7 @@
 // npm run test:browsers: runs the reader's main journeys in Firefox and WebKit.
 import { parseArgs } from "node:util";
-import { repoPath } from "../../tools/paths.mjs";
-import { runCommand, UserError } from "../../tools/user-error.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
+import { runCommand, UserError } from "../../tools/shared/user-error.mjs";
 import { serveSite } from "../browser/serve-site.ts";
 import { firefox } from "./firefox.ts";
 import { journeys } from "./journeys.ts";

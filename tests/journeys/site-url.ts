@@ -1,4 +1,4 @@
-import { UserError } from "../../tools/user-error.mjs";
+import { UserError } from "../../tools/shared/user-error.mjs";
 
 /** Returns a site's URL without a trailing slash. @throws UserError unless it's on 127.0.0.1 */
 export function parseSiteUrl(text: string): string {

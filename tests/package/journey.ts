@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { pinnedNode } from "../../tools/paths.mjs";
+import { pinnedNode } from "../../tools/shared/paths.mjs";
 import { startCommand } from "./running-command.ts";
 import { comment, examplePage, joinAsOwner, readComment, signIn } from "./team-steps.ts";
 

@@ -14,7 +14,7 @@
  */
 import { resolve } from "node:path";
 import manifest from "../../package.json" with { type: "json" };
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import type { Case } from "./case.ts";
 import { cases } from "./cases/all.ts";
 import type { Entry } from "./recordings.ts";

@@ -9,7 +9,7 @@ import { join, relative } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gunzipSync } from "node:zlib";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import type { Case } from "./case.ts";
 import { splitArguments } from "./case.ts";
 import type { Summary } from "./summary.ts";

@@ -2,8 +2,8 @@ import { readServiceGraph } from "@fieldbook/load";
 import { fixChapters, formatServiceGraph } from "@fieldbook/playground";
 import { globSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { repoPath, root } from "../../tools/paths.mjs";
-import { chapters } from "../../tools/snippets.ts";
+import { repoPath, root } from "../../tools/shared/paths.mjs";
+import { chapters } from "../../tools/book/snippets.ts";
 
 const read = (path: string): string => readFileSync(repoPath(path), "utf8");
 

@@ -6,7 +6,7 @@ import type { Report, WeakSpot } from "@fieldbook/playground";
 import { findWeakSpots, recordExperiment } from "@fieldbook/playground";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { repoPath } from "../../tools/paths.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 
 const parse = (text: string): ServiceGraph => readServiceGraph(text, "graph.yaml");
 

@@ -2,8 +2,8 @@ import { writeFileSync } from "node:fs";
 import { basename, relative } from "node:path";
 import { rolldown } from "rolldown";
 import type { OutputChunk, Plugin, RenderedChunk } from "rolldown";
-import { repoPath, root } from "../paths.mjs";
-import { sourceFiles } from "../source-files.mjs";
+import { repoPath, root } from "../shared/paths.mjs";
+import { sourceFiles } from "../shared/source-files.mjs";
 import { libraries, optionalPackages } from "./libraries.ts";
 import { relocate } from "./relocate.ts";
 

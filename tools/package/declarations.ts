@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { binPath, pinnedNode, repoPath } from "../paths.mjs";
-import { runProgram } from "../run-program.mjs";
+import { binPath, pinnedNode, repoPath } from "../shared/paths.mjs";
+import { runProgram } from "../shared/run-program.mjs";
 import { libraries } from "./libraries.ts";
 
 /** Emits the type declarations and rewrites their workspace imports as relative paths. */

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { repoPath } from "../paths.mjs";
-import { sourceFiles } from "../source-files.mjs";
+import { repoPath } from "../shared/paths.mjs";
+import { sourceFiles } from "../shared/source-files.mjs";
 
 /** One such import keeps its whole chunk from loading, even if nothing calls it. */
 const newerImport = /^import \{[^}]*(?:\b(?:glob|globSync|registerHooks)\b[^}]*\} from "node:|\} from "node:sqlite")/m;

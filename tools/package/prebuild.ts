@@ -20,7 +20,7 @@ import { listJobs, listWorkerJobs } from "../../packages/site/src/build/builder/
 import { bundlePageScripts } from "../../packages/site/src/build/bundles/bundle-scripts.ts";
 import { getShippedResultsDir, StoredResults } from "../../packages/site/src/build/data/stored-results.ts";
 import { drawPreviewFrame } from "../../packages/site/src/build/sections/standalone-claim.ts";
-import { repoPath } from "../paths.mjs";
+import { repoPath } from "../shared/paths.mjs";
 import { optionalPackages } from "./libraries.ts";
 import { trackedFiles } from "./tracked-files.ts";
 

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
-import { root } from "../paths.mjs";
-import { sourceFiles } from "../source-files.mjs";
+import { root } from "../shared/paths.mjs";
+import { sourceFiles } from "../shared/source-files.mjs";
 
 const { status, stdout } = spawnSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8", maxBuffer: Infinity });
 const inGit = status === 0 && stdout !== "" ? new Set(stdout.split("\0")) : undefined;

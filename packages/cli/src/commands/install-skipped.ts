@@ -10,7 +10,7 @@ import { UserError } from "../terminal.ts";
  */
 export function installSkipped(name: string, description: string): void {
   const root = join(import.meta.dirname, "../../../..");
-  const installer = join(root, "tools", "install-all.mjs");
+  const installer = join(root, "tools", "install", "install-all.mjs");
   if (!existsSync(installer) || existsSync(join(root, "node_modules", name))) return;
   const { status } = spawnSync(process.execPath, [installer], { stdio: ["ignore", process.stderr, process.stderr] });
   if (status !== 0) throw new UserError(`Couldn't install ${description}. Run npm ci, then try again.`);

@@ -1,0 +1,74 @@
+import { listAnswers } from "@fieldbook/content";
+import { expect, it } from "vitest";
+import retired from "../../book/retired-pages.json" with { type: "json" };
+import { chapters } from "../../tools/book/snippets.ts";
+
+it("every production tab has its emergencies before its other answers", () => {
+  const late = chapters.flatMap((chapter) =>
+    listAnswers(chapter)
+      .filter(({ isEmergency }, index, answers) => isEmergency && answers[index - 1]?.isEmergency === false)
+      .map(({ heading }) => `${chapter.id}#${heading.id}`),
+  );
+  expect(late).toEqual([]);
+});
+
+it("every answer starts with its default", () => {
+  const answers = chapters.flatMap((chapter) => listAnswers(chapter));
+  expect(answers).not.toEqual([]);
+  expect(answers.filter(({ body }) => body[0]?.kind !== "paragraph").map(({ heading }) => heading.id)).toEqual([]);
+});
+
+it("every row of a retired table leads to a section", () => {
+  const ids = new Set(
+    chapters.flatMap(({ id: page, blocks, formerIds }) =>
+      [...blocks.map(({ id }) => id), ...formerIds.keys()].map((id) => `${page}#${id}`),
+    ),
+  );
+  expect(
+    Object.values(retired)
+      .flatMap(({ rows }) => Object.keys(rows))
+      .filter((id) => !ids.has(id)),
+  ).toEqual([]);
+});
+
+const listTexts = (page: string, question: string): readonly string[] =>
+  listAnswers(chapters.find(({ id }) => id === page)!)
+    .find(({ heading }) => heading.text.includes(question))!
+    .body.map(({ text }) => text);
+
+/** Matches text that has all these phrases, in this order. */
+const inOrder = (...phrases: readonly string[]): RegExp => new RegExp(phrases.join(".*"), "su");
+
+// Search shows only an answer's first paragraph, so its safeguards have to come before the steps that need them.
+it.each([
+  [
+    "secure/people-and-agents",
+    "Ransomware",
+    ["safe administrator login", "keys, and roles", "suspend autoscaling and automatic repair", "isolate"],
+  ],
+  [
+    "secure/how-a-breach-spreads",
+    "hacked",
+    ["clean administrator login", "suspend autoscaling", "If data is leaving", "Otherwise"],
+  ],
+  ["robust/rate-limiting", "DDoS", ["Don't change name servers with DNSSEC on"]],
+  ["operate/ducks-in-a-row", "disk is full", ["starting with the standbys", "commits hang"]],
+])("the first paragraph of %s's answer on %s is safe to follow by itself", (page, question, phrases) => {
+  expect(listTexts(page, question)[0]).toMatch(inOrder(...phrases));
+});
+
+it.each([
+  [
+    "robust/rate-limiting",
+    "DDoS",
+    ["Copy every record", "disable DNSSEC", "only then switch", "Close the direct route"],
+  ],
+  [
+    "operate/ducks-in-a-row",
+    "disk is full",
+    ["Grow the full volumes", "Check that the WAL can move", "Move the WAL", "Start PostgreSQL"],
+  ],
+  ["operate/ducks-in-a-row", "disk is full", ["Find the cause", "Restart a slot", "Drop an abandoned slot"]],
+])("the steps of %s's answer on %s don't cause a second outage", (page, question, phrases) => {
+  expect(listTexts(page, question).slice(1).join("\n")).toMatch(inOrder(...phrases));
+});

@@ -1,0 +1,155 @@
+import { findAnswerUrl, listAnswerPages } from "@fieldbook/content";
+import { readSiteBook } from "@fieldbook/site/static";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { brotliDecompressSync } from "node:zlib";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { stringify } from "yaml";
+import { hashContent } from "../../packages/content/src/parse/canonical-text.ts";
+import { buildAnswerPage } from "../../packages/site/src/build/pages/answer-page.ts";
+import { buildAnswersPage } from "../../packages/site/src/build/pages/answers-page.ts";
+import { buildChapterPage } from "../../packages/site/src/build/pages/chapter-page.ts";
+import { buildAnswerRedirects } from "../../packages/site/src/build/pages/redirect-page.ts";
+import type { ReleasedBook } from "./record.ts";
+
+/* Pins editions as earlier releases did, when answers had no pages, and checks what today's pages show. */
+
+const stock = await readSiteBook("");
+const stockPages = listAnswerPages(stock);
+
+function readChapters(version: string): ReleasedBook["chapters"] {
+  const file = readFileSync(join(import.meta.dirname, `${version}.json.br`));
+  return (JSON.parse(brotliDecompressSync(file).toString()) as ReleasedBook).chapters;
+}
+
+interface Entry {
+  readonly action: string;
+  readonly target: string;
+  /** The kind and the text of what it pins. */
+  readonly base: { readonly kind: string; readonly text: string };
+  readonly text?: string | undefined;
+}
+
+async function build(list: "blocks" | "pages", entries: readonly Entry[]) {
+  const dir = mkdtempSync(join(tmpdir(), "fieldbook-answers-"));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const write = (file: string, text: string): void => {
+    mkdirSync(dirname(join(dir, file)), { recursive: true });
+    writeFileSync(join(dir, file), text);
+  };
+  const items = entries.map(({ action, target, base, text }) => {
+    const pin = hashContent(base.kind, base.text);
+    write(`base/${pin}.txt`, base.text);
+    if (list === "pages" && text !== undefined) write(`pages/${target}.md`, text);
+    return { [action]: target, pin, why: "Ours.", ...(list === "blocks" && { text }) };
+  });
+  write("edition.yaml", stringify({ title: "Acme", owner: "Us", base: "fieldbook", [list]: items }));
+  const book = await readSiteBook(dir);
+  const pages = new Map(
+    listAnswerPages(book).map((page) => [page.url, { ...page, html: buildAnswerPage(page, book).html }]),
+  );
+  const findUrls = (text: string) => [...pages.values()].flatMap(({ url, html }) => (html.includes(text) ? url : []));
+  return { book, pages, findUrls, redirects: buildAnswerRedirects(book) };
+}
+
+/** Lists a release's blocks that are on an answer's page today. */
+const listMovedBlocks = (version: string) =>
+  readChapters(version).flatMap(({ id, blocks }) =>
+    blocks.flatMap((base, index) => {
+      const target = `${id}#${base.id}`;
+      const url = findAnswerUrl(stock, target)?.split("#")[0];
+      return url === undefined ? [] : { target, base, url, below: blocks.slice(index + 1) };
+    }),
+  );
+
+describe.each(["0.5.0", "0.6.0"])("an edition written for %s", { timeout: 300_000 }, (version) => {
+  it("shows its notes and replacements on the right page, and not the passages that it removed", async () => {
+    const entries = listMovedBlocks(version).map((block, index) => {
+      const actions = block.base.kind === "heading" ? ["before", "after"] : ["replace", "hide", "after"];
+      const action = actions[index % actions.length]!;
+      return { ...block, action, text: action === "hide" ? undefined : `Ours${index}x` };
+    });
+    expect(new Set(entries.map(({ action }) => action)).size).toBe(4);
+    const { pages, findUrls } = await build("blocks", entries);
+    expect([...pages.keys()]).toEqual(stockPages.map(({ url }) => url));
+    for (const { action, target, base, text, url } of entries) {
+      if (text !== undefined) expect.soft(findUrls(text), target).toEqual([url]);
+      if (action === "replace" || action === "hide")
+        expect
+          .soft(
+            pages.get(url)!.body.map(({ hash }) => hash),
+            target,
+          )
+          .not.toContain(base.hash);
+    }
+  });
+
+  it("shows only its own text for a copied chapter, and nothing for a hidden one", async () => {
+    const [copied, hidden] = ["physics/replication", "robust/caching"] as const;
+    const getMarkdown = (id: string) => readChapters(version).find((chapter) => chapter.id === id)!.markdown;
+    const text = getMarkdown(copied).replaceAll(/^### .*\n/gm, "$&\nAsk Ann first.\n");
+    const { pages, redirects } = await build("pages", [
+      { action: "replace", target: copied, base: { kind: "page", text: getMarkdown(copied) }, text },
+      { action: "hide", target: hidden, base: { kind: "page", text: getMarkdown(hidden) } },
+    ]);
+    expect(pages.get("/answers/a-manual-failover/")?.html).toContain("Ask Ann first.");
+    for (const { id, url, chapter } of stockPages) {
+      const shown = pages.get(url)?.html ?? redirects[`${id}/index.html`];
+      if (chapter.id === hidden) expect(shown, id).toBeUndefined();
+      if (chapter.id === copied)
+        expect(shown, id).toContain(pages.has(url) ? "Ask Ann first." : `url=../../${copied}/#`);
+    }
+  });
+});
+
+it("never brings back a whole answer that a 0.6.0 edition replaced or hid", { timeout: 300_000 }, async () => {
+  const entries = listMovedBlocks("0.6.0")
+    .filter(({ base, url }) => base.text.endsWith("?") && url === `/answers/${base.id}/`)
+    .map(({ target, url, base, below }, index) => {
+      const section = [
+        base,
+        ...below.slice(
+          0,
+          below.findIndex(({ kind }) => kind === "heading"),
+        ),
+      ];
+      const text = [`Ours${index}x`, `### Question ${index}?\n\nOurs${index}x`, undefined][index % 3];
+      const pinned = { kind: "answer", text: section.map((block) => block.text).join("\n\n") };
+      return { action: text === undefined ? "hide" : "replace", target, url, base: pinned, text };
+    });
+  expect(entries.length).toBeGreaterThan(100);
+  const { book, pages, findUrls, redirects } = await build("blocks", entries);
+  const list = buildAnswersPage(book).html;
+  const chapters = new Map(
+    book.parts.flatMap((part) => part.chapters).map((chapter) => [chapter.id, buildChapterPage(chapter, book).html]),
+  );
+  for (const [index, { action, url }] of entries.entries()) {
+    const { id, chapter, topic, body } = stockPages.find((page) => page.url === url)!;
+    const lead = `id="${body[0]!.id}"`;
+    expect([findUrls(lead), chapters.get(chapter.id)!.includes(lead)], id).toEqual([[], false]);
+    expect(list.includes(`href="${url}"`), id).toBe(action === "replace");
+    if (action === "hide")
+      expect(redirects[`${id}/index.html`], id).toContain(`url=../../${chapter.id}/#in-production`);
+    else {
+      const page = pages.get(url)!;
+      expect([page.topic, ...page.body.map(({ text }) => text)]).toEqual([topic, `Ours${index}x`]);
+      expect(page.html).toMatch(new RegExp(`No automated test.*Acme’s default.*Ours${index}x`, "s"));
+    }
+  }
+});
+
+it("leads with a 0.6.0 edition's first paragraph, however ours has changed since", { timeout: 300_000 }, async () => {
+  const entries = listMovedBlocks("0.6.0")
+    .filter(({ base, url }) => base.text.endsWith("?") && url === `/answers/${base.id}/`)
+    .map(({ target, url, below: [lead] }, index) => ({
+      action: "replace",
+      target: target.replace(/#.*/, `#${lead!.id}`),
+      url,
+      base: lead!,
+      text: `Ours${index}x`,
+    }));
+  expect(entries.length).toBeGreaterThan(100);
+  const { pages } = await build("blocks", entries);
+  for (const { url, text } of entries) expect.soft(pages.get(url)!.body[0]!.text, url).toBe(text);
+});

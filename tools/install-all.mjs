@@ -1,8 +1,0 @@
-// Installs the dependencies that `npm start` skips. `fieldbook publish` runs this before it prints a PDF or draws link previews.
-import { prepare } from "./install.mjs";
-import { runCommand } from "./user-error.mjs";
-
-await runCommand(async () => {
-  await prepare();
-  return 0;
-});
