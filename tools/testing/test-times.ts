@@ -14,18 +14,45 @@ const readTimes = (): Times => JSON.parse(readFileSync(timesFile, "utf8")) as Ti
 /** Shorter files stay grouped by project, because a worker is only reused within one. */
 const minLongSeconds = 20;
 
+const getSeconds = ({ moduleId }: { readonly moduleId: string }, times: Times): number =>
+  times[relative(root, moduleId)] ?? minLongSeconds;
+
 export function sortLongestFirst<File extends { readonly moduleId: string }>(
   files: readonly File[],
   times: Times,
 ): File[] {
-  const getWeight = ({ moduleId }: File): number => {
-    const seconds = times[relative(root, moduleId)] ?? minLongSeconds;
+  const getWeight = (file: File): number => {
+    const seconds = getSeconds(file, times);
     return seconds < minLongSeconds ? 0 : seconds;
   };
   return files.toSorted((a, b) => getWeight(b) - getWeight(a));
 }
 
+/** Divides files into shards of about equal time, by giving the longest remaining file to the shortest shard. */
+export function shardByTime<File extends { readonly moduleId: string }>(
+  files: readonly File[],
+  times: Times,
+  count: number,
+): File[][] {
+  // Each shard runs on its own machine, so ties can't depend on the order in which the files were found.
+  const longestFirst = files.toSorted(
+    (a, b) => getSeconds(b, times) - getSeconds(a, times) || a.moduleId.localeCompare(b.moduleId, "en"),
+  );
+  const shards = Array.from({ length: count }, () => ({ files: [] as File[], seconds: 0 }));
+  for (const file of longestFirst) {
+    const shortest = shards.reduce((best, shard) => (shard.seconds < best.seconds ? shard : best));
+    shortest.files.push(file);
+    shortest.seconds += getSeconds(file, times);
+  }
+  return shards.map((shard) => shard.files);
+}
+
 export class LongestFirstSequencer extends BaseSequencer {
+  override shard(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const { index, count } = this.ctx.config.shard!;
+    return Promise.resolve(shardByTime(files, readTimes(), count)[index - 1]!);
+  }
+
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     return sortLongestFirst(await super.sort(files), readTimes());
   }
