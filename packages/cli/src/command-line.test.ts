@@ -18,6 +18,11 @@ it("matches docs/reference/commands.md (to regenerate it, run `npm run docs:comm
   await expect(reference).toMatchFileSnapshot("../../../docs/reference/commands.md");
 });
 
+it("starts the help with the handbook's commands", async () => {
+  const { text } = await runCli("--help");
+  expect(text.match(/(?<=^ {2})[a-z]+/gm)?.slice(0, 5)).toEqual(["open", "docs", "rehearse", "edition", "serve"]);
+});
+
 it("lists exit codes once in every command's help", () => {
   const pages = reference.split("\n## ");
   expect(pages.length).toBeGreaterThan(40);
