@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { listMissingPackages } from "@fieldbook/rehearse";
 import { freePort, runProgram } from "@fieldbook/trials";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { repoPath, root } from "../../tools/shared/paths.mjs";
@@ -39,6 +40,9 @@ function findCommand(prefix: string): string {
   if (command === undefined) throw new Error(`The README has no command that starts with "${prefix}".`);
   return command;
 }
+
+const findOutput = (command: string): string =>
+  /^```text\n(.*?)^```/ms.exec(readme.slice(readme.indexOf(command)))![1]!;
 
 const runShell = (command: string, cwd = clone) => runProgram("sh", ["-c", command], { cwd, env, timeout: 300 });
 
@@ -77,8 +81,21 @@ it("serves the handbook", async () => {
 it("prints the probe's output as shown", { timeout: 300_000 }, async () => {
   const { exitCode, stdout, stderr } = await runShell(findCommand("npx fieldbook probe"));
   expect(exitCode, stderr).toBe(1);
-  expect(stdout).toBe(/^```text\n(.*?)^```/ms.exec(readme)![1]);
+  expect(stdout).toBe(findOutput("npx fieldbook probe"));
 });
+
+const canRehearse = process.platform === "linux" && listMissingPackages(["postgres", "pgbouncer"]).length === 0;
+
+it.skipIf(!canRehearse)(
+  "prints the rehearsal's output as shown, apart from versions",
+  { timeout: 300_000 },
+  async () => {
+    const { exitCode, stdout, stderr } = await runShell(findCommand("npx fieldbook rehearse"));
+    expect(exitCode, `${stdout}${stderr}`).toBe(0);
+    const version = /\d+(?:\.\d+)+/g;
+    expect(stdout.replaceAll(version, "")).toBe(findOutput("npx fieldbook rehearse").replaceAll(version, ""));
+  },
+);
 
 it("creates an edition that passes its check", { timeout: 300_000 }, async () => {
   for (const command of [findCommand("npx fieldbook edition new"), "npm test --prefix ours"]) {
@@ -105,11 +122,12 @@ it("has no shell block that neither this file nor package.slow.test.ts runs", ()
     "npm test",
     "npm install ./fieldbook-VERSION.tgz",
     "npx fieldbook open",
-    "mkdir -p docs",
-    "npx fieldbook probe",
+    "npx fieldbook rehearse",
     "npx fieldbook edition",
     "npx fieldbook open",
     "npx fieldbook serve",
+    "mkdir -p docs",
+    "npx fieldbook probe",
     "npm run test:slow",
     "npm run verify",
   ]);
