@@ -36,7 +36,7 @@ export function assembleShortBook(book: SiteBook, layout: LayoutOptions, siteUrl
   });
   return {
     ...collectTitleFacts(book, lessons),
-    subtitle: "Distributed Systems: A Practitioner’s Guide, the short book",
+    subtitle: "Distributed Systems: A Practitioner’s Guide, the\u00A0short\u00A0book",
     front: [buildOpeningSection(book, buildLinkRules("short-book"), siteUrl), ...chapters],
     parts: [],
     back: [],
