@@ -59,13 +59,13 @@ export const loadTestScene: ClaimScene<TimelinePicture> = {
     side: "control",
     label: "Wait for each response",
     title: "The test stalls along with the service.",
-    text: "A thousand requests were due during the stall, and the test sent one. It reports a p99 of {p99:unit}.",
+    text: "A thousand requests were due during the stall, and the test sent one.",
   },
   fixes: [
     {
       label: "Send on schedule",
       title: "Every request that’s due gets measured.",
-      text: "Like real users, the test keeps sending. A thousand requests wait for the stall to end, and the p99 is {p99:unit}.",
+      text: "Like real users, the test keeps sending. A thousand requests wait for the stall to end.",
       price: "The load generator needs enough connections and memory for every outstanding request.",
       captions: {
         stall: "**The service stalls,** and requests keep arriving.",
