@@ -5,6 +5,7 @@ import { defaultSchema, sanitize } from "hast-util-sanitize";
 import type { Schema } from "hast-util-sanitize";
 import type { Heading, Nodes, PhrasingContent, RootContent } from "mdast";
 import { visit } from "unist-util-visit";
+import { createTableFrame } from "../render/elements.ts";
 import { calloutKinds } from "./callouts.ts";
 import { htmlElement } from "./page-source.ts";
 import type { PageSource } from "./page-source.ts";
@@ -90,8 +91,7 @@ function convertElement(element: Element, children: RootContent[]): RootContent 
     return { type: "inlineCode", value: toText(element) };
   }
   const node = htmlElement(tagName === "a" ? "span" : tagName, hProperties, children);
-  const frame = { className: ["table-frame"], tabIndex: 0, role: "region", ariaLabel: "Table" };
-  return tagName === "table" ? htmlElement("div", frame, [node]) : node;
+  return tagName === "table" ? htmlElement("div", createTableFrame(), [node]) : node;
 }
 
 /** Warns about the elements that the sanitizer will drop, and leaves a link in place of a frame or a video. */

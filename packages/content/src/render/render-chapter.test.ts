@@ -50,7 +50,7 @@ describe("a chapter's HTML", () => {
   test("renders a checklist without form controls, and makes tables and code scrollable by keyboard", () => {
     expect(html).toMatch(/<li data-check="c-[0-9a-f]{12}" class="checklist-item">Each has an owner\.<\/li>/);
     expect(html).not.toContain("<input");
-    expect(html).toMatch(/<div id="b-[0-9a-f]{12}" class="table-frame" tabindex="0" role="region" aria-label="Table"/);
+    expect(html).toMatch(/<div id="b-[0-9a-f]{12}" class="table-frame" tabindex="0" role="group" aria-label="Table"/);
     expect(html).toMatch(/<pre id="[^"]+" tabindex="0" data-lenses="engineer"><code class="language-ts">/);
   });
 

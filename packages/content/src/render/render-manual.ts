@@ -6,6 +6,7 @@ import remarkRehype from "remark-rehype";
 import { unified } from "unified";
 import { visit } from "unist-util-visit";
 import { createManualIds } from "../parse/block-ids.ts";
+import { createTableFrame, element } from "./elements.ts";
 import type { Heading } from "./render-chapter.ts";
 
 export interface RenderedManual {
@@ -59,8 +60,7 @@ export function renderManual(markdown: string, resolveUrl: (url: string) => stri
     // These scroll sideways on narrow screens, so they have to be reachable by keyboard.
     if (node.tagName === "pre") node.properties["tabIndex"] = 0;
     if (node.tagName === "table") {
-      const properties = { className: ["table-frame"], tabIndex: 0, role: "region", ariaLabel: "Table" };
-      parent?.children.splice(index, 1, { type: "element", tagName: "div", properties, children: [node] });
+      parent?.children.splice(index, 1, element("div", createTableFrame(), [node]));
     }
     if (node.tagName === "th" && node.children.length === 0) node.tagName = "td";
   });
