@@ -284,14 +284,15 @@ it("checks the arguments of `edition new`", () => {
 it("serves built pages from a directory", async () => {
   const site = join(dir, "site");
   mkdirSync(site);
-  writeFileSync(join(site, "index.html"), "<title>Ours</title>");
+  writeFileSync(join(site, "index.html"), '<html lang="en"><title>Ours</title>');
   const port = await freePort();
   const server = spawn(node, [command, "open", site, "--port", String(port)]);
   try {
     const [output] = (await once(server.stdout, "data")) as [Buffer];
     const url = `http://127.0.0.1:${port}/`;
     expect(String(output)).toBe(`Fieldbook is open at ${url}\n`);
-    expect(await (await fetch(url)).text()).toContain("Ours");
+    // The attribute stops the page from requesting comments.
+    expect(await (await fetch(url)).text()).toBe('<html lang="en" data-static-root="/"><title>Ours</title>');
   } finally {
     server.kill();
   }

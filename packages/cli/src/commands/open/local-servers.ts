@@ -22,9 +22,15 @@ function announceAndWait(url: string, { terminal, signal }: Context): Promise<vo
   return untilAborted(signal);
 }
 
+/** Marks each page as a static copy, so that it doesn't request comments. */
+const staticMark = {
+  fingerprint: "static",
+  addTo: (page: string): string => page.replace(/<html lang="[\w-]+"(?=>)/, '$& data-static-root="/"'),
+};
+
 /** Serves a directory's files, without comments. */
 export async function openFiles(folder: string, context: Context): Promise<void> {
-  const server = await serve({ folder, port: context.port });
+  const server = await serve({ folder, port: context.port, additions: () => Promise.resolve(staticMark) });
   await announceAndWait(server.url, context);
   await server.close();
 }
