@@ -27,9 +27,9 @@ describe.skipIf(whyNoChromium !== undefined)(`state stored in the browser ${whyN
   it("completes a chapter when the reader reaches its summary", async () => {
     await site.visit(chapter, { viewport: wide }, async (page) => {
       const entry = page.locator('.site-contents [data-step="chapter:physics/replication"]');
-      await page.locator('.site-tabs [href="#production"]').click();
+      await page.locator('.chapter-tabs [href="#production"]').click();
       await page.locator("#limits").scrollIntoViewIfNeeded();
-      await page.locator('.site-tabs [href="#lesson"]').click();
+      await page.locator('.chapter-tabs [href="#lesson"]').click();
       expect(await entry.getAttribute("data-done")).toBeNull();
       await page.locator("#summary").scrollIntoViewIfNeeded();
       await expect.poll(() => entry.getAttribute("data-done")).toBe("");

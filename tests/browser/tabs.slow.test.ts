@@ -9,7 +9,7 @@ const tabs = ["lesson", "practice", "production", "for-leaders"];
 
 const listOpenTabs = (page: Page): Promise<readonly string[]> =>
   page.locator(":is(#lesson, .tab):visible").evaluateAll((sections) => sections.map(({ id }) => id));
-const getTabLink = (page: Page, tab: string) => page.locator(`.site-tabs [href="#${tab}"]`);
+const getTabLink = (page: Page, tab: string) => page.locator(`.chapter-tabs [href="#${tab}"]`);
 
 describe.skipIf(whyNoChromium !== undefined)("a chapter", () => {
   it("offers its rehearsal, and copies a runbook's step without the example output", async () => {
@@ -32,8 +32,12 @@ describe.skipIf(whyNoChromium !== undefined)("a chapter", () => {
         expect(await page.locator(blocks).count()).toBeGreaterThan(20);
         expect(await page.locator(`${blocks}:visible`).count()).toBe(await page.locator(blocks).count());
         expect(await page.locator('#lesson [rel="next"]').count()).toBe(1);
+        const position = await page.locator(".chapter-tabs").boundingBox();
         for (const tab of tabs.toReversed()) {
           await getTabLink(page, tab).click();
+          expect(await page.locator(".chapter-tabs").boundingBox()).toEqual(position);
+          expect((await page.locator("h1").boundingBox())!.y).toBeLessThan(position!.y);
+          expect(await page.locator('.site-tabs [href^="/"]:visible').count()).toBe(4);
           expect(await listOpenTabs(page)).toEqual([tab]);
         }
         await page.locator("#lesson .citation").first().click();
@@ -61,20 +65,24 @@ describe.skipIf(whyNoChromium !== undefined)("a chapter", () => {
     });
   });
 
-  it("switches tabs by keyboard, and returns to the same place with Back or the tab", async () => {
+  it("switches tabs by keyboard, and returns from a citation to the same place with Back or the tab", async () => {
     await site.visit(chapter, {}, async (page) => {
-      await page.evaluate("scrollTo(0, 2000)");
       const readScroll = () => page.evaluate<number>("Math.round(scrollY)");
       for (const goBack of [() => page.goBack(), () => getTabLink(page, "lesson").press("Enter")]) {
-        await getTabLink(page, "lesson").focus();
-        await page.keyboard.press("Tab");
+        await page.locator("#lesson > p .citation").last().focus();
+        const position = await readScroll();
+        expect(position).toBeGreaterThan(1000);
         await page.keyboard.press("Enter");
-        await page.locator('.site-tabs [href="#practice"][aria-current]').waitFor();
-        expect(await listOpenTabs(page)).toEqual(["practice"]);
+        await page.locator(".chapter-tabs [aria-current]").waitFor({ state: "detached" });
         await goBack();
-        await page.locator('.site-tabs [href="#lesson"][aria-current]').waitFor();
-        await expect.poll(readScroll).toBe(2000);
+        await page.locator('.chapter-tabs [href="#lesson"][aria-current]').waitFor();
+        await expect.poll(readScroll).toBe(position);
       }
+      await getTabLink(page, "lesson").focus();
+      await page.keyboard.press("Tab");
+      await page.keyboard.press("Enter");
+      await page.locator('.chapter-tabs [href="#practice"][aria-current]').waitFor();
+      expect(await listOpenTabs(page)).toEqual(["practice"]);
     });
   });
 
@@ -124,7 +132,14 @@ describe.skipIf(whyNoChromium !== undefined)("a chapter", () => {
     await site.visit(chapter + hash, { colorScheme: "dark" }, async (page) => {
       await page.emulateMedia({ media: "print" });
       expect(await listOpenTabs(page)).toEqual([...tabs, "sources"]);
-      for (const selector of [".site-header", ".site-tabs", ".step-end", ".scene-controls", ".figure-evidence"]) {
+      for (const selector of [
+        ".site-header",
+        ".site-tabs",
+        ".chapter-tabs",
+        ".step-end",
+        ".scene-controls",
+        ".figure-evidence",
+      ]) {
         expect(await page.locator(selector).count(), selector).toBeGreaterThan(0);
         expect(await page.locator(`${selector}:visible`).count(), selector).toBe(0);
       }

@@ -53,13 +53,6 @@ const searchDialog = `<dialog class="search" data-search aria-label="${uiText.se
 <ol class="search-results"></ol>
 </dialog>`;
 
-const chapterTabs: readonly NavigationLink[] = [
-  { title: labels.lesson, url: "#lesson" },
-  { title: labels.practice, url: "#practice" },
-  { title: labels.inProduction, url: "#production" },
-  { title: labels.forLeaders, url: "#for-leaders" },
-];
-
 const about = { title: labels.about, url: "/about/" };
 
 /** The page that lists a section's pages, by the first part of their path. */
@@ -78,16 +71,15 @@ const parents: Readonly<Record<string, NavigationLink>> = {
 /** The pages that belong to a tab without being under its URL. */
 const toolSections = new Set(["playground", "check", "databases", "alerts", "consistency-map"]);
 
-function renderTabs(page: Page, { hasPages }: Navigation): string {
-  const { id } = page;
-  const tabs = hasTabs(page) ? chapterTabs : [...(hasPages === true ? [pagesLink] : []), ...mainLinks];
+function renderSiteLinks({ id }: Page, { hasPages }: Navigation): string {
+  const tabs = [...(hasPages === true ? [pagesLink] : []), ...mainLinks];
   const [section = ""] = id.split("/");
   const sectionUrl = toolSections.has(section) ? "/tools/" : (parents[section]?.url.split("#")[0] ?? `/${section}/`);
   const links = tabs.map(({ title, url }) => {
     const current = url === `/${id}/` ? ' aria-current="page"' : url === sectionUrl ? ' aria-current="true"' : "";
     return `<a href="${url}"${current}>${title}</a>`;
   });
-  return `<nav class="site-tabs" aria-label="${hasTabs(page) ? labels.thisChapter : labels.site}">${links.join("")}</nav>`;
+  return `<nav class="site-tabs" aria-label="${labels.site}">${links.join("")}</nav>`;
 }
 
 /** Chapters and landing pages render their own titles. */
@@ -147,7 +139,7 @@ ${renderHead(page, book, assets)}
 <a class="skip-link" href="#_top">${labels.skipToContent}</a>
 ${renderHeader(renderLogo(navigation, book))}
 ${renderContents(page, navigation)}
-${renderTabs(page, navigation)}
+${renderSiteLinks(page, navigation)}
 <main class="page" tabindex="-1">
 ${renderTitle(page)}
 ${outline === "" ? "" : `<nav class="page-outline" aria-label="${labels.onThisPage}">${outline}</nav>`}

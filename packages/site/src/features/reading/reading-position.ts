@@ -3,7 +3,7 @@ import { uiText } from "../../shared/i18n/ui-text.ts";
 import { deleteItem, storeItem, loadItem } from "../../shared/storage.ts";
 
 const key = `fieldbook-position:${location.pathname}`;
-const title = document.querySelector("#lesson .page-header");
+const lesson = document.getElementById("lesson");
 const sections = [...document.querySelectorAll<HTMLElement>("#lesson :is(h2, h3)[id]")];
 
 /** Returns the last heading above the middle of the viewport, or `undefined` in the introduction. */
@@ -12,7 +12,7 @@ const findCurrentSection = (): HTMLElement | undefined =>
 
 function savePosition(): void {
   // Another tab is open.
-  if (title?.getClientRects().length === 0) return;
+  if (lesson?.getClientRects().length === 0) return;
   const section = findCurrentSection();
   if (section === undefined || section === sections.at(-1)) deleteItem(key);
   else storeItem(key, section.id);
@@ -25,7 +25,10 @@ function showResumePrompt(section: HTMLElement): void {
   const note = document.createElement("p");
   note.className = "reading-position";
   note.append(link);
-  title?.after(note);
+  // An edition's ordinary page has no tabs, so its title is inside the lesson.
+  const title = lesson?.querySelector(".page-header");
+  if (title) title.after(note);
+  else lesson?.prepend(note);
 }
 
 const last = loadItem(key);

@@ -22,7 +22,7 @@ function forwardMovedLink(): void {
 
 function markOpenTab(): void {
   const hash = `#${findOpenTab()?.id ?? ""}`;
-  for (const link of document.querySelectorAll<HTMLAnchorElement>(".site-tabs a"))
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(".chapter-tabs a"))
     link.ariaCurrent = link.hash === hash ? "true" : null;
 }
 
