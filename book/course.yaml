@@ -312,34 +312,47 @@ units:
 appendix:
   - chapter: cases/this-handbook
 
-# The order of the checklist and the questions on /summary/.
-tracks:
-  # In priority order.
-  manager:
-    - chapter: operate/ducks-in-a-row
-      ask: "What will run out or expire next?"
-      do: "List each one, with an owner and a date."
-    - chapter: operate/error-budgets
-      ask: "How much error budget is left this month?"
-      do: "Agree on what happens when it runs out."
-    - chapter: change/configuration-rollout
-      ask: "Would we catch a bad config before everyone has it?"
-      do: "Give the first wave its own alert."
-    - chapter: operate/on-call-incidents
-      ask: "May on-call roll back without asking?"
-      do: "Put the rule and its exceptions in writing."
-    - chapter: robust/metastable-failure
-      ask: "Could ten bad seconds keep us down?"
-      do: "Set a retry budget."
-  # Also in priority order. The note under each comes from the chapter's brief or decision.
-  executive:
-    - chapter: change/configuration-rollout
-      ask: "Which changes reach every customer at once?"
-    - chapter: robust/regions-and-recovery
-      ask: "When did we last test losing a data center?"
-    - chapter: robust/failure-domains
-      ask: "How many customers can one mistake affect?"
-    - chapter: robust/metastable-failure
-      ask: "Who can turn off retries, and have we tried it?"
-    - chapter: operate/ducks-in-a-row
-      ask: "What runs out next, and who owns it?"
+# The questions on /summary/. Editions replace them by ID: see docs/reference/leaders.md.
+meeting:
+  - id: backups
+    group: Robust
+    brief: cases/outages-replayed
+    check: answers/how-often-should-we-back-up-and-how-do-we-know-that-it-works
+    rehearsal: deleted-data
+    decision: what-saved-means
+  - id: rollouts
+    group: Robust
+    brief: change/configuration-rollout
+    check: answers/how-big-should-a-canary-be-and-how-long-should-it-run
+    decision: blast-radius
+  - id: retries
+    group: Robust
+    brief: robust/metastable-failure
+    check: answers/breaking-a-retry-storm
+  - id: breaches
+    group: Secure
+    brief: secure/how-a-breach-spreads
+    check: secure/how-a-breach-spreads#a-one-page-threat-model
+  - id: access
+    group: Secure
+    brief: secure/people-and-agents
+    check: answers/should-developers-have-access-to-production-and-how-do-we-remove-it-when-they-leave
+  - id: tenants
+    group: Secure
+    brief: secure/tenants-personal-data-audit
+    check: answers/should-each-tenant-have-its-own-database
+  - id: limits
+    group: Maintainable
+    brief: operate/ducks-in-a-row
+    check: operate/ducks-in-a-row#finding-what-s-about-to-run-out
+    rehearsal: disk-full
+  - id: rollbacks
+    group: Maintainable
+    brief: operate/on-call-incidents
+    check: answers/a-release-is-failing-do-we-roll-back-or-fix-forward
+    decision: release-freeze
+  - id: bill
+    group: Maintainable
+    brief: operate/queues
+    check: answers/the-aws-or-cloud-bill-jumped-what-can-we-safely-cut
+    decision: lost-data-center

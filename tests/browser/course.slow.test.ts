@@ -19,7 +19,7 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
     [['.site-tabs [href="/practice/"]', "[data-drill]"], "/on-call/nobody-can-open-the-shop/"],
     [[".contents-open", '.site-contents [href="/practice/"]', 'main [href="/lab/raft/"]'], "/lab/raft/"],
     [['.site-tabs [href="/tools/"]', 'main [href="/docs/guides/test/"]'], "/docs/guides/test/"],
-    [['.front-more [href="/summary/#checklist"]', "#checklist ~ .top-five a"], "/operate/ducks-in-a-row/?lens=manager"],
+    [['.front-more [href="/summary/#checklist"]', "#operate-ducks-in-a-row a"], "/operate/ducks-in-a-row/#the-brief"],
   ])("navigates from the home page through %j to %s, on a phone without JavaScript", async (clicks, destination) => {
     await site.visit("/", { viewport: narrow, javaScriptEnabled: false }, async (page) => {
       for (const selector of clicks) await page.locator(selector).first().click();

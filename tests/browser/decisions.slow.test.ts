@@ -43,3 +43,35 @@ it.skipIf(whyNoChromium !== undefined)("a decision is priced, recorded, rolled u
     await page.waitForURL(/semi-synchronous-loses-the-last-minute\/evidence\/.*side=control&shared=off/);
   });
 });
+
+it.skipIf(whyNoChromium !== undefined)("a company with no standby prices one, and prints one page", async () => {
+  const permissions = ["clipboard-read", "clipboard-write"];
+  await site.visit("/robust/regions-and-recovery/#the-decision", { permissions }, async (page) => {
+    await page.getByRole("radio", { name: "No", exact: true }).check();
+    await page.getByRole("link", { name: "Price it" }).click();
+    await page.getByText("to see which option your numbers favor").waitFor();
+    await page.getByLabel("Monthly cost of the standbys").fill("300");
+    await page.getByRole("radio", { name: "Add a standby" }).check();
+    await page.getByRole("button", { name: "Copy as memo" }).click();
+    await page.getByText("The memo and its link contain your numbers.").waitFor();
+    expect(await page.evaluate<string>("navigator.clipboard.readText()")).toMatch(/Proposed: Add a standby.*\$3,600/s);
+    await page.getByRole("link", { name: "All decisions" }).click();
+    await page.locator(".decision-list > li", { hasText: /Add a standby.*\$3,600/ }).waitFor();
+    expect(await page.getByText("Undecided").count()).toBe(5);
+
+    // The printout is longest when every decision has a choice.
+    await page.evaluate(`{
+      const decisions = JSON.parse(document.querySelector("fieldbook-decisions").dataset.decisions);
+      const choices = decisions.map(({ id, options }) => [id + ".chosen-option", options.at(-1).id]);
+      localStorage.setItem("fieldbook-decisions", JSON.stringify(Object.fromEntries(choices)));
+    }`);
+    await page.reload();
+    await page.locator(".meeting").getByText("Proposed: Separate cells").waitFor();
+    await page.emulateMedia({ media: "print" });
+    expect(await page.locator(":is(.meeting, .decision-list) li:visible").count()).toBe(9 + 7);
+    for (const format of ["A4", "Letter"]) {
+      const pdf = await page.pdf({ format });
+      expect(pdf.toString("latin1").match(/\/Type \/Page\b/g), format).toHaveLength(1);
+    }
+  });
+});

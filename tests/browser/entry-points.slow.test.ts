@@ -29,7 +29,7 @@ it.skipIf(whyNoChromium !== undefined)("the home page links each role to its own
   await site.visit("/", {}, async (page) => {
     await page.getByRole("link", { name: "For leaders" }).click();
     await page.locator("#decisions").waitFor();
-    await page.locator(".top-five a").first().click();
+    await page.locator(".meeting-links a").first().click();
     await page.locator("#the-brief").waitFor();
   });
 });
@@ -51,13 +51,14 @@ describe.skipIf(whyNoChromium !== undefined)("a manager's page", () => {
     });
   });
 
-  it("remembers checked items by ID, including on the page with all checklists", async () => {
+  it("remembers checked items by ID, and an old link to the checklist leads to them", async () => {
     await site.visit(managerPage, {}, async (page) => {
       await page.getByRole("checkbox").first().check();
       await page.getByText("1 of 5 checked").waitFor();
       await page.goto(`${site.url}/checklist/#robust-metastable-failure`);
       await page.waitForURL(/summary/);
-      const item = page.locator('[data-chapter="robust/metastable-failure"] [data-check="one-layer-retries"]');
+      await page.locator("#robust-metastable-failure a").click();
+      const item = page.locator('[data-check="one-layer-retries"]');
       expect(await item.getByRole("checkbox").isChecked()).toBe(true);
     });
   });

@@ -49,6 +49,7 @@ const generatedPages = [
   "/changes/",
   "/due/",
   "/summary/",
+  "/summary/standby-or-restore/",
   "/versions/",
   "/versions/operate/queues/",
 ];

@@ -15,6 +15,7 @@ import { shopDrillYaml } from "../../packages/drills/src/drill.fixture.ts";
 import { readEditionDrills } from "../../packages/site/src/build/data/drills.ts";
 import { buildAnswerPage } from "../../packages/site/src/build/pages/answer-page.ts";
 import { buildChapterPage } from "../../packages/site/src/build/pages/chapter-page.ts";
+import { buildSummaryPage } from "../../packages/site/src/build/pages/summary-pages.ts";
 import { buildUnitPages } from "../../packages/site/src/build/pages/unit-pages.ts";
 import { buildVersionPages } from "../../packages/site/src/build/pages/version-pages.ts";
 import type { ReleasedBook } from "./record.ts";
@@ -235,4 +236,27 @@ it("keeps a course and a drill that name things that are gone, and accepts links
     'Unknown chapter "a/gone".',
     'Unknown lab "gone".',
   ]);
+});
+
+it("builds the leaders' page from an edition's briefs, swapped questions, and tracks", async () => {
+  const brief = (ask: string): string =>
+    `:::brief[Why?]\nBecause.\n\n- The fix costs: Time.\n- Ask: ${ask}\n- A good answer: Yes.\n- [ ] done: Done. Evidence: the log.\n:::\n`;
+  const meeting = [
+    { replace: "backups", brief: "radios", check: "radios#testing" },
+    { replace: "access", brief: "robust/caching", check: "radios#history" },
+  ];
+  const tracks = { manager: [{ chapter: "robust/overload", ask: "Who sheds load?" }] };
+  const pages = [{ hide: "secure/tenants-personal-data-audit", why }];
+  const blocks = [{ replace: "operate/queues#the-brief", text: brief("What do our racks cost?"), why }];
+  const { book, warnings } = await build({ course: { why, meeting, tracks }, pages, blocks }, [
+    [
+      "pages/radios.md",
+      `# Radios\n\n${brief("Is loss < noise?")}\n## History\n\nOld.\n\n## Testing\n\n**Check:** It connects.\n`,
+    ],
+  ]);
+  const { html } = buildSummaryPage(book);
+  expect(html).toMatch(/"ask-backups">Is loss &lt; noise\?.*radios\/#b-\w+" aria-describedby="ask-backups">How to/s);
+  expect(html).toMatch(/"ask-retries">Who can turn off.*"ask-bill">What do our racks cost\?.*Who sheds load\?/s);
+  expect(html).not.toMatch(/ask-tenants|"ask-backups">Rehearse/);
+  expect(warnings.map(({ problem }) => problem)).toEqual(['"radios#history" has no check.']);
 });

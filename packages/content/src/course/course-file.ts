@@ -4,6 +4,8 @@ import * as v from "valibot";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { keySchema, readYaml } from "../yaml-data.ts";
+import { meetingSchema, meetingSwapsSchema } from "./meeting-plan.ts";
+import type { PlannedQuestion } from "./meeting-plan.ts";
 
 export const stepKinds = ["chapter", "lab", "exercise", "drill"] as const;
 
@@ -43,11 +45,15 @@ const courseSchema = v.strictObject({
     "expected a list of units",
   ),
   appendix: v.optional(v.array(v.strictObject({ chapter: textSchema }), "expected a list of chapters"), []),
-  tracks: v.strictObject({
-    start: v.optional(startSchema, { title: "Start here", steps: [] }),
-    manager: rankingSchema,
-    executive: rankingSchema,
-  }),
+  meeting: v.optional(meetingSchema, []),
+  tracks: v.optional(
+    v.strictObject({
+      start: v.optional(startSchema, { title: "Start here", steps: [] }),
+      manager: v.optional(rankingSchema, []),
+      executive: v.optional(rankingSchema, []),
+    }),
+    {},
+  ),
 });
 
 /** The `course` key of `edition.yaml`. */
@@ -66,6 +72,7 @@ export const courseChangesSchema = v.strictObject({
     ),
   ),
   remove: v.optional(stepsSchema),
+  meeting: v.optional(meetingSwapsSchema),
   tracks: v.optional(
     v.strictObject({
       start: v.optional(startSchema),
@@ -126,6 +133,7 @@ export interface CoursePlan {
   /** Chapters that are in the book but in no unit. */
   readonly appendix: readonly PlannedStep[];
   readonly tracks: Tracks;
+  readonly meeting?: readonly PlannedQuestion[];
 }
 
 export const toStepKey = (kind: StepKind, id: string): string => `${kind}:${id}`;
@@ -179,7 +187,7 @@ export function planTracks(tracks: CourseChanges["tracks"] = {}, locate: Locate)
  * @throws ContentError
  */
 export function parseCourse(text: string, path: string): CoursePlan {
-  const { units, appendix, tracks } = readYaml(text, courseSchema, { path, firstLine: 1 });
+  const { units, appendix, meeting, tracks } = readYaml(text, courseSchema, { path, firstLine: 1 });
   const lines = findLines(text);
   const locate: Locate = (...keys) => ({ path, line: lines.of(keys) });
   return {
@@ -190,6 +198,7 @@ export function parseCourse(text: string, path: string): CoursePlan {
       location: locate("units", index),
     })),
     appendix: planSteps(appendix, locate, "appendix"),
+    meeting: meeting.map((question, index) => ({ ...question, location: locate("meeting", index) })),
     // The schema supplies all three.
     tracks: planTracks(tracks, locate) as Tracks,
   };

@@ -138,6 +138,7 @@ describe("an edition's course", () => {
     [{ remove: [{ lab: "rafts" }] }, 'Unknown lab "rafts".'],
     [{ units: [{ id: "two", steps: [{ lab: "raft" }] }], remove: [{ lab: "raft" }] }, "is already listed"],
     [{ units: [{ id: "one", steps: [{ lab: "raft", needs: ["b/third"] }] }] }, "comes before its prerequisite"],
+    [{ meeting: [{ replace: "gone", brief: "a/first", check: "a/first" }] }, 'The meeting has no question "gone".'],
     [{ tracks: { manager: [{ chapter: "a/gone", ask: "Why?" }] } }, 'Unknown chapter "a/gone".'],
   ])("rejects %j", (change, message) => {
     const { message: actual } = catchContentError(() => arrange({ why: "A reason.", ...change }));

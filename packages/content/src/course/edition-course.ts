@@ -4,6 +4,7 @@ import { assertKnown, assertPrerequisites, assertTracks, assertUnique } from "./
 import type { Catalog, CatalogEntry } from "./check-course.ts";
 import { planSteps, planTracks, toStepKey } from "./course-file.ts";
 import type { CourseChanges, CoursePlan, PlannedStep, PlannedUnit, StepKind } from "./course-file.ts";
+import { swapQuestion } from "./meeting-plan.ts";
 
 interface EditionPart {
   readonly id: string;
@@ -79,16 +80,20 @@ export function buildEditionCourse(
     units = units.map((unit) => (unit === owner ? { ...unit, steps: [...unit.steps, createStep(kind, id)] } : unit));
   }
   const tracks = { ...plan.tracks };
+  let { meeting = [] } = plan;
   for (const change of changes) {
     units = applyChanges(units, change, fullCatalog, report);
     const replaced = planTracks(change.tracks, change.locate);
     assertUnique(replaced.start?.steps ?? []);
     runCheck(() => assertTracks(replaced, fullCatalog), report);
     Object.assign(tracks, replaced);
+    for (const [index, swap] of (change.meeting ?? []).entries()) {
+      meeting = swapQuestion(meeting, swap, change.locate("meeting", index), report);
+    }
   }
   runCheck(() => assertPrerequisites(units.flatMap(({ steps }) => steps)), report);
   const visible = units.map((unit) => ({ ...unit, steps: unit.steps.filter(({ key }) => catalog.has(key)) }));
-  return { ...plan, units: visible.filter(({ steps }) => steps.length > 0), tracks };
+  return { ...plan, units: visible.filter(({ steps }) => steps.length > 0), tracks, meeting };
 }
 
 const isChapter = (step: PlannedStep, id: string | undefined): boolean => step.kind === "chapter" && step.id === id;

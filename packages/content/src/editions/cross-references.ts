@@ -3,6 +3,7 @@ import { suggestNames } from "@fieldbook/schema";
 import type { Nodes } from "mdast";
 import type { Block, Chapter } from "../chapter.ts";
 import { ContentError, findContentError } from "../content-error.ts";
+import { listBlockDecisions } from "../leaders/leaders-blocks.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { checkLedger, indexLatestEntries } from "../lifecycle/ledger.ts";
 import type { Ledger } from "../lifecycle/ledger.ts";
@@ -103,9 +104,10 @@ export function repairLedger(
 export function checkDecisionIds(pages: readonly Chapter[]): readonly ContentError[] {
   const decisions = pages.flatMap(({ blocks, isEditionPage }) =>
     blocks.flatMap((block) =>
-      block.kind === "lens" && block.decision
-        ? [{ ...block.decision, isOwn: isEditionPage ?? block.override !== undefined }]
-        : [],
+      listBlockDecisions(block).map((decision) => ({
+        ...decision,
+        isOwn: isEditionPage ?? block.override !== undefined,
+      })),
     ),
   );
   return decisions.flatMap(({ id, location, isOwn }, index) => {

@@ -1,4 +1,5 @@
 import type { Block, Chapter, LensBlock } from "../chapter.ts";
+import type { Decision } from "./model.ts";
 
 /** The block IDs of a chapter's brief and decision. */
 export const leadersIds = { brief: "the-brief", decision: "the-decision" } as const;
@@ -6,6 +7,10 @@ export const leadersIds = { brief: "the-brief", decision: "the-decision" } as co
 /** Whether a block is a brief or a decision, which managers and executives share. */
 export const isLeadersBlock = (block: Block): block is LensBlock & Required<Pick<LensBlock, "form">> =>
   block.kind === "lens" && block.form !== undefined;
+
+/** Returns a block's decision and its follow-up, if it has them. */
+export const listBlockDecisions = (block: Block): readonly Decision[] =>
+  block.kind === "lens" ? [block.decision, block.decision?.followUp].filter((item) => item !== undefined) : [];
 
 /** Returns the block that a manager or an executive reads first, unless an edition hides it. */
 export function findLensBlock({ blocks }: Pick<Chapter, "blocks">, lens: LensBlock["for"]): LensBlock | undefined {

@@ -99,6 +99,8 @@ export interface Decision {
   readonly by: string;
   /** A yes-or-no question that comes first, and the advice for a reader who answers no. */
   readonly applies?: { readonly ask: string; readonly otherwise: string };
+  /** The decision for a reader who answers no. It has its own page. */
+  readonly followUp?: Decision & { readonly question: string; readonly intro: string; readonly leavesOut: string };
   readonly inputs: readonly DecisionInput[];
   /** The estimates that could change the recommendation. Each has a condition, with `{}` for its threshold. */
   readonly dependsOn: Readonly<Record<string, string>>;

@@ -56,8 +56,7 @@ const agreementSchema = v.strictObject({
   within: v.number(),
 });
 
-const schema = v.strictObject({
-  applies: v.optional(v.strictObject({ ask: textSchema, otherwise: textSchema })),
+const bodySchema = v.strictObject({
   uses: v.optional(v.array(nameSchema), []),
   numbers: v.optional(v.record(nameSchema, inputSchema), {}),
   simulated: v.optional(
@@ -88,7 +87,20 @@ const schema = v.strictObject({
   ),
 });
 
-type Data = v.InferOutput<typeof schema>;
+const followUpSchema = v.strictObject({
+  id: keySchema,
+  question: textSchema,
+  intro: textSchema,
+  leavesOut: textSchema,
+  ...v.omit(bodySchema, ["simulated", "omits", "agrees"]).entries,
+});
+
+const schema = v.strictObject({
+  applies: v.optional(v.strictObject({ ask: textSchema, otherwise: textSchema, instead: v.optional(followUpSchema) })),
+  ...bodySchema.entries,
+});
+
+type Data = v.InferOutput<typeof bodySchema>;
 
 /** The names defined so far. Formulas and text can only use these. */
 class Scope {
@@ -203,7 +215,25 @@ export function readDecision(
   claims: Vocabulary["claims"],
 ): Decision {
   const { data, locate } = readYamlBlock(code, schema, location);
-  const scope = new Scope(code);
+  const applies = data.applies && { ask: data.applies.ask, otherwise: data.applies.otherwise };
+  const decision = { id, by, applies, ...readBody(data, new Scope(code), locate, claims), location };
+  const instead = data.applies?.instead;
+  if (instead === undefined) return decision;
+  const locateFollowUp: Locate = (...keys) => locate("applies", "instead", ...keys);
+  const body = readBody({ ...instead, simulated: {}, omits: {}, agrees: [] }, new Scope(code), locateFollowUp, claims);
+  const { question, intro, leavesOut } = instead;
+  return {
+    ...decision,
+    followUp: { id: instead.id, by, question, intro, leavesOut, ...body, location: locateFollowUp() },
+  };
+}
+
+function readBody(
+  data: Data,
+  scope: Scope,
+  locate: Locate,
+  claims: Vocabulary["claims"],
+): Omit<Decision, "id" | "by" | "location"> {
   const inputs = readInputs(data, scope, locate);
   const simulated = Object.entries(data.simulated).map(([name, spec]) => {
     const at = locate("simulated", name);
@@ -220,9 +250,6 @@ export function readDecision(
   const inputsByName = new Map(inputs.map((input) => [input.name, input]));
   for (const name of Object.keys(data.dependsOn)) lookUp(inputsByName, "input", name, locate("dependsOn", name));
   return {
-    id,
-    by,
-    applies: data.applies,
     inputs,
     dependsOn: data.dependsOn,
     simulated,
@@ -232,6 +259,5 @@ export function readDecision(
     answers: scope.readAnswers(data.answers, (...keys) => locate("answers", ...keys)),
     rows: Object.entries(data.rows).map(([row, label]) => ({ id: row, label })),
     options: readOptions(data, scope, locate),
-    location,
   };
 }

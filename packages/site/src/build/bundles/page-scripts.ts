@@ -40,7 +40,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "alerts/rules-form.ts": [has("<rules-form")],
   "reading/copy-code.ts": [isChapter, is("alerts")],
   "threads/client.ts": [isChapter, is("index")],
-  "lens/checks.ts": [isChapter, is("summary")],
+  "lens/checks.ts": [isChapter],
   "scene/client.ts": [has("<fieldbook-scene")],
   "stage/client.ts": [has("<fieldbook-step")],
   "breach/client.ts": [has('data-subject="breach"')],

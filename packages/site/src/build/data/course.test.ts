@@ -9,7 +9,6 @@ import { buildToolsPage, renderChapterTools } from "../pages/docs-pages.ts";
 import { listManuals, repositoryRoot } from "./manuals.ts";
 import { readSiteBook } from "./site-book.ts";
 import { renderStepEnd, renderUnitEnd } from "../sections/step-html.ts";
-import { renderTopFive } from "../sections/top-five.ts";
 
 const book = await readSiteBook("");
 const { course } = book;
@@ -82,10 +81,6 @@ it("ends each unit with a guess, its summaries, and a link to the next unit", ()
     expect(html).toContain(renderUnitEnd(group.unit!, course));
     expect(html.replaceAll(/<[^>]+>/g, "")).not.toMatch(/\{\w+[:}]|\*\*/);
   }
-});
-
-it.each(["manager", "executive"] as const)("has a top-five list for the %s, each with an action or a cost", (lens) => {
-  expect(renderTopFive(course, lens).match(/<small>[^<]+<\/small>/g)).toHaveLength(5);
 });
 
 it("links every chapter to a tool, and every command-line tool to a manual", () => {

@@ -11,6 +11,7 @@ import {
 } from "@fieldbook/content";
 import type { Book, Chapter, EditionBook, Part, StepKind } from "@fieldbook/content";
 import { reuse } from "@fieldbook/content/internal";
+import type { PlannedQuestion } from "@fieldbook/content/internal";
 import { exercises } from "@fieldbook/exercises/course";
 import { systems } from "@fieldbook/lab";
 import { suggestNames } from "@fieldbook/schema";
@@ -85,6 +86,8 @@ export interface Course {
   /** The handbook's chapters that are in no unit. */
   readonly appendix: readonly Step[];
   readonly start: { readonly title: string; readonly steps: readonly Step[] };
+  /** The questions on the leaders' page. */
+  readonly meeting: readonly PlannedQuestion[];
   readonly manager: readonly RankedChapter[];
   readonly executive: readonly RankedChapter[];
   /** The reasons that editions give for changing the course. */
@@ -249,6 +252,7 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
         ({ key, kind }) => (kind === "page" ? catalog.get(key) : steps.find((step) => step.key === key)) ?? [],
       ),
     },
+    meeting: plan.meeting ?? [],
     manager: toRankedChapters(manager),
     executive: toRankedChapters(executive),
     changeReasons: changes.map(({ why }) => why),

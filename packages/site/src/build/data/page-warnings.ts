@@ -4,6 +4,7 @@ import { listPageGroups } from "../pages/all-pages.ts";
 import { findCueProblem } from "../sections/cues.ts";
 import { getIncidentRuns } from "../sections/incident-section.ts";
 import { listLeadersProblems } from "./leader-checks.ts";
+import { readMeeting } from "./meeting.ts";
 import { mergedPageIds } from "./merged-pages.ts";
 import { listRetiredPages } from "./retired-pages.ts";
 import { listAllPages } from "./site-book.ts";
@@ -50,6 +51,7 @@ export function listPageWarnings(book: SiteBook): readonly ContentError[] {
   const warnings = [
     ...book.edition.warnings,
     ...(book.course.warnings ?? []),
+    ...readMeeting(book).problems,
     ...checkSiteLinks(book),
     ...pages.flatMap((page) => checkSimulations(page)),
     ...cues.flatMap((cue) => findCueProblem(cue) ?? []),

@@ -83,10 +83,11 @@ function renderSiteLinks({ id }: Page, { hasPages }: Navigation): string {
 }
 
 /** Chapters and landing pages render their own titles. */
-function renderTitle({ id, title, chapter, landing }: Page): string {
+function renderTitle({ id, title, eyebrow, chapter, landing }: Page): string {
   if (chapter !== undefined || landing === true) return "";
   const parent = parents[id.split("/")[0]!];
-  const up = parent === undefined ? "" : `<p class="eyebrow"><a href="${parent.url}">${parent.title}</a></p>`;
+  const above = parent === undefined ? escapeHtml(eyebrow ?? "") : `<a href="${parent.url}">${parent.title}</a>`;
+  const up = above === "" ? "" : `<p class="eyebrow">${above}</p>`;
   return `<header class="page-header">${up}<h1 id="_top">${escapeHtml(title)}</h1></header>`;
 }
 

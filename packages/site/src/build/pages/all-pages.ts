@@ -32,7 +32,7 @@ import { buildRecipesPage } from "./recipes-page.ts";
 import { buildGlossaryPage, buildSourcesPage, notFoundPage } from "./reference-pages.ts";
 import { buildReviewPages } from "./review-page.ts";
 import { buildShortBookPage } from "./short-book-page.ts";
-import { buildSummaryPage } from "./summary-pages.ts";
+import { buildFollowUpPages, buildSummaryPage } from "./summary-pages.ts";
 import { buildUnitPages } from "./unit-pages.ts";
 import { buildVersionPages } from "./version-pages.ts";
 import { buildCompanyHomePage } from "./company-home-page.ts";
@@ -75,6 +75,7 @@ export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual
   { ids: ["glossary"], render: () => buildGlossaryPage(book) },
   { ids: ["sources"], render: () => buildSourcesPage(book) },
   { ids: ["summary"], render: () => buildSummaryPage(book) },
+  { ids: ["summary/*"], render: () => buildFollowUpPages(book) },
   { ids: ["changelog"], render: () => buildChangelogPage() },
   { ids: ["radar"], render: () => buildRadarPage(book) },
   { ids: ["changes"], render: () => buildChangesPage(book) },

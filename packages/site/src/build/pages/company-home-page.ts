@@ -47,7 +47,7 @@ function renderDecisions(book: SiteBook): string {
     renderItem(`${path}#the-decision`, question, [by, companyText.options(options.length)]),
   );
   return `<section class="company-decisions" data-open-decisions="${escapeHtml(JSON.stringify(decisions))}"><h2>${companyText.openDecisions}</h2>
-<ul>${items.join("")}</ul><p hidden>${companyText.noneOpen}</p><small><a href="/summary/">${companyText.allDecisions}</a></small></section>`;
+<ul>${items.join("")}</ul><p hidden>${companyText.noneOpen}</p><small><a href="/summary/#decisions">${companyText.allDecisions}</a></small></section>`;
 }
 
 /** The start track, or else the beginning of the course. */

@@ -70,7 +70,7 @@ function renderStartTrack({ start: { title, steps } }: Course): string {
 }
 
 /** Its IDs are the targets of links from earlier releases. */
-const leadersNote = `<p class="course-note" id="leaders">For leaders: <a id="executives" href="/summary/">the decisions</a> and <a id="managers" href="/summary/#checklist">the manager’s checklist</a>.</p>`;
+const leadersNote = `<p class="course-note" id="leaders">For leaders: <a id="executives" href="/summary/">one page of questions</a> and <a id="managers" href="/summary/#checklist">every brief and checklist</a>.</p>`;
 
 export function buildCoursePage(book: SiteBook): Page {
   const { course } = book;

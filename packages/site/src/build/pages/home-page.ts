@@ -172,8 +172,8 @@ ${renderAnswersSection(book)}
 <div class="front-tiles" data-search-ignore>${renderTiles(book)}</div></section>
 ${renderProbeSection()}
 <div class="front-more" id="look-up">
-<div><h2>Managing a team?</h2><p>One-page checks that use your own numbers, ranked by what to do first.</p>${renderArrowLink("/summary/#checklist", "The manager’s top five")}</div>
-<div><h2>Accountable for uptime?</h2><p>The questions to ask your teams, and what’s at stake in each.</p>${renderArrowLink("/summary/", "The executive’s top five")}</div>
+<div><h2>Managing a team?</h2><p>One-page checks that use your own numbers.</p>${renderArrowLink("/summary/#checklist", "Every brief and checklist")}</div>
+<div><h2>Accountable for uptime?</h2><p>The questions to ask your teams, and what’s at stake in each.</p>${renderArrowLink("/summary/", "One page for the meeting")}</div>
 <div><h2 id="breaks">Something broken right now?</h2><p>What to do first, how to check that it worked, and what to undo afterward.</p>${renderArrowLink("/answers/#emergencies", "Answers for emergencies")}</div>
 </div>
 <p class="front-about">Where do the numbers come from? ${renderArrowLink("/about/#how-to-read-a-claim", "How to read a figure", "how-to-read-a-claim")}</p>

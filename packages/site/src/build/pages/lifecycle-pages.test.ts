@@ -1,35 +1,23 @@
-import { collectReviewFacts } from "@fieldbook/content";
+import { collectReviewFacts, renderLeadersBox } from "@fieldbook/content";
 import { describe, expect, it } from "vitest";
 import { buildChangesPage } from "./changes-page.ts";
 import { buildDuePage } from "./due-page.ts";
 import { buildLifecycleFiles } from "../files/data-files.ts";
 import { buildRadarPage } from "./radar-page.ts";
 import { readSiteBook } from "../data/site-book.ts";
-import { buildSummaryPage } from "./summary-pages.ts";
+import { renderOptions } from "../sections/render-options.ts";
 
 const book = await readSiteBook();
 const chapters = book.parts.flatMap((part) => part.chapters);
 const extractLinks = (html: string): ReadonlySet<string> =>
   new Set([...html.matchAll(/href="([^"]+)"/g)].map((match) => match[1] ?? ""));
 
-describe("the leaders' page", () => {
-  const { html } = buildSummaryPage(book);
-
-  it("has each chapter's question once, with its checklist", () => {
-    const entry = html.split("<section").find((part) => part.includes('data-chapter="physics/partial-failure"'))!;
-    expect(entry.match(/lens-headline/g)).toHaveLength(1);
-    expect(entry).toMatch(/A good answer.*data-check="orders-carry-a-number"/s);
-  });
-
-  it("has every chapter's box", () => {
-    expect(html.match(/class="summary-entry"/g)).toHaveLength(chapters.length);
-  });
-
+describe("the text for leaders", () => {
   it("links every number to a claim or source in its chapter", () => {
-    const entries = html.split('<section class="summary-entry"').slice(1);
-    expect(entries.join("")).toContain('class="claim-number"');
-    for (const entry of entries) {
-      const box = entry.slice(entry.indexOf("</p>"), entry.indexOf("</section>"));
+    const boxes = chapters.map((chapter) => renderLeadersBox(chapter, renderOptions(book)));
+    expect(boxes.join("")).toContain('class="claim-number"');
+    for (const html of boxes) {
+      const box = html.slice(html.indexOf("</p>"));
       const numbers = [...box.matchAll(/<a class="claim-number" href="\/([a-z/-]+)\/#([^"]+)"/g)];
       for (const [, id, anchor] of numbers) {
         const chapter = chapters.find((candidate) => candidate.id === id);

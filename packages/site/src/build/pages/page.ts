@@ -5,6 +5,8 @@ export interface Page {
   /** The URL path without leading or trailing slashes. "index" is the home page. */
   readonly id: string;
   readonly title: string;
+  /** A short line above the title. */
+  readonly eyebrow?: string;
   /** For lists and search engines. */
   readonly description: string;
   readonly html: string;

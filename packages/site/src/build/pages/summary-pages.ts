@@ -1,89 +1,100 @@
-import { chapterUrl, renderLeadersBox } from "@fieldbook/content";
+import { chapterUrl, findLensBlock } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import { sharedInputs } from "@fieldbook/content/internal";
-import { pluralize } from "@fieldbook/kernel/internal";
-import { groupChaptersByUnit, renderPartAnchor } from "../data/course.ts";
-import { reuseForChapter } from "../data/reuse-rendered.ts";
+import { groupChaptersByUnit, listChaptersInOrder, renderPartAnchor } from "../data/course.ts";
+import { readMeeting } from "../data/meeting.ts";
+import { renderMeeting } from "../sections/meeting-section.ts";
 import { renderTopFive } from "../sections/top-five.ts";
-import { listDecisions } from "../sections/leaders-section.ts";
+import { listDecisionsWithFollowUps } from "../sections/leaders-section.ts";
+import { calculateDecision } from "../../features/decision/calculate.ts";
 import {
   copyStatus,
   linkButton,
   linkNotice,
+  renderArithmetic,
+  renderDecisionForm,
   renderNumbers,
   renderRollUpRow,
   wrapDecisions,
 } from "../../features/decision/decision-view.ts";
 import { escapeHtml } from "../html.ts";
 import type { Page } from "./page.ts";
-import { renderOptions } from "../sections/render-options.ts";
 import type { SiteBook } from "../data/site-book.ts";
 
-const renderReviewNote = ({ review }: Chapter): string =>
-  review === undefined
-    ? ""
-    : `\n<p class="summary-facts">Reviewed by ${escapeHtml(review.by)} on <time datetime="${review.day}">${review.day}</time></p>`;
+const listAllDecisions = (book: SiteBook) =>
+  listDecisionsWithFollowUps([...book.pages, ...listChaptersInOrder(book)], book);
 
-/** Renders one notice about unreviewed chapters, instead of repeating it under nearly every title. */
-function renderUnreviewedNotice({ parts }: SiteBook): string {
-  const chapters = parts.flatMap((part) => part.chapters);
-  if (chapters.every(({ review }) => review !== undefined)) return "";
-  return chapters.some(({ review }) => review !== undefined)
-    ? " Chapters without a reviewer's name haven't been reviewed by a human yet."
-    : " No human has reviewed these chapters yet.";
+/** Links to every brief and decision, by unit. Released links use these IDs. */
+function renderBriefIndex(book: SiteBook): string {
+  const renderEntry = (chapter: Chapter): string => {
+    const box = findLensBlock(chapter, "executive");
+    const link = `<a href="${escapeHtml(chapterUrl(chapter.id, box?.id))}">${escapeHtml(box?.headline ?? chapter.title)}</a>`;
+    if (book.pages.includes(chapter)) return `<li>${link}</li>`;
+    return `<li id="${chapter.id.replace("/", "-")}">${renderPartAnchor(book, chapter)}${link}</li>`;
+  };
+  const ownPages = book.pages.filter((page) => findLensBlock(page, "executive") !== undefined);
+  const units = [{ id: "our-briefs", title: "Our pages", chapters: ownPages }, ...groupChaptersByUnit(book)]
+    .filter(({ chapters }) => chapters.length > 0)
+    .map(
+      ({ id, title, chapters }) =>
+        `<section id="${id}"><h3>${escapeHtml(title)}</h3><ul>${chapters.map(renderEntry).join("\n")}</ul></section>`,
+    );
+  return `<h2 id="other-chapters">Every brief and checklist</h2><div class="brief-index not-content">${units.join("\n")}</div>`;
 }
 
-/** The top five for executives and for managers, then every chapter's question and checklist, collapsed on screen. */
-function renderQuestions(book: SiteBook): string {
-  const renderEntry = (chapter: Chapter): string =>
-    `<section class="summary-entry" data-chapter="${chapter.id}">${renderPartAnchor(book, chapter)}
-<h3 id="${chapter.id.replace("/", "-")}"><a href="${chapterUrl(chapter.id)}?lens=executive">${escapeHtml(chapter.title)}</a></h3>${renderReviewNote(chapter)}
-${reuseForChapter(chapter, book, ["leaders box"], () => renderLeadersBox(chapter, renderOptions(book)))}
-</section>`;
-  const units = groupChaptersByUnit(book).flatMap(({ id, title, chapters }) => {
-    if (chapters.length === 0) return [];
-    return `<details class="summary-unit" id="${id}"><summary>${escapeHtml(title)} <small>${pluralize(chapters.length, "chapter")}</small></summary>
-${chapters.map(renderEntry).join("\n")}</details>`;
-  });
-  return `<div id="top-five">${renderTopFive(book.course, "executive")}</div>
-<h2 id="checklist">Manager’s checklist</h2>
-<p>If you run a team, start with these. Every chapter below has a list that you can check off here, or print.</p>
-${renderTopFive(book.course, "manager")}
-<h2 id="other-chapters">Every chapter</h2>${units.join("\n")}`;
-}
+/** Renders an edition's `manager` or `executive` track. The handbook has neither. */
+const renderTrack = ({ course }: SiteBook, lens: "manager" | "executive"): string =>
+  course[lens].length === 0 ? "" : `<h2>Our questions for ${lens}s</h2>${renderTopFive(course, lens)}`;
 
 /** Lists the decisions. A script adds the reader's choices. */
 function renderRollUp(book: SiteBook): string {
-  const decisions = listDecisions(
-    [...book.pages, ...groupChaptersByUnit(book).flatMap(({ chapters }) => chapters)],
-    book,
-  );
+  const decisions = listAllDecisions(book);
   if (decisions.length === 0) return "";
   const used = new Set(
     decisions.flatMap(({ inputs }) => inputs.flatMap(({ name, isShared }) => (isShared ? name : []))),
   );
   const shared = sharedInputs.filter(({ name }) => used.has(name));
+  const rows = decisions
+    .filter(({ parent }) => parent === undefined)
+    .map((decision) => renderRollUpRow(decision, {}, ""));
   const html = `${linkNotice}<p>If no one decides, a default setting does. <b class="decision-tally" role="status"></b></p>
-<ul class="decision-list">${decisions.map((decision) => renderRollUpRow(decision, {}, "")).join("\n")}</ul>
+<ul class="decision-list">${rows.join("\n")}</ul>
 <p class="decision-total" role="status"></p>
 ${renderNumbers({ id: "", inputs: shared })}<div class="decision-buttons needs-script">${linkButton}${copyStatus}</div>`;
-  return `<div id="decisions" class="roll-up">${wrapDecisions(decisions, html)}</div>`;
+  return `<div id="decisions" class="roll-up"><h2>Decisions that engineers can’t make for you</h2>${wrapDecisions(decisions, html)}</div>`;
 }
 
-/** The roll-up of the decisions, then every chapter's question and checklist. */
+/**
+ * Builds the leaders' page: the meeting's questions, the decisions, and a link to every brief.
+ *
+ * @throws ContentError if one of the handbook's questions has a broken link. In an edition, that's a warning.
+ */
 export function buildSummaryPage(book: SiteBook): Page {
+  const { questions, problems } = readMeeting(book);
+  if (book.edition === undefined && problems[0] !== undefined) throw problems[0];
   return {
     id: "summary",
-    title: "Decisions that engineers can’t make for you",
-    description:
-      "The executive summary: each decision’s choice, price, and accepted risk, and questions for your teams.",
-    html: `${renderRollUp(book)}
-<div class="summary">
-<h2 id="questions">Questions for your teams</h2>
-<p>Most chapters have one right answer, so you only need to check that it’s been applied. Each number links to its run or source.${renderUnreviewedNotice(book)}</p>
-${renderQuestions(book)}
-</div>`,
+    title: "Is our system robust, secure, and maintainable?",
+    eyebrow: "For leaders · 30 minutes · Prints on one page",
+    description: "One page of questions for engineers, managers, and executives to go through together.",
+    html: `<div id="questions" class="meeting not-content"><span id="top-five"></span>${renderMeeting(questions, book)}</div>
+${renderRollUp(book)}
+<div id="checklist" class="meeting-more">${renderTrack(book, "manager")}${renderTrack(book, "executive")}${renderBriefIndex(book)}</div>`,
     headings: [],
     hasToc: false,
   };
 }
+
+/** Builds a page for each decision that stands in for one that doesn't apply. */
+export const buildFollowUpPages = (book: SiteBook): readonly Page[] =>
+  listAllDecisions(book).flatMap((decision) => {
+    const { parent, path, question, intro, leavesOut, by } = decision;
+    if (parent === undefined) return [];
+    const html = `<div id="the-decision" class="leaders decision follow-up">
+<p class="decision-intro">${escapeHtml(intro)} Who decides: ${escapeHtml(by)}.</p>
+${renderDecisionForm(decision)}
+<details class="decision-fold"><summary>What this leaves out, and where the numbers come from</summary>
+<div class="decision-sources"><p>${escapeHtml(leavesOut)}</p><ul class="decision-arithmetic">${renderArithmetic(decision, calculateDecision(decision, {}))}</ul></div></details>
+<p>Back to <a href="${parent.path}#the-decision">${escapeHtml(parent.question)}</a></p></div>`;
+    return { id: path.slice(1, -1), title: question, description: intro, html, headings: [], hasToc: false };
+  });

@@ -42,7 +42,7 @@ const overviews: readonly KeywordResult[] = [
     typed: ["executive summary", "board", "cost of an outage", "outage cost", "cost of downtime"],
     title: "Executive summary",
     url: "/summary/",
-    says: "What each kind of failure costs, and one question to ask about it.",
+    says: "One page of questions to ask your teams, and the price of each decision.",
   },
   {
     typed: ["model my system", "simulate my system", "simulate my services", "my architecture", "service graph"],

@@ -4,11 +4,12 @@ import { readRecord } from "../../features/decision/entries.ts";
 import type { Entries } from "../../features/decision/entries.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
 import { recommend } from "../../features/decision/recommend.ts";
+import { getChapter } from "../../features/decision/team-records.ts";
 import { describeTotalCost } from "../../features/decision/total-cost.ts";
 import { book } from "../data/site-book.fixture.ts";
-import { listDecisions } from "./leaders-section.ts";
+import { listDecisionsWithFollowUps } from "./leaders-section.ts";
 
-const decisions = listDecisions(
+const decisions = listDecisionsWithFollowUps(
   book.parts.flatMap((part) => part.chapters),
   book,
 );
@@ -215,7 +216,9 @@ describe("the recommendation", () => {
     ["what-saved-means", "medium", saves, /“Always on two of three\.”.*\$22,000.*\$50,000/],
     // 43.2 minutes at $333, and 48 releases at $500, twelve times.
     ["release-freeze", "medium", freeze, /“Stop until we recover\.”.*\$460,000.*\$590,000 for “Promise less/],
-    ["release-freeze", "medium", { ...freeze, down: 30 }, /don’t separate “Keep shipping” from “Stop/],
+    ["release-freeze", "medium", { ...freeze, down: 30 }, /“Keep shipping” and “Stop.*the same thing/],
+    // $35,600 of work saves $35,556 in losses.
+    ["lost-data-center", "medium", { ...zones, shedWeeks: 8.9 }, /don’t separate “Do nothing” from “Turn away/],
     [
       "separate-releases",
       "medium",
@@ -240,11 +243,41 @@ describe("the recommendation", () => {
       "“Do nothing” wins if an hour down costs less than about $4,500.",
       "“Keep spare servers” wins if an hour down costs more than about $610,000.",
       "“Do nothing” wins if a data center fails less than about 1.1 times in ten years.",
-      "“Keep spare servers” wins if a data center fails more than about 150 times in ten years.",
-      "“Add a second region too” wins if the region fails more than about 120 times in ten years.",
     ];
     expect(advise(id, entries)?.changes).toEqual(changes);
     expect(formatMemo(findDecision(id), entries, { today, link: "", checked: new Set() })).toContain(changes.join(" "));
+  });
+
+  it("says that there's nothing to buy when the spare servers already exist", () => {
+    const company = { servers: "4", serverCost: "150", busy: "45", hourLow: "500", hourHigh: "3,000", hours: "4" };
+    const advice = advise(
+      id,
+      complete(id, company, { shedWeeks: 1, regionWeeks: 6, zoneFailures: 3, regionFailures: 1 }),
+    )!;
+    expect(advice.headline).toMatch(
+      /^There’s nothing to buy.*“Do nothing” and “Keep spare.*\$200 a year.*against \$4,200 for “Turn/,
+    );
+    expect(advice.changes.join(" ")).not.toContain("times in ten years");
+  });
+
+  it.each([
+    // Three failures in ten years. A restore costs six hours and $2,000, and the standby costs $7,600 a year.
+    ["500", /favor “Rely on a restore.*\$1,500 a year, against \$7,600/],
+    ["20,000", /favor “Add a standby.*\$8,600 a year, against \$37,000/],
+  ])("prices a standby against a restore at $%s an hour down", (hourLow, expected) => {
+    const own = {
+      standbyCost: 300,
+      standbyWeeks: 1,
+      restoreHours: 6,
+      failoverMinutes: 10,
+      lossCost: 2_000,
+      failures: 3,
+    };
+    expect(advise("standby-or-restore", complete("standby-or-restore", { hourLow }, own))?.headline).toMatch(expected);
+  });
+
+  it("files a follow-up's memo under its parent's chapter", () => {
+    expect(getChapter(findDecision("standby-or-restore"))).toBe("robust/regions-and-recovery");
   });
 
   it.each(["weekCost", "busy", "servers", `${id}.zoneFailures`, `${id}.regionWeeks`])(

@@ -23,8 +23,10 @@ function getRunUrl(spec: RunSpec, chapter: Chapter, source: RunSource): string |
   return `${chapterUrl(chapter.id)}?${query.toString()}#claim-${spec.claim}-says`;
 }
 
+const getFollowUpPath = ({ id }: Decision): string => `/summary/${id}/`;
+
 function buildDecisionData(box: LensBlock, decision: Decision, chapter: Chapter, source: RunSource): DecisionData {
-  const { id, by, applies, inputs, dependsOn, answers, rows, options } = decision;
+  const { id, by, applies, inputs, dependsOn, answers, rows, options, followUp } = decision;
   const [question = "", intro = "", leavesOut = ""] = box.blocks.map(({ text }) => text);
   const simulated = decision.simulated.map((number) => {
     const value = Number(readRun(number.of, number, source).toFixed(number.digits));
@@ -35,6 +37,7 @@ function buildDecisionData(box: LensBlock, decision: Decision, chapter: Chapter,
     id,
     by,
     applies,
+    followUp: followUp && { path: getFollowUpPath(followUp), question: followUp.question },
     inputs,
     dependsOn,
     let: decision.let,
@@ -52,6 +55,21 @@ export const listDecisions = (chapters: readonly Chapter[], source: RunSource): 
     chapter.blocks.flatMap((block) =>
       block.kind === "lens" && block.decision ? [buildDecisionData(block, block.decision, chapter, source)] : [],
     ),
+  );
+
+/** Like `listDecisions`, with each follow-up after its parent. */
+export const listDecisionsWithFollowUps = (chapters: readonly Chapter[], source: RunSource): readonly DecisionData[] =>
+  chapters.flatMap((chapter) =>
+    chapter.blocks.flatMap((block) => {
+      if (block.kind !== "lens" || block.decision === undefined) return [];
+      const data = buildDecisionData(block, block.decision, chapter, source);
+      const { followUp } = block.decision;
+      if (followUp === undefined) return [data];
+      const { question, intro, leavesOut } = followUp;
+      const parent = { id: data.id, path: data.path, question: data.question };
+      const page = { path: getFollowUpPath(followUp), parent, question, intro, leavesOut, checks: [] };
+      return [data, { ...buildDecisionData(block, followUp, chapter, source), ...page }];
+    }),
   );
 
 function renderSources(decision: Decision, data: DecisionData, source: RunSource): string {

@@ -23,7 +23,7 @@ const getCommand = ({ name }: Rehearsal): string => `fieldbook rehearse ${name}`
 export const listRehearsalOffers = (
   chapter: Chapter,
   book: Book,
-): readonly { url: string; title: string; command: string }[] =>
+): readonly { name: string; url: string; title: string; command: string }[] =>
   getRehearsals(chapter)
     .filter(({ exists }) => exists && chapter.isEditionPage !== true)
     .map((rehearsal) => {
@@ -31,7 +31,7 @@ export const listRehearsalOffers = (
         (item) => item.chapter === chapter && item.anchors.has(rehearsal.basisId),
       );
       const url = chapterUrl((page ?? chapter).id, getOfferId(rehearsal));
-      return { url, title: rehearsal.title, command: getCommand(rehearsal) };
+      return { name: rehearsal.name, url, title: rehearsal.title, command: getCommand(rehearsal) };
     });
 
 const maxLines = 16;

@@ -170,11 +170,12 @@ export function renderLessonEnd(course: Course, chapter: Chapter): string {
 export const renderPracticeEnd = (course: Course, chapter: Chapter): string =>
   renderEnd(course, toStepKey("chapter", chapter.id), () => renderOtherTabs(chapter));
 
-/** Next for a manager or an executive: through their top five first, and otherwise by chapter. */
+/** Next for a manager or an executive: through their track or else the meeting's briefs, and then by chapter. */
 export function renderLensEnd(chapter: Chapter, book: SiteBook, lens: "manager" | "executive"): string {
   const inOrder = groupChaptersByUnit(book).flatMap(({ chapters }) => chapters);
   const top = book.course[lens].map((ranked) => ranked.chapter);
-  const sequence = [...top, ...inOrder.filter((candidate) => !top.includes(candidate))];
+  const briefs = book.course.meeting.flatMap(({ brief }) => inOrder.find(({ id }) => id === brief) ?? []);
+  const sequence = [...new Set([...(top.length > 0 ? top : briefs), ...inOrder])];
   const position = sequence.findIndex(({ id }) => id === chapter.id) + 1;
   const next = sequence[position];
   if (next === undefined) return "";

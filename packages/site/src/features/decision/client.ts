@@ -200,12 +200,25 @@ class DecisionsElement extends HTMLElement {
       const memo = team?.getMemo(item);
       return memo === undefined || memo.verdict?.outcome === "accepted";
     });
-    const rows = this.#decisions.map((item) =>
+    // A follow-up only concerns a company that skipped its parent, but a recorded choice is never hidden.
+    const shown = this.#decisions.filter(
+      (item) =>
+        item.parent === undefined ||
+        this.#entries[getRecordKey(item.parent.id, "applies-here")] === "no" ||
+        getRecord(item).status !== "Open",
+    );
+    for (const item of shown) {
+      const { status, option } = getRecord(item);
+      const scope = team !== undefined && team.getMemo(item) === undefined ? " (not shared)" : "";
+      for (const note of document.querySelectorAll(`[data-choice-for="${item.id}"]`))
+        note.textContent = option === undefined ? "" : `${status}${scope}: ${option.name}`;
+    }
+    const rows = shown.map((item) =>
       renderRollUpRow(item, getEntries(item), today, team?.renderNote(item, this.#own), getRecord(item)),
     );
     this.#fill(".decision-list", rows.join(""));
-    const waiting = this.#decisions.filter((item) => !["Decided", "Skipped"].includes(getRecord(item).status)).length;
-    const tally = `${waiting} of ${this.#decisions.length} ${waiting === 1 ? "is" : "are"} waiting.`;
+    const waiting = shown.filter((item) => !["Decided", "Skipped"].includes(getRecord(item).status)).length;
+    const tally = `${waiting} of ${shown.length} ${waiting === 1 ? "is" : "are"} waiting.`;
     this.#fill(".decision-total", escapeHtml(describeTotalCost(counted, getEntries, today)));
     this.#fill(".decision-tally", waiting === 0 ? "None is waiting." : tally);
     // Someone who is reading a colleague's choice expects the same numbers in its decision.

@@ -13,8 +13,12 @@ export interface DecisionData extends Pick<
   Decision,
   "id" | "by" | "applies" | "inputs" | "dependsOn" | "let" | "answers" | "rows" | "options"
 > {
-  /** The chapter's path, such as "/physics/replication/". */
+  /** Its page's path, such as "/physics/replication/". */
   readonly path: string;
+  /** The decision for a reader to whom this one doesn't apply. */
+  readonly followUp?: { readonly path: string; readonly question: string };
+  /** In a follow-up, the decision that leads to it. That decision's chapter holds the team's memos. */
+  readonly parent?: { readonly id: string; readonly path: string; readonly question: string };
   readonly question: string;
   readonly intro: string;
   readonly leavesOut: string;

@@ -39,14 +39,18 @@ export function renderRecommendation(decision: DecisionData, entries: Entries): 
   return `<p><b>${escapeHtml(recommendation.headline)}</b></p>${changes && `<ul>${changes}</ul>`}`;
 }
 
-function renderAppliesQuestion({ id, applies }: DecisionData): string {
+function renderAppliesQuestion({ id, applies, followUp }: DecisionData): string {
   if (applies === undefined) return "";
   const key = getRecordKey(id, "applies-here");
   const choices = ["Yes", "No"].map(
     (text) =>
       `<label class="needs-script"><input type="radio" name="${key}" data-key="${key}" value="${text.toLowerCase()}"> ${text}</label>`,
   );
-  return `<fieldset class="decision-applies"><legend>${escapeHtml(applies.ask)}</legend>${choices.join("")}<p>${escapeHtml(applies.otherwise)}</p></fieldset>`;
+  const link =
+    followUp === undefined
+      ? ""
+      : `<p class="decision-follow-up"><a href="${followUp.path}">Price it: ${escapeHtml(followUp.question)}</a></p>`;
+  return `<fieldset class="decision-applies"><legend>${escapeHtml(applies.ask)}</legend>${choices.join("")}<p>${escapeHtml(applies.otherwise)}</p>${link}</fieldset>`;
 }
 
 export function renderCell(decision: DecisionData, option: DecisionOption, row: string, values: Values): string {
@@ -104,7 +108,7 @@ function renderRecordForm({ id }: DecisionData): string {
   const renderField = (field: Parameters<typeof getRecordKey>[1], label: string, type: string): string =>
     `<label class="decision-field ${field}">${label} <span><input type="${type}" data-key="${getRecordKey(id, field)}" autocomplete="off"></span></label>`;
   const buttons = renderButton("memo", "Copy as memo") + linkButton + renderButton("reopen", "Reopen");
-  const rollUp = '<a href="/summary/">All decisions</a>';
+  const rollUp = '<a href="/summary/#decisions">All decisions</a>';
   return renderPart(
     "Record it",
     '<small class="decision-state" role="status"></small>',
@@ -192,5 +196,5 @@ export function renderRollUpRow(
       : `<b>${escapeHtml(option.name)}.</b> ${renderText(decision, pickAnswer(option.cells["price"], values).say, values)}. <small>Risk we accept: ${escapeHtml(option.accepts)}</small>`;
   const owner = option === undefined || by === "" ? (lapsed ?? decision.by) : `${by}, ${date}. Revisit by ${revisit}.`;
   return `<li><div><a href="${decision.path}#the-decision" data-opens="${decision.id}">${escapeHtml(decision.question)}</a> <small>${escapeHtml(owner)}</small>${noteHtml && ` <small>${noteHtml}</small>`}</div>
-<div>${choice}</div> <span class="decision-status" data-status="${status}">${status}</span></li>`;
+<div>${choice}</div> <span class="decision-status" data-status="${status}">${status === "Open" ? "Undecided" : status}</span></li>`;
 }

@@ -60,10 +60,15 @@ function findSwitch(decision: DecisionData, values: Values, name: string, limit:
   return { rival: findRival(decision, values, name, loses)!, at: loses };
 }
 
+/** A count this many times the reader's estimate is too unlikely to mention, such as a region failing every month. */
+const maxCountFactor = 20;
+
 function describeSwitches(decision: DecisionData, values: Values, input: DecisionInput): readonly string[] {
   const condition = decision.dependsOn[input.name];
   if (condition === undefined || !Number.isFinite(values[input.name])) return [];
-  return Object.entries({ "less than": input.min, "more than": input.max }).flatMap(([comparison, limit]) => {
+  const isCount = input.unit === undefined;
+  const max = isCount ? Math.min(input.max, maxCountFactor * Math.max(1, values[input.name]!)) : input.max;
+  return Object.entries({ "less than": input.min, "more than": max }).flatMap(([comparison, limit]) => {
     const found = findSwitch(decision, values, input.name, limit);
     if (found === undefined) return [];
     const threshold = `${comparison} about ${formatInput(input, roundRoughly(found.at))}`;
@@ -80,18 +85,38 @@ function describeHighEstimate(decision: DecisionData, values: Values): string {
     : ` But at our high estimate of ${formats.dollars(high)} an hour down, “${rival.name}” wins.`;
 }
 
+/** Finds the options that tie with a free favorite because they'd buy nothing, such as spares for a half-idle fleet. */
+function findEquivalents([best, ...rest]: readonly Ranked[], values: Values): readonly Ranked[] {
+  const isFree = ({ costs }: DecisionOption): boolean =>
+    Object.values(costs).every((cost) => evaluate(cost, values) === 0);
+  if (best === undefined || !isFree(best.option)) return [];
+  return rest.filter(
+    ({ option, total }) => total === best.total && Object.keys(option.costs).length > 0 && isFree(option),
+  );
+}
+
+function describeRanking(ranked: readonly Ranked[], values: Values): string {
+  const best = ranked[0]!;
+  const same = [best, ...findEquivalents(ranked, values)];
+  const next = ranked.find((item) => !same.includes(item));
+  const cost = formats.roughDollars(best.total);
+  const against = next === undefined ? "." : `, against ${formats.roughDollars(next.total)} for “${next.option.name}.”`;
+  if (same.length > 1) {
+    const names = same.map(({ option }) => `“${option.name}”`).join(" and ");
+    return `There’s nothing to buy. With our numbers, ${names} come to the same thing: about ${cost} a year in expected losses${against}`;
+  }
+  return next !== undefined && formats.roughDollars(next.total) === cost
+    ? `Our numbers don’t separate “${best.option.name}” from “${next.option.name}.” With expected losses, each costs about ${cost} a year.`
+    : `Our numbers favor “${best.option.name}.” With expected losses, it costs about ${cost} a year${against}`;
+}
+
 /** Returns `undefined` until every option has a total, because an unpriced option could be the cheapest. */
 export function recommend(decision: DecisionData, entries: Entries): Recommendation | undefined {
   const values = calculateOwnValues(decision, entries);
-  const [best, second] = rankOptions(decision, values);
-  if (best === undefined || second === undefined || listMissingInputs(decision, entries).length > 0) return undefined;
-  const [cost, secondCost] = [formats.roughDollars(best.total), formats.roughDollars(second.total)];
-  const headline =
-    cost === secondCost
-      ? `Our numbers don’t separate “${best.option.name}” from “${second.option.name}.” With expected losses, each costs about ${cost} a year.`
-      : `Our numbers favor “${best.option.name}.” With expected losses, it costs about ${cost} a year, against ${secondCost} for “${second.option.name}.”`;
+  const ranked = rankOptions(decision, values);
+  if (ranked.length === 0 || listMissingInputs(decision, entries).length > 0) return undefined;
   return {
-    headline: headline + describeHighEstimate(decision, values),
+    headline: describeRanking(ranked, values) + describeHighEstimate(decision, values),
     changes: decision.inputs.flatMap((input) => describeSwitches(decision, values, input)),
   };
 }

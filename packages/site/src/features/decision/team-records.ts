@@ -22,7 +22,7 @@ export interface TeamRecords {
   readonly others: readonly Thread[];
 }
 
-export const getChapter = ({ path }: DecisionData): string => path.slice(1, -1);
+export const getChapter = ({ path, parent }: DecisionData): string => (parent?.path ?? path).slice(1, -1);
 
 export const hasChoice = ({ id }: DecisionData, entries: Entries): boolean =>
   getRecordKey(id, "chosen-option") in entries;

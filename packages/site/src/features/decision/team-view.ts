@@ -132,7 +132,7 @@ export class TeamView {
   renderNote(decision: DecisionData, own: Entries): string {
     const notes = this.#records?.memos.get(decision.id)?.map((memo) => describeMemo(decision, memo)) ?? [];
     if (notes.length > 0) return notes.map(({ outerHTML }) => outerHTML).join("<br>");
-    return hasChoice(decision, own) ? "Only you can see this choice." : "";
+    return hasChoice(decision, own) ? '<span class="decision-private">Only you can see this choice.</span>' : "";
   }
 
   /** Any edit clears the status area, so the preview is never out of date. */

@@ -11,13 +11,10 @@ type CheckedDates = Record<string, string>;
 
 const readChecked = (): CheckedDates => parseFields(loadItem(key)) as CheckedDates;
 
-const getChapterId = (list: Element): string =>
-  list.closest<HTMLElement>("[data-chapter]")?.dataset["chapter"] ?? getPagePath().replaceAll(/^\/|\/$/g, "");
-
 const getToday = (): string => new Date().toISOString().slice(0, 10);
 
 function setUpChecklist(list: HTMLElement): void {
-  const chapter = getChapterId(list);
+  const chapter = getPagePath().replaceAll(/^\/|\/$/g, "");
   const items = [...list.querySelectorAll<HTMLElement>("li[data-check]")];
   const getId = (item: HTMLElement): string => `${chapter}#${item.dataset["check"] ?? ""}`;
   const count = make("p", { class: "checks-count", role: "status" });

@@ -1,0 +1,70 @@
+import { chapterUrl, findLensBlock, listAnswerPages } from "@fieldbook/content";
+import type { PlannedQuestion } from "@fieldbook/content/internal";
+import { expect, it } from "vitest";
+import { readMeeting } from "../data/meeting.ts";
+import { listMergedPages } from "../data/merged-pages.ts";
+import { book } from "../data/site-book.fixture.ts";
+import { listRehearsalOffers } from "../sections/rehearsal-note.ts";
+import { buildSummaryPage } from "./summary-pages.ts";
+
+const chapters = book.parts.flatMap((part) => part.chapters);
+const { html } = buildSummaryPage(book);
+const findLinks = (label: string): string[] =>
+  [...html.matchAll(new RegExp(`href="([^"]+)"[^>]*>${label}<`, "g"))].map(([, url]) => url!);
+
+it("asks nine questions in their briefs' words", () => {
+  const { questions } = readMeeting(book);
+  expect(questions).toHaveLength(9);
+  expect(questions.map(({ brief }) => brief.ask).join(" ")).toMatch(/backup.*intruder.*approval.*cloud bill/);
+  for (const { chapter, cost, ask, answer } of questions.map(({ brief }) => brief)) {
+    expect(findLensBlock(chapter, "executive")!.text).toContain(`${cost}\nAsk: ${ask}\nA good answer: ${answer}\n`);
+  }
+});
+
+it("links each question to a check that says what has to happen", () => {
+  const pages = [...chapters, ...listAnswerPages(book).map(({ id, body }) => ({ id, blocks: body }))];
+  const texts = new Map(pages.flatMap((page) => page.blocks.map(({ id, text }) => [chapterUrl(page.id, id), text])));
+  const outcomes = [
+    "within your RTO",
+    "gate stops only the first",
+    "switch stops all retries",
+    "is denied",
+    "nothing works",
+    "Nothing .* is returned",
+    "outlasts its time to fix",
+    "rolls back without help",
+    "still meet your SLO",
+  ];
+  const checks = findLinks("How to check").map((url) => texts.get(url));
+  expect(checks).toHaveLength(outcomes.length);
+  for (const [index, outcome] of outcomes.entries()) expect(checks[index]).toMatch(new RegExp(`^Check: .*${outcome}`));
+});
+
+it("links to the rehearsals, including any on the same page as a check", () => {
+  const offers = chapters.flatMap((chapter) => listRehearsalOffers(chapter, book));
+  const linked = findLinks("Rehearse it");
+  expect(linked.map((link) => offers.find(({ url }) => url === link)?.name)).toEqual(["deleted-data", "disk-full"]);
+  const checkPages = new Set(findLinks("How to check").map((url) => url.split("#")[0]));
+  expect(offers.filter(({ url }) => checkPages.has(url.split("#")[0]) && !linked.includes(url))).toEqual([]);
+});
+
+it("links to every brief, and keeps each released anchor", () => {
+  for (const { id } of chapters) expect(html).toMatch(new RegExp(`href="/${id}/#the-(?:brief|decision)"`));
+  const { rows } = listMergedPages(book).find(({ id }) => id === "checklist")!;
+  for (const id of ["decisions", "questions", "top-five", "checklist", ...rows.map(({ anchor }) => anchor)]) {
+    expect(html.split(` id="${id}"`).length - 1, id).toBe(1);
+  }
+});
+
+it.each<[Partial<PlannedQuestion>, RegExp]>([
+  [{ brief: "operate/queue" }, /course\.yaml:\d+: Unknown page "operate\/queue".*operate\/queues/],
+  [{ brief: "physics/replication" }, /has no brief/],
+  [{ check: "answers/breaking-a-retry-strom" }, /Unknown answer.*retry-storm/],
+  [{ check: "operate/queues#limit" }, /Unknown heading.*limits/],
+  [{ check: "operate/queues#limits" }, /has no check/],
+  [{ rehearsal: "fail-over" }, /Unknown rehearsal.*failover/],
+  [{ decision: "blast-radios" }, /Unknown decision.*blast-radius/],
+])("rejects a question with %j", (change, message) => {
+  const meeting = [{ ...book.course.meeting[0]!, ...change }];
+  expect(() => buildSummaryPage({ ...book, course: { ...book.course, meeting } })).toThrow(message);
+});

@@ -1,0 +1,48 @@
+/** The questions on the leaders' page. */
+import type { MeetingQuestion } from "../data/meeting.ts";
+import type { SiteBook } from "../data/site-book.ts";
+import { escapeHtml } from "../html.ts";
+import { listRehearsalOffers } from "./rehearsal-note.ts";
+
+const printedFields =
+  '<div class="meeting-notes"><span>Good</span><span>Gap</span><span>Don’t know</span><small>Owner, date</small></div>';
+
+const renderText = (text: string): string => escapeHtml(text.replaceAll(/(?<=\w)'/g, "’"));
+
+function renderLinks({ id, brief, checkUrl, rehearsal }: MeetingQuestion, book: SiteBook): string {
+  const offer = rehearsal && listRehearsalOffers(rehearsal.chapter, book).find(({ name }) => name === rehearsal.name);
+  return Object.entries({ Brief: brief.url, "How to check": checkUrl, "Rehearse it": offer?.url })
+    .flatMap(([label, url]) =>
+      url === undefined ? [] : `<a href="${escapeHtml(url)}" aria-describedby="ask-${id}">${label}</a>`,
+    )
+    .join(" ");
+}
+
+function renderQuestion(question: MeetingQuestion, book: SiteBook): string {
+  const { id, brief, decision } = question;
+  const decisionLine =
+    decision === undefined
+      ? ""
+      : `<p>Decision: <a href="${escapeHtml(decision.url)}">${renderText(decision.question)}</a> <b data-choice-for="${decision.id}"></b></p>`;
+  return `<li><div><h3 id="ask-${id}">${renderText(brief.ask)}</h3><p><b>A good answer:</b> ${renderText(brief.answer)}</p></div>
+<div class="meeting-cost"><p><b>The fix costs:</b> ${renderText(brief.cost)}</p>${decisionLine}</div>
+<p class="meeting-links">${renderLinks(question, book)}</p>${printedFields}</li>`;
+}
+
+function describeReviews(questions: readonly MeetingQuestion[]): string {
+  const unreviewed = questions.filter(({ brief }) => brief.chapter.review === undefined).length;
+  if (unreviewed === 0) return "A person has reviewed each of these briefs.";
+  return `No human has reviewed ${unreviewed === questions.length ? "" : `${unreviewed} of `}these briefs yet.`;
+}
+
+export function renderMeeting(questions: readonly MeetingQuestion[], book: SiteBook): string {
+  if (questions.length === 0) return "";
+  const groups = [...Map.groupBy(questions, ({ group }) => group)].map(
+    ([title, members]) => `<h2>${escapeHtml(title)}</h2>
+<ol start="${questions.indexOf(members[0]!) + 1}">${members.map((question) => renderQuestion(question, book)).join("\n")}</ol>`,
+  );
+  return `<p class="meeting-lead">Pick one system, and give each question three minutes. <b>The engineer</b> answers, with evidence. <b>The executive</b> decides whether a fix is worth its cost. <b>The manager</b> writes down an owner and a date.</p>
+${groups.join("\n")}
+<p class="meeting-lead"><b>In the last three minutes,</b> choose at most three gaps to close, starting with what you couldn’t get back. Then set a date to ask again.</p>
+<p class="meeting-status">${describeReviews(questions)}</p>`;
+}
