@@ -9,7 +9,7 @@ import type { Pair, SideResult } from "./measure-sides.ts";
 export type Bar = readonly ClaimPart[];
 
 /** Rates that are all below this percentage would be slivers on a scale to 100%. */
-const smallPercent = 5;
+const smallPercent = 1;
 
 /** Parts that add up to a whole can exceed it slightly, because stored means are rounded. */
 const roundingSlack = 1.0001;
