@@ -137,7 +137,7 @@ async function run(
       "Pass a file of requests, after the optional entry file: fieldbook probe server.js requests.http",
     );
   const steps = probe
-    .parseRequests(readTextFile(requests), requests)
+    .parseRequests(readTextFile(requests), requests, options.run === undefined ? undefined : Date.now())
     .map((step) => (options.strict ? { ...step, isStrict: true } : step));
   const accepted = readAccepted(options);
   const envText = options.env === undefined ? undefined : readTextFile(options.env);
