@@ -109,6 +109,8 @@ export interface Cause {
   /** A hash of the route and the calls at fault, for grouping findings. */
   readonly site?: string;
   readonly replay?: Replay;
+  /** The runs that this case compared. A report only keeps them if no earlier cause left the same rows. */
+  readonly states?: readonly State[];
 }
 
 export interface Finding {

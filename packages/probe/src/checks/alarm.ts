@@ -1,3 +1,4 @@
+import type { Call } from "../calls.ts";
 import type { Comparison } from "../data/columns.ts";
 import { listTables } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
@@ -29,7 +30,7 @@ export interface Alarm {
   readonly toFail?: string;
   readonly toPass?: string;
   /** The run that showed that an overlap's alarm needs no rival. */
-  readonly solo?: { readonly step: Step; readonly when: string; readonly diagram: string };
+  readonly solo?: { readonly step: Step; readonly call: Call; readonly diagram: string };
 }
 
 export const nameTables = (changes: readonly Change[]): string => `(${listTables(changes).join(", ")})`;

@@ -18,6 +18,7 @@ import { findMissingTtl } from "./expiry.ts";
 import { dropOrphanedKeys } from "./harmless.ts";
 import type { Baseline, FaultRun } from "./runs.ts";
 import type { Leeway } from "./weigh.ts";
+import { reviewIfResponseChanged } from "./changed-response.ts";
 
 /** A run, in the terms that the checks share. */
 interface Facts {
@@ -210,9 +211,10 @@ export function checkFault(
     duplicate: duplicate && { ...duplicate, isOk: isOk(duplicate) },
     isOutside,
   };
+  const lost = findLost(facts);
   const alarms = [
     findDuplicate(facts) ?? findPartial(facts),
-    findLost(facts),
+    lost && facts.isOk ? reviewIfResponseChanged(lost, response, once, normalizer.hints) : lost,
     findStuck(facts),
     findMissingTtl(normalizer, once, run),
     run.isDrained ? drained : undefined,

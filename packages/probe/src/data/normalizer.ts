@@ -20,7 +20,7 @@ export interface DataHints {
  */
 export type View = "data" | "with-expiring" | "released";
 
-const uuid = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi;
+export const uuid = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi;
 
 const withExpiring = ({ added, removed, expiring }: Effect): Effect => ({
   added: [...added, ...(expiring?.added ?? [])],

@@ -61,7 +61,7 @@ export class ProcessLane implements Recruit {
       this.#lane = new LocalLane(plan, {
         hints: { ...hints, catalog },
         hasVirtualTime: false,
-        open: (earlier) => new ProcessSession(rig, surveyed, earlier.length),
+        open: (earlier) => new ProcessSession(rig, surveyed, plan.steps, earlier),
         summarize: () => summarize(rig),
       });
       const tables = surveyed.runs.map(({ effect }) => normalizer.listTouchedTables(effect).sort());

@@ -3,6 +3,7 @@ import { NoVerdict } from "../backend.ts";
 import type { Attempt, Script, Session } from "../backend.ts";
 import type { Effect } from "../data/effects.ts";
 import { OutOfBudget } from "../search/budget.ts";
+import type { Step } from "../types.ts";
 import { drawDiagram } from "./diagram.ts";
 import { Crash } from "./fleet.ts";
 import type { Rig } from "./rig.ts";
@@ -16,16 +17,21 @@ export class ProcessSession implements Session {
   readonly firstEffect: Effect | undefined;
   readonly #rig: Rig;
   readonly #survey: Survey;
-  readonly #firstRun: FirstRun | undefined;
+  /** The state that every script starts from, once `#unsent` is empty. */
+  #saved: Pick<FirstRun, "start" | "restoreClient"> | undefined;
+  /** The earlier requests from the point where they leave the file's order. The survey saved no state for those. */
+  #unsent: readonly Step[];
   /** The data once the service had started. It's missing if the service needs a restart. */
   #start: StoreSnapshot | undefined;
   #hasConfirmedHang = false;
 
-  constructor(rig: Rig, survey: Survey, index: number) {
+  constructor(rig: Rig, survey: Survey, steps: readonly Step[], earlier: readonly Step[]) {
+    const index = steps.findIndex((step, position) => step !== earlier[position]);
     this.#rig = rig;
     this.#survey = survey;
-    this.#firstRun = survey.runs[index];
-    this.firstEffect = this.#firstRun?.effect;
+    this.#saved = survey.runs[index];
+    this.#unsent = earlier.slice(index);
+    this.firstEffect = this.#unsent.length === 0 ? survey.runs[index]?.effect : undefined;
   }
 
   /** A run that didn't go as planned is discarded. */
@@ -64,6 +70,7 @@ export class ProcessSession implements Session {
     let [value, crash, problem]: [Value?, string?, string?] = [];
     try {
       value = await rig.supervise(async () => {
+        if (this.#unsent.length > 0) await this.#sendUnsent();
         const start = await this.#reset(isWarm);
         wire.timeline = [];
         wire.disturbance = undefined;
@@ -92,14 +99,29 @@ export class ProcessSession implements Session {
     return { value, crash, problem, isWarm, wasSprung: tools?.wasSprung ?? false, log: fleet.log, drawDiagram: draw };
   }
 
+  /** Saves the state that they leave, so that their IDs are the same in every script. */
+  async #sendUnsent(): Promise<void> {
+    const rig = this.#rig;
+    const { client, quietMs } = this.#survey;
+    await this.#reset(false);
+    for (const member of rig.fleet.members) member.isUsed = true;
+    for (const step of this.#unsent) {
+      const sent = await rig.deliver(rig.fleet.members[0]!, (how) => client.sendEarlier(step, this.#unsent, how));
+      if (!sent.isAccepted) throw new NoVerdict(`${step.route} got ${sent.response.status} when it was sent early.`);
+      await rig.settle(quietMs.get(step.route) ?? rig.settleMs);
+    }
+    this.#saved = { start: await rig.snapshot(), restoreClient: client.save() };
+    this.#unsent = [];
+  }
+
   /** Puts the data back, and returns it. */
   async #reset(isWarm: boolean): Promise<StoreSnapshot> {
-    const [rig, firstRun] = [this.#rig, this.#firstRun];
-    if (firstRun === undefined) throw new NoVerdict(this.#survey.rejection);
-    firstRun.restoreClient();
+    const [rig, saved] = [this.#rig, this.#saved];
+    if (saved === undefined) throw new NoVerdict(this.#survey.rejection);
+    saved.restoreClient();
     if (!isWarm) await rig.stop(rig.fleet.members.filter(({ isUsed, process }) => isUsed || !process));
     rig.wire.watch();
-    await (isWarm ? this.#start! : firstRun.start).restore();
+    await (isWarm ? this.#start! : saved.start).restore();
     await rig.startAll();
     const start = await rig.snapshot();
     if (!isWarm) this.#start = start;

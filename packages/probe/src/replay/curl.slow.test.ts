@@ -55,7 +55,7 @@ it.skipIf(!hasPrograms).each([0, 0.1])(
     const [client, last] = [new Client({ port }), steps.at(-1)!];
     for (const step of [...steps, last, ...after]) await client.sendEarlier(step, steps);
     const expected = received.splice(0);
-    const { earlier, secrets } = createContext({ steps }, last, new Set());
+    const { earlier, secrets } = createContext({ steps }, steps.slice(0, -1), new Set());
     const script = formatCommands({ before: earlier, pair: [last, last], after, headStartSeconds }, secrets).join("\n");
     expect(script).not.toMatch(/hunter|YW5uO|[^\n -~]/);
     const run = (env: object) =>

@@ -38,7 +38,7 @@ async function report(
   const references = {
     context: createContext(
       { steps: [step], env: { KEY: setting } },
-      step,
+      [],
       new Set(toCalls(["select * from accounts"]).map(({ label }) => label)),
     ),
     close: async () => {},
@@ -98,7 +98,7 @@ it("hides secrets everywhere, even if they're cut off or changed", async () => {
 
 it("hides a secret in a crash's output", async () => {
   const references = {
-    context: createContext({ steps: [step], env: { KEY: setting } }, step, new Set()),
+    context: createContext({ steps: [step], env: { KEY: setting } }, [], new Set()),
     close: async () => {},
     attempt: async <Value>() =>
       ({ crash: `bad ${secret} ${setting}`, wasSprung: true, drawDiagram: () => setting }) as Attempt<Value>,

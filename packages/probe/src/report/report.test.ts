@@ -89,3 +89,14 @@ it("doesn't hide a failing race behind one for review", () => {
 it("doesn't call a key unused if its case may not have run", () => {
   expect(build([find("hang GET /a")], "hang GET /b", [["budget"]]).unusedKeys).toEqual([]);
 });
+
+it("prints each distinct end state once, however many cases come first", () => {
+  const causes = ["failed", "failed", "failed", "failed", "processing", "processing"].map((status, index) => ({
+    case: `1.${index}`,
+    when: `fault ${index}`,
+    states: [{ label: `With the fault (${500 + index})`, changes: [`+ jobs status=${status}`] }],
+  }));
+  const report = build([find("partial GET /a (jobs)", { causes, states: causes[0]!.states })]);
+  expect(formatText(report, false).match(/status=\w+/g)).toEqual(["status=failed", "status=processing"]);
+  expect(report.findings[0]!.causes.filter(({ states }) => states)).toEqual([causes[4]]);
+});

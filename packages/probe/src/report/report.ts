@@ -1,8 +1,8 @@
 import { UserError } from "@fieldbook/kernel";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { toPrintable } from "@fieldbook/kernel/printable";
-import { stripVTControlCharacters } from "node:util";
-import type { Check, Finding, Result } from "../types.ts";
+import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
+import type { Cause, Check, Finding, Result, State } from "../types.ts";
 import { isNamedBy, listMatches } from "./accepted.ts";
 import { foldCovered, groupByCause } from "./causes.ts";
 import { chooseReproduction, formatReproduction } from "./replay.ts";
@@ -67,12 +67,29 @@ export function parseAccepted(text: string, file: string): string[] {
   });
 }
 
+/** Returns a function that reports whether it's seeing these rows for the first time, whatever the statuses were. */
+function trackStates(first: readonly State[]): (states?: readonly State[]) => boolean {
+  const identify = (states: readonly State[]) => JSON.stringify(states.map(({ changes }) => changes.toSorted()));
+  const seen = new Set([identify([]), identify(first)]);
+  return (states = []) => {
+    const isNew = !seen.has(identify(states));
+    seen.add(identify(states));
+    return isNew;
+  };
+}
+
 function toReported([first, ...others]: readonly Finding[], isAccepted: boolean, isComplete: boolean): ReportedFinding {
   const { needsReview, ...finding } = first!;
   const [fix, section] = advice[finding.check];
   const status = isAccepted ? "accepted" : needsReview && !finding.isStrict ? "review" : "failed";
   const related = others.map((other) => toReported([other], isAccepted, isComplete));
-  const causes = finding.causes.map(({ case: id, when, error }) => ({ case: id, when, error }));
+  const isNew = trackStates(finding.states);
+  const causes = finding.causes.map(({ case: id, when, error, states }) => ({
+    case: id,
+    when,
+    error,
+    ...(isNew(states) && { states }),
+  }));
   return {
     ...finding,
     causes,
@@ -108,23 +125,35 @@ export function buildReport(result: Result, accepted: readonly string[], inferre
 
 const statusLabels = { failed: "", review: " (for review)", accepted: " (accepted)" };
 
+const formatState = ({ label, changes, bodies = [] }: State): string[] => [
+  `  ${label}:`,
+  ...bodies.map((body) => `    Response: ${body}`),
+  ...changes.map((line) => `    ${line}`),
+];
+
 export function formatFinding(finding: ReportedFinding, withDiagram: boolean): string {
   const { check, route, summary, states, causes, status, fix, section, key, diagram } = finding;
   const [first, ...others] = causes;
-  const describe = (prefix: string, { when, error }: Finding["causes"][number], isNew: boolean): string[] => [
-    `  ${prefix} ${when}`,
-    ...(error !== undefined && isNew ? error.split("\n").map((line) => `    ${line}`) : []),
-  ];
-  const shown = others.filter((cause) => causes.find(({ when }) => when === cause.when) === cause).slice(0, 2);
+  const formatError = ({ error }: Cause): string[] => error?.split("\n").map((line) => `    ${line}`) ?? [];
+  const isNew = trackStates(states);
+  const formatOtherStates = (given: readonly State[] = []): string[] => {
+    const changed = given.filter(
+      (state, index) => index === given.length - 1 || !isDeepStrictEqual(state, states[index]),
+    );
+    return isNew(given) ? changed.flatMap(formatState).map((line) => `  ${line}`) : [];
+  };
+  const examples = others.filter((cause) => causes.find(({ when }) => when === cause.when) === cause).slice(0, 2);
+  const shown = others.filter((cause) => cause.states !== undefined || examples.includes(cause));
   return [
     `${check.toUpperCase()}  ${route} ${summary}${statusLabels[status]}`,
-    ...describe("When", first!, true),
-    ...states.flatMap(({ label, changes, bodies = [] }) => [
-      `  ${label}:`,
-      ...bodies.map((body) => `    Response: ${body}`),
-      ...changes.map((line) => `    ${line}`),
+    `  When ${first!.when}`,
+    ...formatError(first!),
+    ...states.flatMap(formatState),
+    ...shown.flatMap((cause) => [
+      `  Also when ${cause.when}${cause.states ? ` (--case ${cause.case})` : ""}`,
+      ...(cause.error === first!.error ? [] : formatError(cause)),
+      ...formatOtherStates(cause.states),
     ]),
-    ...shown.flatMap((cause) => describe("Also when", cause, cause.error !== first!.error)),
     ...(others.length > shown.length ? [`  And in ${pluralize(others.length - shown.length, "more case")}`] : []),
     ...formatReproduction(finding.reproduction),
     `  Fix: ${fix}`,
@@ -133,6 +162,7 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
     ...formatOffers(finding).map((line) => `  ${line}`),
     ...finding.related.flatMap((other) => [
       `  From the same call: ${other.route} ${other.summary} (--case ${other.causes[0]!.case})`,
+      ...[other, ...other.causes].flatMap((part) => formatOtherStates(part.states)),
       ...(other.fix === fix ? [] : [`    Fix: ${other.fix}`]),
       `    Key: ${other.key}`,
       ...formatOffers(other).map((line) => `    ${line}`),

@@ -1,4 +1,5 @@
 // A request's cases come in batches. Listing a batch takes clean runs, so it's put off until the batch is needed.
+import type { View } from "../data/normalizer.ts";
 import { listUniquePaths } from "../requests/declarations.ts";
 import { isAcknowledged } from "../responses.ts";
 import type { Step } from "../types.ts";
@@ -9,6 +10,7 @@ import { listEarlyCases } from "./early-cases.ts";
 import { listFaultCases } from "./fault-cases.ts";
 import { markLikelyFaults, markLikelyRaces } from "./likely.ts";
 import { listLimitCases } from "./limit-cases.ts";
+import { findPairState } from "./pair-state.ts";
 import { listRaceCases } from "./race-cases.ts";
 import type { Rival } from "./race-cases.ts";
 import { listReadBackCases } from "./read-back-cases.ts";
@@ -65,7 +67,7 @@ async function listTwinCases(turn: Turn, rival: Rival | undefined): Promise<Case
 }
 
 /** Lists the overlaps with one request, on the same worker and on another. */
-async function listCasesWith(turn: Turn, other: Step): Promise<Case[]> {
+async function listCasesWith(turn: Turn, other: Step, mustChange: View | "nothing" = "data"): Promise<Case[]> {
   const { steps, index, subject, remarks } = turn;
   const cases: Case[] = [];
   const { instances, hasVirtualTime } = subject.references;
@@ -75,7 +77,7 @@ async function listCasesWith(turn: Turn, other: Step): Promise<Case[]> {
     const rival =
       instance === 0 && other === subject.step
         ? describeCopy(subject)
-        : await findRival(subject, { ...other, instance }, steps.slice(0, index), isNext).catch(onError);
+        : await findRival(subject, { ...other, instance }, isNext, mustChange).catch(onError);
     if (rival === undefined && instance > 0 && cases.length > 0)
       remarks.skipped.push(`${other.route} doesn't work on the second worker.`);
     cases.push(...(await listTwinCases(turn, rival)));
@@ -96,11 +98,30 @@ async function listChangedCopyCases(turn: Turn): Promise<Case[]> {
   return cases;
 }
 
+/** Lists the overlaps with an earlier request, from a state in which neither request has been sent. */
+async function listReorderedCases(turn: Turn, first: Step, hasOverlapped: boolean): Promise<Case[]> {
+  const { references: own, step: second } = turn.subject;
+  const earlier = await findPairState(turn.subject, first, hasOverlapped);
+  if (earlier === undefined) return [];
+  const references = own.startingAfter(earlier);
+  const subject = { references, step: first, once: await references.begin(first), twice: undefined };
+  // One request's sessions may be data while the other's keys are only a cache.
+  references.normalizer.expiringKeys = "unknown";
+  // Every problem here only skips the pair, because the user never asked for this order.
+  const remarks = { unknown: turn.remarks.skipped, skipped: turn.remarks.skipped };
+  const mustChange = own.normalizer.expiringKeys === "data" ? "nothing" : "data";
+  const cases = await listCasesWith({ ...turn, subject, remarks }, second, mustChange);
+  return cases.map((item) => ({ ...item, references }));
+}
+
+/** The earlier request of a pair tries first. If it has no cases, the later one tries every other way. */
 async function listPairCases(turn: Turn, position: number): Promise<Case[]> {
   const other = turn.steps[position]!;
-  const cases = await listCasesWith(turn, other);
-  // The later request of a pair only gets to try if the earlier one had no cases.
-  if (cases.length === 0 && position < turn.index && turn.subject.step.role === "write")
+  if (position > turn.index || turn.subject.step.role !== "write") return listCasesWith(turn, other);
+  const cases = await listCasesWith(turn, other, "with-expiring");
+  const onError = record(turn.remarks, `races with ${other.route}: `, true);
+  cases.push(...((await listReorderedCases(turn, other, cases.length > 0).catch(onError)) ?? []));
+  if (cases.length === 0)
     turn.remarks.skipped.push(`no overlap with ${other.route}, because they never both work from one state.`);
   return cases;
 }

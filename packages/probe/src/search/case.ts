@@ -32,6 +32,8 @@ export interface Case {
   readonly isLikely?: boolean;
   /** It's only used to rank and identify the case. */
   readonly trap?: Trap;
+  /** The clean runs for its starting state, if that isn't the probed request's own. */
+  readonly references?: References;
   readonly script: Script<Judge>;
 }
 

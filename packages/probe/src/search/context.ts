@@ -7,7 +7,7 @@ import { changeValue } from "./changed-copies.ts";
 /** Collects the facts that a finding needs about the request that's being probed. */
 export function createContext(
   { steps, env = {} }: Pick<SearchPlan, "steps" | "env">,
-  step: Step,
+  earlier: readonly Step[],
   backgroundCalls: ReadonlySet<string>,
 ): Context {
   const given = [...new Map(steps.flatMap(({ secrets = [] }: Step & SendOptions) => secrets))];
@@ -17,7 +17,7 @@ export function createContext(
     .map(([placeholder, value]) => [placeholder.replace("}}", "_OTHER}}"), changeValue(value)] as const);
   return {
     steps,
-    earlier: steps.slice(0, steps.indexOf(step)),
+    earlier,
     secrets: [...given, ...changed],
     settings: listSettings(env),
     backgroundCalls,

@@ -9,6 +9,7 @@ import type { Recording } from "../replay/record.ts";
 import { listKeys, reviewSuffix } from "../report/keys.ts";
 import { listOffers } from "../report/settle.ts";
 import type { Cause, Finding, Step } from "../types.ts";
+import { quote } from "./case.ts";
 import type { Case, Judge } from "./case.ts";
 import { readValue } from "./references.ts";
 import type { References } from "./references.ts";
@@ -36,7 +37,10 @@ function toFinding(owner: Step, alarm: Alarm, cause: Cause, diagram: string): Fi
     formerKeys,
     causes: [cause],
     ...listOffers(step, alarm),
-    ...(solo && { diagram: solo.diagram, causes: [{ case: cause.case, when: solo.when }] }),
+    ...(solo && {
+      diagram: solo.diagram,
+      causes: [{ case: cause.case, when: `${quote(solo.call)} is slow`, site: hashSite(step, solo.call) }],
+    }),
   };
 }
 
@@ -86,7 +90,8 @@ export class Findings {
     const describe = (alarm: Alarm): Finding => {
       const evidence = faulted ? { site: hashSite(step, faulted) } : explainRace(alarm, recording, context);
       const cause = { case: id, when, error: attempt.crash, ...evidence };
-      return redact(toFinding(step, alarm, cause, attempt.drawDiagram()), context);
+      const finding = redact(toFinding(step, alarm, cause, attempt.drawDiagram()), context);
+      return { ...finding, causes: [{ ...finding.causes[0]!, states: finding.states }] };
     };
     let alarms = await judge(item, attempt).catch((error: unknown) => {
       if (error instanceof NoVerdict && attempt.isWarm) return undefined;

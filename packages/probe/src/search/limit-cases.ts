@@ -48,7 +48,8 @@ export async function listLimitCases(subject: Subject): Promise<Case[]> {
       await sendCopies(tools, step, limit - 1);
       return references.createScript([step])(tools);
     });
-    const alone = { ...readValue(last), effect: full.effect, responses: keepLast(full).responses };
+    const { responses, varied } = keepLast(full);
+    const alone = { ...readValue(last), effect: full.effect, responses, varied };
     const rival = { ...step, instance: references.instances > 1 ? 1 : 0 };
     return { kind: "copy", pair: [step, rival], lead, alone: [alone, alone], orders: [over, flip(over)] };
   };

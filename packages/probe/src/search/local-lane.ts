@@ -56,8 +56,8 @@ export class LocalLane implements Lane {
   run(order: CaseOrder): Promise<Outcome | undefined> {
     const { batch, position, id, known } = order;
     return this.#withinBudget(order, async (request) => {
-      const { references, batches } = request;
-      const item = batches.get(batch)![position]!;
+      const item = request.batches.get(batch)![position]!;
+      const { references = request.references } = item;
       const [findings, remarks] = [new Findings(known), createRemarks()];
       references.obstacle = undefined;
       request.needsCheck = !references.hasVirtualTime;
@@ -95,8 +95,8 @@ export class LocalLane implements Lane {
 
   #open(index: number): Request {
     if (!this.#requests.has(index)) {
-      const session = this.#backend.open(this.#plan.steps.slice(0, index));
-      this.#requests.set(index, { references: new References(session, this.#plan, this.#backend), batches: new Map() });
+      const earlier = this.#plan.steps.slice(0, index);
+      this.#requests.set(index, { references: new References(earlier, this.#plan, this.#backend), batches: new Map() });
     }
     return this.#requests.get(index)!;
   }

@@ -122,7 +122,7 @@ async function judgeRace(
   const alarms = check(await stages.learned());
   if (isWarm || !hasRace(alarms)) return alarms;
   const confirmed = inheritKeys(check(await stages.fresh()), alarms);
-  return run.trap ? checkWithoutRival(references, stages.first, run.trap, confirmed) : confirmed;
+  return run.trap ? checkWithoutRival(references, await stages.learned(), run.trap, confirmed) : confirmed;
 }
 
 async function runOverlap(

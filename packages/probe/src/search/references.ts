@@ -51,16 +51,31 @@ export class References {
   polls: readonly Call[] = [];
   readonly hasVirtualTime: boolean;
   readonly #backgroundCalls = new Set<string>();
+  /** The requests that build the state in which every run starts. */
+  readonly earlier: readonly Step[];
+  readonly #backend: Backend;
+  /** The session that ran last. The states of one request share this, because only one of them can run at a time. */
+  #running: { session?: Session } = {};
   readonly #session: Session;
   readonly #plan: SearchPlan;
   /** The request whose credentials expire, and so are renewed before each script. */
   #expiring: Step | undefined;
 
-  constructor(session: Session, plan: SearchPlan, { hints, hasVirtualTime }: Backend) {
-    this.hasVirtualTime = hasVirtualTime;
-    this.#session = session;
+  constructor(earlier: readonly Step[], plan: SearchPlan, backend: Backend) {
+    this.earlier = earlier;
+    this.hasVirtualTime = backend.hasVirtualTime;
+    this.#backend = backend;
+    this.#session = backend.open(earlier);
     this.#plan = plan;
-    this.normalizer = new Normalizer(plan.ignore, hints);
+    this.normalizer = new Normalizer(plan.ignore, backend.hints);
+  }
+
+  /** Returns the clean runs for another starting state, on the same budget. */
+  startingAfter(earlier: readonly Step[]): References {
+    const other = new References(earlier, this.#plan, this.#backend);
+    other.#running = this.#running;
+    other.readBudgetMs = () => this.readBudgetMs();
+    return other;
   }
 
   get hasBackgroundWork(): boolean {
@@ -75,6 +90,8 @@ export class References {
   async attempt<Value>(script: Script<Value>, isFresh = false): Promise<Attempt<Value>> {
     const leftMs = this.readBudgetMs();
     if (leftMs <= 0) throw new OutOfBudget();
+    if (this.#running.session !== this.#session) await this.close();
+    this.#running.session = this.#session;
     return this.#session.attempt(
       async (tools) => {
         this.instances = tools.instances;
@@ -87,14 +104,14 @@ export class References {
     );
   }
 
-  close(): Promise<void> {
-    return this.#session.close();
+  async close(): Promise<void> {
+    await this.#running.session?.close();
   }
 
   /** Runs the request on a fresh service, and then watches that service while it's idle. */
   async begin(step: Step, canStartOver = true): Promise<CleanRun> {
     const { normalizer } = this;
-    this.context = createContext(this.#plan, step, this.#backgroundCalls);
+    this.context = createContext(this.#plan, this.earlier, this.#backgroundCalls);
     let attempt = await this.#send([step], true);
     if (isDenied(readValue(attempt).responses[0]!)) {
       this.#expiring = step;

@@ -1,5 +1,6 @@
 // Turns the agenda into a result, at any point of a run.
 import { pluralize } from "@fieldbook/kernel/internal";
+import { noChangeReason } from "../checks/no-op-write.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { Agenda, CaseTask, RequestEntry } from "./agenda.ts";
 import type { Summary } from "./lane.ts";
@@ -18,11 +19,17 @@ function formatList(label: string, given: readonly string[]): string[] {
 
 const hasVerdict = ({ outcome }: CaseTask): boolean => outcome?.unknown.length === 0 && outcome.skipped.length === 0;
 
-const listRemarks = (agenda: Agenda, request: RequestEntry, kind: keyof Remarks): string[] =>
-  [
+function listRemarks(agenda: Agenda, request: RequestEntry, kind: keyof Remarks): string[] {
+  const all = [
     ...request.batches.map(({ listing }) => listing),
     ...agenda.listCases(request).map(({ outcome }) => outcome),
-  ].flatMap((remarks) => remarks?.[kind] ?? []);
+  ];
+  const reasons = all.flatMap((remarks) => remarks?.[kind] ?? []);
+  const isNoOp = all.some((remarks) => remarks?.skipped.includes(noChangeReason));
+  if (!isNoOp || agenda.requests.some(({ batches }) => batches[0]!.listing?.baseline?.tables.length)) return reasons;
+  // No request changed anything, so a pass would mean nothing.
+  return kind === "unknown" ? [noChangeReason, ...reasons] : reasons.filter((reason) => reason !== noChangeReason);
+}
 
 function describeShortfall(agenda: Agenda, request: RequestEntry): string[] {
   const cases = agenda.listCases(request).filter((task) => task.outcome === undefined && agenda.isPlanned(task));

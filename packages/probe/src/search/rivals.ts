@@ -2,13 +2,14 @@
 import { NoVerdict } from "../backend.ts";
 import type { Target } from "../backend.ts";
 import { differ, listTables } from "../data/effects.ts";
-import { listReferences } from "../requests/requests-file.ts";
+import type { View } from "../data/normalizer.ts";
 import { isSuccess, parseBody } from "../responses.ts";
 import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
 import { listChangedCopies, listHeaderCopies } from "./changed-copies.ts";
 import type { ChangedCopy } from "./changed-copies.ts";
 import { listFieldCopies } from "./field-copies.ts";
+import { canFollow } from "./pair-state.ts";
 import { listPeerCopies } from "./peer-copies.ts";
 import type { Rival } from "./race-cases.ts";
 
@@ -59,17 +60,19 @@ export async function findChangedCopies(
  * Returns a request as a rival, if it works in the state that the earlier requests left.
  *
  * @param isNext Whether it directly follows the probed request. If they share a table, the pair has to get a verdict.
+ * @param mustChange The view of the data in which it has to change something.
  */
 export async function findRival(
   { references, step, once }: Subject,
   target: Target,
-  earlier: readonly Step[],
   isNext: boolean,
+  mustChange: View | "nothing",
 ): Promise<Rival | undefined> {
-  if (!listReferences(target).every((name) => earlier.some((other) => other.name === name))) return undefined;
+  if (!canFollow(target, references.earlier)) return undefined;
   const alone = await references.run([target]);
   const [own, tables] = [once, alone].map(({ effect }) => listTables(references.normalizer.apply(effect)));
-  if (!isSuccess(alone.responses[0]!) || tables!.length === 0) return undefined;
+  const hasEffect = mustChange === "nothing" || references.normalizer.apply(alone.effect, mustChange).length > 0;
+  if (!isSuccess(alone.responses[0]!) || !hasEffect) return undefined;
   const isCopy = (["method", "path", "body", "headers"] as const).every(
     (key) => JSON.stringify(target[key]) === JSON.stringify(step[key]),
   );

@@ -1,4 +1,5 @@
 // Learns what a request does without faults.
+import { isDeliberateNoOp, noChangeReason } from "../checks/no-op-write.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { listTables } from "../data/effects.ts";
 import type { Step } from "../types.ts";
@@ -12,9 +13,10 @@ import { listUncomparedWrites } from "./uncompared-writes.ts";
 export const listChangedTables = ({ normalizer }: References, once: CleanRun): string[] =>
   listTables(normalizer.apply(once.effect));
 
-function checkEffect(step: Step, references: References, once: CleanRun, { unknown }: Remarks): void {
-  if (step.role === "write" && listChangedTables(references, once).length === 0)
-    unknown.push('it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it.');
+function checkEffect(step: Step, references: References, once: CleanRun, { unknown, skipped }: Remarks): void {
+  if (step.role !== "write" || listChangedTables(references, once).length > 0) return;
+  const hasVerdict = !step.isStrict && isDeliberateNoOp(once, references.listOwnCalls(once), references.normalizer);
+  (hasVerdict ? skipped : unknown).push(noChangeReason);
 }
 
 /** Returns `undefined` if the request has no clean run to compare with. */

@@ -10,8 +10,9 @@ import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listTables, subtract } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
-import { quote, sendCopies } from "./case.ts";
+import { sendCopies } from "./case.ts";
 import type { References } from "./references.ts";
+import { reviewIfResponseChanged } from "../checks/changed-response.ts";
 
 const outcomes = {
   lost: {
@@ -76,6 +77,8 @@ export async function checkWithoutRival(
   const raceKey: KeyParts = ["race", alarm.detail];
   const replacement: Alarm = {
     ...outcomes[check],
+    // A stalled call is an HTTP write that the service gave up on, so the usual advice for a swallowed error applies.
+    ...(check === "lost" && trap.action === "stall" && { fix: undefined }),
     check,
     changes,
     detail: `when a call is slow ${nameTables(changes)}`,
@@ -86,7 +89,9 @@ export async function checkWithoutRival(
       ["Without the delay", expected],
       [`With the delay (${run.response.status})`, actual],
     ]),
-    solo: { step: pair[0], when: `${quote(trap.call)} is slow`, diagram: attempt.drawDiagram() },
+    solo: { step: pair[0], call: trap.call, diagram: attempt.drawDiagram() },
   };
-  return alarms.map((other) => (other === alarm ? replacement : other));
+  const { hints } = references.normalizer;
+  const judged = check === "lost" ? reviewIfResponseChanged(replacement, run.response, alone[0], hints) : replacement;
+  return alarms.map((other) => (other === alarm ? judged : other));
 }

@@ -1,0 +1,21 @@
+import { expect, it } from "vitest";
+import type { Response } from "../types.ts";
+import { isDeliberateNoOp } from "./no-op-write.ts";
+import { add, createNormalizer, createQuery, createRun } from "./runs.fixture.ts";
+
+const read = "select * from orders";
+
+it.each<[string, Response | number, boolean, string?]>([
+  [read, 204, true],
+  ["update orders set version = 1 where version < 1", 200, true],
+  ["insert into orders values (1)", 200, true, "23505"],
+  ["insert into orders (typo) values (1)", 200, false, "42703"],
+  ["select 1", 200, false],
+  ["insert into ignored select * from orders", 200, false],
+  [read, 302, false],
+  [read, { status: 200, body: { ok: false } }, false],
+  [read, { status: 200, headers: { "content-type": "text/html" }, body: "<form>" }, false],
+])("decides whether %s with %j is a deliberate no-op: %s", (sql, response, expected, sqlState = undefined) => {
+  const normalizer = createNormalizer(["ignored"], { orders: ["id"] });
+  expect(isDeliberateNoOp(createRun(add(), response), [{ ...createQuery(sql), sqlState }], normalizer)).toBe(expected);
+});
