@@ -2,17 +2,15 @@ import type { Call } from "../calls.ts";
 import type { Comparison } from "../data/columns.ts";
 import { listTables } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
+import type { KeyParts } from "../released/former-keys.ts";
 import { hangMs } from "../responses.ts";
 import type { Check, State, Step } from "../types.ts";
-
-/** The part of a finding's key that comes before its route, and the part that comes after. */
-export type KeyParts = readonly [check: Check, detail: string];
 
 /** A failed check in one run. */
 export interface Alarm {
   readonly check: Check;
   readonly summary: string;
-  /** The rest of the key that 0.5.0 gave it, after its check and route. */
+  /** The rival and the affected tables, as in "with itself (orders)". */
   readonly detail: string;
   readonly states?: readonly State[];
   /** The changes that are missing or extra. */
@@ -24,6 +22,7 @@ export interface Alarm {
   /** The problem's name in the key, if only the responses are wrong. */
   readonly topic?: string;
   readonly needsReview?: boolean;
+  /** Only `released/former-keys.ts` reads and writes these. */
   readonly formerKeys?: readonly KeyParts[];
   readonly fix?: string;
   /** The declarations that would settle it. */
@@ -43,14 +42,9 @@ export const raise = (check: Check, summary: string, changes: readonly Change[])
   detail: nameTables(changes),
 });
 
-/** Makes the keys that `others` have for the same check accept each alarm too. */
-export const inheritKeys = (alarms: readonly Alarm[], others: readonly Alarm[]): Alarm[] =>
-  alarms.map((alarm) => {
-    const inherited = others
-      .filter(({ check }) => check === alarm.check && check !== "stuck")
-      .flatMap(({ check, detail, formerKeys = [] }): KeyParts[] => [[check, detail], ...formerKeys]);
-    return { ...alarm, formerKeys: [...(alarm.formerKeys ?? []), ...inherited] };
-  });
+export const isFailure = ({ needsReview }: Alarm): boolean => !needsReview;
+export const isRace = ({ check }: Alarm): boolean => check === "race";
+export const toReview = (alarm: Alarm): Alarm => ({ ...alarm, needsReview: true });
 
 export const crash: Alarm = { check: "crash", summary: "kills the process", detail: "" };
 export const hang: Alarm = { check: "hang", summary: `gets no response within ${hangMs / 1000} s`, detail: "" };

@@ -18,7 +18,7 @@ export function listPermanentKeys(once: Run, effect: Effect): string[] {
   return listKeys(effect).filter((key) => expiring.has(key) && !usual.has(key));
 }
 
-/** A key lost its TTL, and the next request used it without setting one. */
+/** A key lost its TTL, and the next request used it without setting one. Example: a rate limit that never resets. */
 export function findMissingTtl(normalizer: Normalizer, once: Run, { next }: FaultRun): Alarm | undefined {
   if (next === undefined) return undefined;
   const used = new Set(listCommands(next.calls).map(({ args }) => args[0]));

@@ -11,7 +11,7 @@ export const skippedNumber = {
   fix: "It only skips a number, as a sequence does. If there mustn't be gaps, take the number in the insert's transaction.",
 };
 
-/** Whether the only difference is that a new row took a later value from a counter as its primary key. */
+/** The only difference is that a new row took a later key from a counter. Example: invoice 9 follows invoice 7. */
 export function onlySkipsNumber(comparison: Comparison, { hints }: Normalizer): boolean {
   const [expected, actual] = comparison;
   const rows = listTables(differ(expected, actual)).map(

@@ -1,18 +1,23 @@
 // The checks for two overlapping requests: their responses and data have to match the same serial order.
-import { listUnusualBody } from "../data/describe-bodies.ts";
+import { NoVerdict } from "../backend.ts";
+import { listRewrittenKeys } from "../calls.ts";
+import { listUnusualBody, readFields } from "../data/describe-bodies.ts";
 import { describeRuns, shorten } from "../data/describe-changes.ts";
-import { differ, listLeaves, listTables } from "../data/effects.ts";
+import { differ, listLeaves, listTables, readChange } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { time } from "../data/times.ts";
+import { addSameRouteKey } from "../released/former-keys.ts";
 import { listUniquePaths } from "../requests/declarations.ts";
-import { isAcknowledged, isServerError, readSharedValue } from "../responses.ts";
-import type { Response, Step } from "../types.ts";
+import { isAcknowledged, isDenied, isServerError, isSuccess, readSharedValue } from "../responses.ts";
+import type { Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
-import type { Alarm, KeyParts } from "./alarm.ts";
+import type { Alarm } from "./alarm.ts";
 import { forgive, listRecounts } from "./counts.ts";
 import { onlySkipsNumber, skippedNumber } from "./harmless.ts";
+import { formatStatuses } from "./runs.ts";
 import type { CleanRun, Run } from "./runs.ts";
+import { weigh } from "./weigh.ts";
 import type { Leeway } from "./weigh.ts";
 
 export interface Race {
@@ -63,21 +68,28 @@ export const flip = (run: CleanRun): CleanRun => ({
   varied: run.varied && { ...run.varied, responses: run.varied.responses.toReversed() },
 });
 
-/** The requests that succeeded aren't the ones that succeed in a serial order with this data. */
-function findWrongWinners(facts: Facts): Problem | undefined {
-  const { race, run, changes, orders } = facts;
+/** A rejected request had an effect. Example: the second booking gets 409, but its card is charged. */
+function findRejectedWrite(facts: Facts): Problem | undefined {
+  const { race, run, changes } = facts;
   const oks = facts.listOks(run);
-  if (facts.isCleanRejection || orders.some((order) => facts.listOks(order).join() === oks.join())) return undefined;
-  if (oks.includes(false)) {
-    // A server error doesn't promise that nothing happened.
-    const isRejected = run.responses.some((response, index) => !oks[index] && !isServerError(response));
-    if (!isRejected || run.hasTimedOut) return undefined;
-    // If the rejected request left only some of its changes, they may be a log of the attempt.
-    const [loser, winner] = [race.alone[oks.indexOf(false)]!, race.alone[oks.indexOf(true)]];
-    const left = listTables(differ(winner ? facts.read(winner) : [], changes));
-    const needsReview = !listTables(facts.read(loser)).every((table) => left.includes(table));
-    return { says: "a rejected request changes the data", topic: "rejected", needsReview };
-  }
+  // A server error doesn't promise that nothing happened.
+  const isRejected = run.responses.some((response, index) => !oks[index] && !isServerError(response));
+  const isSerial = facts.orders.some((order) => facts.listOks(order).join() === oks.join());
+  if (!isRejected || isSerial || facts.isCleanRejection || run.hasTimedOut) return undefined;
+  // If the rejected request left only some of its changes, they may be a log of the attempt.
+  const [loser, winner] = [race.alone[oks.indexOf(false)]!, race.alone[oks.indexOf(true)]];
+  const left = listTables(differ(winner ? facts.read(winner) : [], changes));
+  const needsReview = !listTables(facts.read(loser)).every((table) => left.includes(table));
+  return { says: "a rejected request changes the data", topic: "rejected", needsReview };
+}
+
+/** Both requests succeeded, although only one can in series. Example: two people are told that they have seat 4. */
+function findTwoWinners(facts: Facts): Problem | undefined {
+  const { race, run } = facts;
+  // With wrong data, no serial order matches, so the responses are compared with both.
+  const orders = facts.orders.length > 0 ? facts.orders : race.orders;
+  const bothSucceed = (given: Run): boolean => !facts.listOks(given).includes(false);
+  if (!bothSucceed(run) || orders.some(bothSucceed)) return undefined;
   const losers = race.pair.filter((_step, index) => orders.some((order) => !facts.listOks(order)[index]));
   const isOnce = race.pair.some((step) => step.isOnce);
   if (!isOnce && losers.every(({ isIdempotent }) => isIdempotent)) return undefined;
@@ -95,7 +107,7 @@ function findWrongWinners(facts: Facts): Problem | undefined {
   };
 }
 
-/** A request got a server error that it doesn't get in series. */
+/** A request got a server error that it doesn't get in series. Example: the loser of a unique index gets 500. */
 function findServerError({ race, run }: Facts): Problem | undefined {
   const fails = (index: number) => (given: Run) => isServerError(given.responses[index]!);
   const isNew = [0, 1].some((index) => fails(index)(run) && !race.orders.some(fails(index)));
@@ -110,16 +122,13 @@ function findServerError({ race, run }: Facts): Problem | undefined {
   return { says: "one gets a server error", topic: "error", needsReview, fix };
 }
 
-const readFields = ({ status, body }: Response): Map<string, unknown> =>
-  new Map([["status", status], ...listLeaves(body, "body")]);
-
 /** Returns the response's fields that don't vary between clean runs. */
 export function readStableFields({ responses, varied }: CleanRun, index: number): Map<string, unknown> {
   const [fields, again] = [responses, varied?.responses ?? responses].map((list) => readFields(list[index]!));
   return new Map([...fields!].filter(([path, value]) => again!.get(path) === value));
 }
 
-/** A copy got a generated value, such as an API key, that stays stored in series. Here, the other overwrote it. */
+/** A generated value that stays stored in series was overwritten. Example: one of two new API keys doesn't work. */
 function findOverwrittenValue({ race, run, listOks }: Facts): Problem | undefined {
   if (race.kind !== "copy" || listOks(run).includes(false)) return undefined;
   const [order] = race.orders;
@@ -146,7 +155,7 @@ const describeSharedValue = (path: string, text: string): Problem => ({
   fix: "Respond with the result of the write itself, for example with RETURNING.",
 });
 
-/** A response has a value that it never has in series, or two copies share one that differs in series. */
+/** The responses have values that they don't in series. Example: both copies get ticket 7, instead of 7 and 8. */
 function findOddValue({ race: { kind, pair, orders }, run, listOks }: Facts): Problem | undefined {
   // A changed copy may read back the other's value.
   if (kind === "changed" || [run, ...orders].some((given) => listOks(given).includes(false))) return undefined;
@@ -170,7 +179,7 @@ function findOddValue({ race: { kind, pair, orders }, run, listOks }: Facts): Pr
   return undefined;
 }
 
-/** Two requests got the same value for a `# @unique` path, where they don't in series. */
+/** Two requests only share a `# @unique` value when they overlap. Example: both get invoice number 7. */
 function listRepeatedUniques({ race, run, listOks }: Facts): Problem[] {
   return listUniquePaths(...race.pair).flatMap((path) => {
     const read = (given: Run) => (listOks(given).includes(false) ? undefined : readSharedValue(given.responses, path));
@@ -179,15 +188,11 @@ function listRepeatedUniques({ race, run, listOks }: Facts): Problem[] {
   });
 }
 
-/** With wrong data, no serial order matches, so two successes are compared with both orders. */
-const findTwoWinners = (facts: Facts): Problem | undefined =>
-  facts.listOks(facts.run).includes(false) ? undefined : findWrongWinners({ ...facts, orders: facts.race.orders });
-
 /** Lists every failure, so that accepting one doesn't hide the next. An item for review only appears on its own. */
 function listResponseProblems(facts: Facts, isDataRight: boolean): Problem[] {
   if (facts.run.isStalled) return listRepeatedUniques(facts);
-  const findWinners = isDataRight ? findWrongWinners : findTwoWinners;
-  const checks = [findWinners, findServerError, listRepeatedUniques, findOverwrittenValue, findOddValue];
+  const checks = [findTwoWinners, findServerError, listRepeatedUniques, findOverwrittenValue, findOddValue];
+  if (isDataRight) checks.unshift(findRejectedWrite);
   const problems = checks.flatMap((check) => check(facts) ?? []);
   const failures = problems.filter(({ needsReview }) => !needsReview);
   if (failures.length === 0 && isDataRight) return problems.slice(0, 1);
@@ -195,8 +200,8 @@ function listResponseProblems(facts: Facts, isDataRight: boolean): Problem[] {
 }
 
 /**
- * Whether the data only mixes the values of a request and a changed copy that the service takes for a redelivery. That
- * copy kept an event's ID with other contents, which no real sender does.
+ * The data only mixes the values of a request and a changed copy that the service takes for a redelivery.
+ * Example: the copy has the same event ID with another amount. No real sender does that, so it's for review.
  */
 function isMixedRedelivery(facts: Facts): boolean {
   const { kind, pair, orders, alone } = facts.race;
@@ -214,9 +219,9 @@ function describeRace({ pair, kind }: Race, detail: string, says?: string): Alar
   const { route } = sortByRoute(pair)[1];
   const isOneRoute = pair[0].route === pair[1].route;
   const rival = kind !== "other" ? "itself" : isOneRoute ? `another ${route}` : route;
-  const formerKeys: KeyParts[] = isOneRoute ? [["race", `with itself ${detail}`]] : [];
   const summary = `races with ${rival}${says === undefined ? "" : `: ${says}`}`;
-  return { check: "race", summary, detail: `with ${rival} ${detail}`, formerKeys, pair };
+  const alarm: Alarm = { check: "race", summary, detail: `with ${rival} ${detail}`, pair };
+  return isOneRoute ? addSameRouteKey(alarm, detail) : alarm;
 }
 
 const listBodies = ({ responses }: Run, { alone }: Race): string[] =>
@@ -227,7 +232,7 @@ const listBodies = ({ responses }: Run, { alone }: Race): string[] =>
 const isGap = (facts: Facts, normalizer: Normalizer): boolean =>
   facts.race.orders.some(
     (order) =>
-      order.responses.every(({ status }, index) => status === facts.run.responses[index]!.status) &&
+      formatStatuses(order) === formatStatuses(facts.run) &&
       facts.listOks(order).join() === facts.listOks(facts.run).join() &&
       onlySkipsNumber([facts.read(order), facts.changes], normalizer),
   );
@@ -261,11 +266,7 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   const problems = listResponseProblems(facts, isDataRight);
   if (isDataRight && problems.length === 0) return leaks;
   const describe = (label: string, given: Run) =>
-    [
-      `${label} (${given.responses.map(({ status }) => status).join(", ")})`,
-      read(given),
-      listBodies(given, race),
-    ] as const;
+    [`${label} (${formatStatuses(given)})`, read(given), listBodies(given, race)] as const;
   const states = describeRuns([
     describe("One after the other", orders[0]),
     ...(race.kind === "copy" ? [] : [describe("In the other order", orders[1])]),
@@ -281,4 +282,22 @@ export function checkRace(normalizer: Normalizer, race: Race, run: Overlap, view
   if (isDataRight) return [...alarms, ...leaks];
   const verdict = { needsReview: isMixedRedelivery(facts), ...(isGap(facts, normalizer) && skippedNumber) };
   return [{ ...describeRace(race, detail), ...verdict, ...evidence }, ...alarms, ...leaks];
+}
+
+/** A key that each request reads and then overwrites is data, even if it expires. Example: a cart, unlike a cached page. */
+export function weighRace(normalizer: Normalizer, race: Race, run: Overlap): Alarm[] {
+  const keys = race.orders.flatMap(({ calls }) => listRewrittenKeys(calls));
+  const isRewritten = ({ changes = [] }: Alarm) =>
+    changes.some((change) => keys.includes(String(readChange(change)[2]["key"])));
+  return weigh((view, leeway) => checkRace(normalizer, race, run, view, leeway), isRewritten);
+}
+
+/** An overlap shows nothing if a request never reached its handler. Example: earlier cases used up the rate limit. */
+export function assertAdmitted({ orders }: Race, { responses, isStalled }: Overlap, isWarm: boolean): void {
+  const usual = new Set(orders.flatMap((order) => order.responses.map(({ status }) => status)));
+  const rejected = responses.find((given) => (isDenied(given) || given.status === 429) && !usual.has(given.status));
+  const mayBeEarlierCases = isWarm && (rejected !== undefined || !responses.some(isSuccess));
+  const hasExpiredInStall = isStalled && rejected?.status === 401;
+  if (mayBeEarlierCases || hasExpiredInStall)
+    throw new NoVerdict("a request was rejected before it could race. Use --env to make sessions last longer.");
 }

@@ -1,6 +1,7 @@
 // The records that the checks read.
 import type { Call } from "../calls.ts";
 import type { Effect } from "../data/effects.ts";
+import { isAcknowledged } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 
 /** A run of one request, or of two in series or overlapping. */
@@ -47,3 +48,9 @@ export interface FaultRun {
   /** The client's retry, if the request failed before its work was done. Its effect includes the first attempt's. */
   readonly retry?: { readonly response: Response; readonly effect: Effect; readonly hasCredentials: boolean };
 }
+
+/** Whether a response acknowledges its request, as the clean run's first response does. */
+export const succeedsLike = (response: Response, clean: Run): boolean => isAcknowledged(response, clean.responses[0]!);
+
+export const formatStatuses = ({ responses }: Pick<Run, "responses">): string =>
+  responses.map(({ status }) => status).join(", ");

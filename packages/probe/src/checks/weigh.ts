@@ -2,7 +2,8 @@
 import { listWrongColumns } from "../data/columns.ts";
 import { listTables } from "../data/effects.ts";
 import type { View } from "../data/normalizer.ts";
-import { inheritKeys } from "./alarm.ts";
+import { inheritKeys } from "../released/former-keys.ts";
+import { isFailure } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 
 /** Whether a row may have a higher count, or a value in place of a null, as a record of attempts does. */
@@ -15,7 +16,13 @@ function adviseOnCounts({ changes = [], compared }: Alarm): string {
 }
 
 /**
- * Returns the alarms in the data. Those that depend on a count or on a Redis key that expires are for review.
+ * Returns the alarms from the first of these that has any:
+ *
+ * 1. A failure in the data, with counts forgiven. Example: an order is missing.
+ * 2. An alarm in expiring Redis keys that are known to be data. Example: a cart loses an update.
+ * 3. An item for review in the data, with counts forgiven.
+ * 4. A count, for review. Example: a job has `attempts=2` instead of 1.
+ * 5. Any other expiring key, for review. Example: a cache entry is missing.
  *
  * @param isExpiringData Whether an alarm about keys that expire has evidence that they aren't a cache.
  */
@@ -26,7 +33,7 @@ export function weigh(
   const exact = check("data", "none");
   const certain = exact.length === 0 ? [] : check("data", "counts");
   const former = exact.length === 0 ? [] : [...exact, ...check("released", "none")];
-  if (certain.some(({ needsReview }) => !needsReview)) return inheritKeys(certain, former);
+  if (certain.some(isFailure)) return inheritKeys(certain, former);
   const expiring = check("with-expiring", "counts");
   if (expiring.some(isExpiringData)) return inheritKeys(expiring, former);
   if (certain.length > 0) return inheritKeys(certain, former);

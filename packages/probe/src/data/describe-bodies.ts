@@ -1,5 +1,6 @@
 import { isAcknowledged } from "../responses.ts";
-import type { Response } from "../types.ts";
+import type { Response, State } from "../types.ts";
+import { shorten } from "./describe-changes.ts";
 import { listLeaves } from "./effects.ts";
 
 /**
@@ -17,3 +18,11 @@ export function listUnusualBody(response: Response, good: Response, again = good
   const { body = "" } = response;
   return isUsual || body === "" ? [] : [typeof body === "string" ? body : JSON.stringify(body)];
 }
+
+export const readFields = ({ status, body }: Response): Map<string, unknown> =>
+  new Map([["status", status], ...listLeaves(body, "body")]);
+
+export const describeBody = (label: string, { body = "" }: Response): State => ({
+  label,
+  changes: [shorten(JSON.stringify(body), 200)],
+});

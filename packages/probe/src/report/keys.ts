@@ -1,4 +1,4 @@
-// A key reads "CHECK ROUTE @REQUEST [with RIVAL] [(COLUMNS)] [for review]". Up to 0.5.0, it had no request or columns.
+// A key reads "CHECK ROUTE @REQUEST [with RIVAL] [(COLUMNS)] [for review]".
 import type { Alarm } from "../checks/alarm.ts";
 import { listWrongColumns } from "../data/columns.ts";
 import { listTables } from "../data/effects.ts";

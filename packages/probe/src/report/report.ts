@@ -2,13 +2,14 @@ import { UserError } from "@fieldbook/kernel";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
+import { isAcceptedByFormerKey } from "../released/former-keys.ts";
 import type { Cause, Check, Finding, Result, State } from "../types.ts";
-import { isNamedBy, listMatches } from "./accepted.ts";
 import { foldCovered, groupByCause } from "./causes.ts";
+import { covers } from "./keys.ts";
+import { describeQuickRun, formatCounts } from "./left-out.ts";
 import { chooseReproduction, formatReproduction } from "./replay.ts";
 import type { Reproduction } from "./replay.ts";
 import { formatOffers } from "./settle.ts";
-import { describeQuickRun, formatCounts } from "./left-out.ts";
 
 const transactions = "physics/transactions-and-sagas";
 const timeouts = "robust/timeouts-retries-idempotency";
@@ -104,6 +105,13 @@ function toReported([first, ...others]: readonly Finding[], isAccepted: boolean,
 export const lacksVerdict = ({ unknown, coverage }: Pick<Result, "unknown" | "coverage">): boolean =>
   unknown.length > 0 || coverage.some((counts) => counts.unknown.length > 0);
 
+const isNamedBy = (line: string, { key, aliases = [] }: Finding): boolean =>
+  [key, ...aliases].some((spelling) => covers(line, spelling));
+
+/** Lists the findings that a line of the accepted file accepts. */
+const listMatches = (line: string, findings: readonly Finding[]): Finding[] =>
+  findings.filter((finding) => isNamedBy(line, finding) || isAcceptedByFormerKey(line, finding, findings));
+
 export function buildReport(result: Result, accepted: readonly string[], inferred: readonly string[]): Report {
   const isUnknown = lacksVerdict(result);
   // With --case, a request's only case is the one that ran.
@@ -115,8 +123,8 @@ export function buildReport(result: Result, accepted: readonly string[], inferre
     return groups.map((group) => toReported(group, isAccepted, isComplete));
   });
   const broadKeys = [...matches].flatMap(([key, found]) => {
-    const covers = foldCovered(found.filter((finding) => !isNamedBy(key, finding))).map((finding) => finding.key);
-    return covers.length > 1 ? [{ key, covers }] : [];
+    const keys = foldCovered(found.filter((finding) => !isNamedBy(key, finding))).map((finding) => finding.key);
+    return keys.length > 1 ? [{ key, covers: keys }] : [];
   });
   const verdict = findings.some(({ status }) => status === "failed") ? "failed" : isUnknown ? "unknown" : "passed";
   const unusedKeys = result.quick || isUnknown ? [] : accepted.filter((key) => matches.get(key)!.length === 0);
@@ -173,8 +181,8 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
 
 export const listWarnings = ({ broadKeys }: Report): string[] =>
   broadKeys.map(
-    ({ key, covers }) =>
-      `Warning: the old key "${key}" accepts ${covers.length} findings. Replace it with the ones you mean:\n  ${covers.join("\n  ")}`,
+    ({ key, covers: keys }) =>
+      `Warning: the old key "${key}" accepts ${keys.length} findings. Replace it with the ones you mean:\n  ${keys.join("\n  ")}`,
   );
 
 export const listSkips = ({ notes }: Report): string[] => notes.filter((note) => note.startsWith("Skipped "));

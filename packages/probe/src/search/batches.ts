@@ -1,7 +1,7 @@
 // A request's cases come in batches. Listing a batch takes clean runs, so it's put off until the batch is needed.
+import { succeedsLike } from "../checks/runs.ts";
 import type { View } from "../data/normalizer.ts";
 import { listUniquePaths } from "../requests/declarations.ts";
-import { isAcknowledged } from "../responses.ts";
 import type { Step } from "../types.ts";
 import { listCacheCases } from "./cache-cases.ts";
 import type { Case, Subject } from "./case.ts";
@@ -56,7 +56,7 @@ async function listTwinCases(turn: Turn, rival: Rival | undefined): Promise<Case
   if (rival === undefined || references.hasVirtualTime || references.instances === 1) return listOverlaps(turn, rival);
   const target = { ...rival.target, instance: 1 };
   const alone = await references.run([target]).catch(record(turn.remarks, "on the second instance: "));
-  const works = alone !== undefined && isAcknowledged(alone.responses[0]!, rival.alone.responses[0]!);
+  const works = alone !== undefined && succeedsLike(alone.responses[0]!, rival.alone);
   if (alone !== undefined && !works && rival.target === step)
     turn.remarks.unknown.push(
       `it gets ${alone.responses[0]!.status} from the second instance. If the service keeps sessions in memory, add --instances 1.`,
@@ -93,8 +93,7 @@ async function listOwnCases(turn: Turn): Promise<Case[]> {
 
 async function listChangedCopyCases(turn: Turn): Promise<Case[]> {
   const cases: Case[] = [];
-  for (const rival of await findChangedCopies(turn.subject, turn.steps.slice(0, turn.index)))
-    cases.push(...(await listTwinCases(turn, rival)));
+  for (const rival of await findChangedCopies(turn.subject)) cases.push(...(await listTwinCases(turn, rival)));
   return cases;
 }
 
@@ -169,9 +168,7 @@ export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
   createOptional("a kill after the response", steps.length + 2, listResponseKillCases),
   createOptional("reading back", steps.length + 3, (subject) => listReadBackCases(subject, steps)),
   createOptional("early deliveries", steps.length + 4, (subject) => listEarlyCases(subject, steps)),
-  createOptional("changed copies at a limit", steps.length + 5, (subject) =>
-    listSeriesCases(subject, steps.slice(0, index)),
-  ),
+  createOptional("changed copies at a limit", steps.length + 5, listSeriesCases),
   createOptional("races on keys with a short TTL", steps.length + 6, listShortKeyCases),
   ...listDeclaredBatches(steps, index, steps.length + 7),
   ...(steps[index]!.isIdempotent

@@ -4,30 +4,14 @@ import { NoVerdict } from "../backend.ts";
 import type { Overlapped } from "../backend.ts";
 import { isDurable, listCommands, listWrittenKeys, overwritesKey } from "../calls.ts";
 import type { Alarm } from "../checks/alarm.ts";
-import { shorten } from "../data/describe-changes.ts";
-import { listReferences } from "../requests/references.ts";
+import { describeStaleRead } from "../checks/caches.ts";
 import { isSuccess } from "../responses.ts";
-import type { Response, Step } from "../types.ts";
+import type { Step } from "../types.ts";
 import { briefTtlSeconds, readLater, readTtls } from "./cached-reads.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
+import { canFollow } from "./pair-state.ts";
 import { readValue } from "./references.ts";
-
-function describeStaleRead(pair: [read: Step, write: Step], expected: Response, actual: Response): Alarm {
-  const { route } = pair[1];
-  const show = (label: string, { body }: Response) => ({ label, changes: [shorten(JSON.stringify(body), 200)] });
-  return {
-    check: "race",
-    pair,
-    topic: "stale",
-    summary: `races with ${route}: it caches a stale value`,
-    detail: `with ${route} (responses)`,
-    states: [show("The next read, in series", expected), show("The next read, after the overlap", actual)],
-    // The entry may expire, and only the user knows whether that's soon enough.
-    needsReview: true,
-    fix: "Store a version with the entry and reject an older one, or accept stale reads until the entry expires.",
-  };
-}
 
 function passIfOverlapped({ obstacle }: Overlapped): Alarm[] {
   if (obstacle !== undefined) throw new NoVerdict("the read and the write didn't overlap on one instance.");
@@ -103,10 +87,8 @@ export async function listCacheCases(subject: Subject, steps: readonly Step[]): 
   // A read that changes lasting data, such as a Redis key without a TTL, gets the ordinary overlaps instead.
   const fillsCache =
     step.role === "read" && twice === undefined && (references.hasColdCalls || once.calls.some(overwritesKey));
-  const names = new Set(steps.slice(0, steps.indexOf(step)).map(({ name }) => name));
   const cases: Case[] = [];
-  for (const other of steps) {
-    if (!listReferences(other).every((name) => names.has(name))) continue;
+  for (const other of steps.filter((given) => canFollow(given, references.earlier))) {
     if (fillsCache && other.role === "write") cases.push(...(await listFills(subject, other)));
     if (step.role === "write" && other.role === "read") cases.push(...(await listEarlyEvictions(subject, other)));
   }

@@ -7,8 +7,7 @@ import type { Response, Step } from "../types.ts";
 import { listBatches } from "./batches.ts";
 import type { Subject } from "./case.ts";
 import { listDeclaredCases, listUniqueCases, listUnmatched } from "./declared-cases.ts";
-import { judgeKill } from "./fault-cases.ts";
-import { judgeFault } from "./judge-fault.ts";
+import { judgeFault, judgeKill } from "./judge.ts";
 import type { References } from "./references.ts";
 
 /** @param next The result of any further run. */

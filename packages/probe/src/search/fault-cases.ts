@@ -6,15 +6,14 @@ import type { Call } from "../calls.ts";
 import { hang, leak } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { checkIdempotent } from "../checks/faults.ts";
+import { succeedsLike } from "../checks/runs.ts";
 import type { FaultRun } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
-import { differ, listTables, overlook } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
-import { isAcknowledged } from "../responses.ts";
-import { judgeFault } from "./judge-fault.ts";
-import { lazy } from "./lazy.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
+import { judgeFault, judgeKill } from "./judge.ts";
+import { lazy } from "./lazy.ts";
 import { runFault } from "./run-fault.ts";
 
 function createCase(subject: Subject, when: string, trap: Trap, drains = false): Case {
@@ -58,30 +57,9 @@ function listNetworkCases(subject: Subject, calls: readonly Call[]): Case[] {
 /** Returns the request's effect after a restart with no fault. A restart may change data too, such as a list of instances. */
 async function runControl({ references, step, once }: Subject): Promise<Effect> {
   const control = await references.runAfterRestart(step);
-  if (!isAcknowledged(control.responses[0]!, once.responses[0]!))
+  if (!succeedsLike(control.responses[0]!, once))
     throw new NoVerdict(`it gets ${control.responses[0]!.status} after any restart, so it relies on memory.`);
   return control.effect;
-}
-
-/** Checks a run with a kill, apart from the tables that any restart changes. */
-export async function judgeKill(subject: Subject, run: FaultRun, control: Effect): Promise<Alarm[]> {
-  const { references, once } = subject;
-  const read = (effect: Effect) => references.normalizer.apply(effect);
-  const tables = listTables(differ(read(once.effect), read(control)));
-  const omit = ({ effect, retry, early, ...rest }: FaultRun): FaultRun => ({
-    ...rest,
-    effect: overlook(effect, once.effect, tables),
-    retry: retry && { ...retry, effect: overlook(retry.effect, once.effect, tables) },
-    early: early && omit(early),
-  });
-  const alarms = await judgeFault(subject, omit(run));
-  const hidden = listTables(differ(read(control), read((run.retry ?? run).effect))).filter(
-    (table) => tables.includes(table) && listTables(read(once.effect)).includes(table),
-  );
-  if (alarms.length === 0 && hidden.length > 0)
-    throw new NoVerdict(`its writes to ${hidden.join(", ")} can't be compared, because any restart changes them.`);
-  // The dead process may have held a lock that outlasts the client's retries.
-  return alarms.map((alarm) => (alarm.check === "stuck" ? { ...alarm, needsReview: true } : alarm));
 }
 
 /** Kills the service between each write that took effect and the next write. */

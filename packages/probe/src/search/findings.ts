@@ -2,7 +2,8 @@
 import { NoVerdict } from "../backend.ts";
 import type { Attempt } from "../backend.ts";
 import { crash } from "../checks/alarm.ts";
-import type { Alarm, KeyParts } from "../checks/alarm.ts";
+import type { Alarm } from "../checks/alarm.ts";
+import { listFormerKeys } from "../released/former-keys.ts";
 import { explainRace, hashSite, noContext, redact } from "../replay/explain.ts";
 import { record } from "../replay/record.ts";
 import type { Recording } from "../replay/record.ts";
@@ -14,16 +15,12 @@ import type { Case, Judge } from "./case.ts";
 import { readValue } from "./references.ts";
 import type { References } from "./references.ts";
 
-const formatFormerKey = ({ route }: Step, [check, detail]: KeyParts): string => `${check} ${route} ${detail}`.trim();
-
 const identify = (key: string): string => (key.endsWith(reviewSuffix) ? key.slice(0, -reviewSuffix.length) : key);
 
 function toFinding(owner: Step, alarm: Alarm, cause: Cause, diagram: string): Finding {
-  const { check, detail, summary, states = [], needsReview = false, fix, solo } = alarm;
+  const { check, summary, states = [], needsReview = false, fix, solo } = alarm;
   const step = solo?.step ?? owner;
   const [key = "", ...aliases] = listKeys(step, alarm);
-  const released = [...(solo ? [] : [[check, detail] as const]), ...(alarm.formerKeys ?? [])];
-  const formerKeys = [...new Set(released.map((parts) => formatFormerKey(owner, parts)))];
   return {
     key,
     aliases,
@@ -34,7 +31,7 @@ function toFinding(owner: Step, alarm: Alarm, cause: Cause, diagram: string): Fi
     diagram,
     fix,
     needsReview,
-    formerKeys,
+    formerKeys: listFormerKeys(owner, alarm),
     causes: [cause],
     ...listOffers(step, alarm),
     ...(solo && {

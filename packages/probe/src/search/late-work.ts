@@ -2,10 +2,11 @@
 import type { Tools } from "../backend.ts";
 import { mayTouch } from "../calls.ts";
 import { forgive, listRecounts } from "../checks/counts.ts";
+import { succeedsLike } from "../checks/runs.ts";
 import type { FaultRun } from "../checks/runs.ts";
 import { listTables, readChange, subtract } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
-import { isAcknowledged, isServerError, readRetryAfterMs } from "../responses.ts";
+import { isServerError, readRetryAfterMs } from "../responses.ts";
 import type { Response } from "../types.ts";
 import type { Subject } from "./case.ts";
 
@@ -27,7 +28,7 @@ async function* follow(tools: Tools, { references, once }: Request, first: Fault
   const isRejected = (): boolean =>
     first.retry !== undefined &&
     response.status !== "hung" &&
-    !isAcknowledged(response, once.responses[0]!) &&
+    !succeedsLike(response, once) &&
     !isServerError(response);
   const describe = (effect: Effect): FaultRun =>
     first.retry ? { ...first, retry: { ...first.retry, response, effect } } : { ...first, effect };

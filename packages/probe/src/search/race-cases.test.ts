@@ -15,9 +15,9 @@ import {
 } from "../checks/runs.fixture.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import type { Row } from "../data/effects.ts";
+import { checkWithoutRival } from "./judge.ts";
 import { listOverlaps, listRaceCases } from "./race-cases.ts";
 import type { References } from "./references.ts";
-import { checkWithoutRival } from "./without-rival.ts";
 
 const step = createStep("POST /a");
 const order = add(["orders", { item: "tea" }]);

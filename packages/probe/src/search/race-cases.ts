@@ -1,22 +1,21 @@
 // Lists the ways to overlap a request with one rival.
 import { NoVerdict } from "../backend.ts";
 import type { Action, Overlapped, Target, Tools, Trap } from "../backend.ts";
-import { isDurable, isHttp, listRewrittenKeys, mayTouch, overwritesKey } from "../calls.ts";
+import { isDurable, isHttp, mayTouch, overwritesKey } from "../calls.ts";
 import type { Call } from "../calls.ts";
-import { inheritKeys } from "../checks/alarm.ts";
-import type { Alarm } from "../checks/alarm.ts";
-import { checkRace, flip, sortByRoute } from "../checks/races.ts";
+import { isFailure } from "../checks/alarm.ts";
+import { flip, sortByRoute } from "../checks/races.ts";
 import type { Overlap, Race } from "../checks/races.ts";
+import { formatStatuses } from "../checks/runs.ts";
 import type { CleanRun, Run } from "../checks/runs.ts";
-import { weigh } from "../checks/weigh.ts";
-import { differ, listTables, readChange } from "../data/effects.ts";
-import { isDenied, isSuccess } from "../responses.ts";
-import { lazy } from "./lazy.ts";
+import { differ, listTables } from "../data/effects.ts";
+import { isSuccess } from "../responses.ts";
 import { quote, sendCopies } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
+import { judgeRace } from "./judge.ts";
+import type { Stages } from "./judge.ts";
+import { lazy } from "./lazy.ts";
 import { readValue } from "./references.ts";
-import { listRequestLogs, logsAlike, omitTables } from "./request-logs.ts";
-import { checkWithoutRival } from "./without-rival.ts";
 
 export interface Rival {
   readonly target: Target;
@@ -30,15 +29,6 @@ export interface Rival {
   readonly hasTwin?: boolean;
 }
 
-/** The clean runs for a race, from the cheapest to the most reliable. The later ones are only made after an alarm. */
-export interface Stages {
-  readonly first: Race;
-  /** With the fields that vary masked. */
-  learned(): Promise<Race>;
-  /** From fresh starts, in case the service's memory changed the others. */
-  fresh(): Promise<Race>;
-}
-
 export const obstacles = {
   unread: "the server reads one request at a time",
   silent: "the second one waits for something other than the database",
@@ -48,7 +38,7 @@ const isSameRequest = ({ step }: Subject, { target }: Rival): boolean => target 
 
 /** Whether the data and statuses are the same, whichever request goes first. */
 function isSymmetric({ references }: Subject, { orders }: Race): boolean {
-  const read = (run: Run) => [listStatuses(run), ...references.normalizer.apply(run.effect, "with-expiring")];
+  const read = (run: Run) => [formatStatuses(run), ...references.normalizer.apply(run.effect, "with-expiring")];
   return differ(read(orders[0]), read(flip(orders[1]))).length === 0;
 }
 
@@ -83,48 +73,6 @@ const reverse = ({ pair, kind, alone, orders }: Race): Race => ({
   orders: [flip(orders[1]), flip(orders[0])],
 });
 
-async function judgeRace(
-  subject: Subject,
-  stages: Stages,
-  run: Overlap & { trap?: Trap },
-  isWarm: boolean,
-): Promise<Alarm[]> {
-  const { references } = subject;
-  const usual = stages.first.orders.flatMap((order) => order.responses.map(({ status }) => status));
-  const rejected = run.responses.find(
-    (response) => (isDenied(response) || response.status === 429) && !usual.includes(response.status),
-  );
-  if (isWarm ? rejected || !run.responses.some(isSuccess) : run.isStalled && rejected?.status === 401)
-    throw new NoVerdict("a request was rejected before it could race. Use --env to make sessions last longer.");
-  const checkAll = (race: Race, overlap: Overlap): Alarm[] => {
-    // A cache is filled once, but a key that each request reads and then overwrites holds data.
-    const keys = race.orders.flatMap(({ calls }) => listRewrittenKeys(calls));
-    const isData = ({ changes = [] }: Alarm) =>
-      changes.some((change) => keys.includes(String(readChange(change)[2]["key"])));
-    return weigh((view, given) => checkRace(references.normalizer, race, overlap, view, given), isData);
-  };
-  const hasRace = (alarms: readonly Alarm[]): boolean => alarms.some((alarm) => alarm.check === "race");
-  const suspected = checkAll(stages.first, run);
-  if (!hasRace(suspected)) return suspected;
-  // A rejected request still counts in an access log or a rate limit.
-  const hasRejection = stages.first.kind !== "other" && !run.responses.every(isSuccess);
-  const logs = hasRejection ? await listRequestLogs(subject) : [];
-  const check = (race: Race): Alarm[] => {
-    const found = checkAll(race, run);
-    const alone = [omitTables(race.alone[0], logs), omitTables(race.alone[1], logs)] as const;
-    const rest = logs.length > 0 ? checkAll({ ...race, alone }, omitTables(run, logs)) : found;
-    if (hasRace(rest)) return found;
-    const read = ({ effect }: Run) => references.normalizer.apply(effect, "with-expiring");
-    const isUsual = (table: string) => race.orders.some((order) => logsAlike(read(order), read(run), table));
-    if (logs.every(isUsual)) return rest;
-    return found.map((alarm) => (alarm.check === "race" ? { ...alarm, needsReview: true } : alarm));
-  };
-  const alarms = check(await stages.learned());
-  if (isWarm || !hasRace(alarms)) return alarms;
-  const confirmed = inheritKeys(check(await stages.fresh()), alarms);
-  return run.trap ? checkWithoutRival(references, await stages.learned(), run.trap, confirmed) : confirmed;
-}
-
 async function runOverlap(
   tools: Tools,
   { pair, alone, lead }: Race,
@@ -137,8 +85,6 @@ async function runOverlap(
   return { ...run, effect, isStalled: trap?.action === "stall", calls: [...run.calls], held: await tools.countHeld() };
 }
 
-const listStatuses = ({ responses }: Overlap): string => responses.map(({ status }) => status).join(", ");
-
 /** Returns a case's script. In real time, an overlap only passes with evidence that it went as planned. */
 function createScript(subject: Subject, stages: Stages, trap: Trap | undefined, hasTwin: boolean): Case["script"] {
   const { references } = subject;
@@ -147,18 +93,18 @@ function createScript(subject: Subject, stages: Stages, trap: Trap | undefined, 
     const run = await overlap(tools);
     return async (isWarm) => {
       const alarms = await judgeRace(subject, stages, { ...run, trap }, isWarm);
-      if (references.hasVirtualTime || alarms.some(({ needsReview }) => !needsReview)) return alarms;
+      if (references.hasVirtualTime || alarms.some(isFailure)) return alarms;
       if (run.obstacle !== undefined && !hasTwin)
         throw new NoVerdict(`the requests didn't overlap, because ${obstacles[run.obstacle]}.`);
       references.obstacle = run.obstacle ?? references.obstacle;
       const isUsual =
-        run.responses.every(isSuccess) || stages.first.orders.map(listStatuses).includes(listStatuses(run));
+        run.responses.every(isSuccess) || stages.first.orders.map(formatStatuses).includes(formatStatuses(run));
       if (isUsual || run.calls.some(({ sqlState }) => sqlState !== undefined)) return alarms;
       // A slow machine or a dead connection can cause a rejection too, but not the same one twice.
       const again = readValue(await references.attempt(overlap));
-      if (listStatuses(again) === listStatuses(run)) return alarms;
+      if (formatStatuses(again) === formatStatuses(run)) return alarms;
       throw new NoVerdict(
-        `the responses were ${listStatuses(run)} in one run, and ${listStatuses(again)} in the next.`,
+        `the responses were ${formatStatuses(run)} in one run, and ${formatStatuses(again)} in the next.`,
       );
     };
   };

@@ -3,32 +3,21 @@ import { NoVerdict } from "../backend.ts";
 import type { Tools, Trap } from "../backend.ts";
 import { isDurable, listCommands, listWrittenKeys } from "../calls.ts";
 import type { Call } from "../calls.ts";
-import type { Alarm } from "../checks/alarm.ts";
+import { describeLostInvalidation } from "../checks/caches.ts";
+import type { CachedRead } from "../checks/caches.ts";
+import { succeedsLike } from "../checks/runs.ts";
 import { decodeBytes } from "../data/bytes.ts";
-import { shorten } from "../data/describe-changes.ts";
-import { listLeaves, subtract, tableOfKey } from "../data/effects.ts";
+import { readFields } from "../data/describe-bodies.ts";
+import { subtract, tableOfKey } from "../data/effects.ts";
 import { time } from "../data/times.ts";
-import { formatBestEffort } from "../requests/declarations.ts";
-import { listReferences } from "../requests/references.ts";
-import { isAcknowledged, isSuccess } from "../responses.ts";
+import { isSuccess } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { briefTtlSeconds, readLater, readTtls } from "./cached-reads.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
+import { canFollow } from "./pair-state.ts";
 import { readValue } from "./references.ts";
 
-/** A read that's served from a cache, and that the write changes. */
-interface CachedRead {
-  readonly read: Step;
-  readonly after: Response;
-  /** The response's fields that the write changes. */
-  readonly paths: readonly string[];
-  /** The Redis key prefixes of the entries that matter, and their longest TTL, if they're known. */
-  readonly tables: readonly string[];
-  readonly ttlSeconds: number | undefined;
-}
-
-const readFields = ({ status, body }: Response) => new Map([["status", status], ...listLeaves(body, "body")]);
 const isTime = (value: unknown): boolean =>
   /^(\d{10}|\d{13})?$/.test(String(value).replaceAll(time, "")) && value !== "";
 
@@ -90,24 +79,6 @@ async function findCachedRead({ references, step }: Subject, read: Step): Promis
   };
 }
 
-function describeStale({ read, after, tables, ttlSeconds }: CachedRead, stale: Response): Alarm {
-  const show = (label: string, { status, body }: Response) => ({
-    label: `${read.route} ${label} (${status})`,
-    changes: [shorten(JSON.stringify(body), 200)],
-  });
-  const duration = ttlSeconds === undefined ? "" : `, for up to ${Math.ceil(ttlSeconds / 3600)} h`;
-  return {
-    check: "lost",
-    summary: `succeeds, but ${read.route} keeps returning the old data${duration}`,
-    detail: `(${tables.join(", ") || "responses"})`,
-    states: [show("without the fault", after), show("with the fault", stale)],
-    // No TTL shows whether old data matters: a price and an avatar are cached the same way.
-    needsReview: true,
-    fix: "Retry the invalidation, fail the request if the entry can't be invalidated, or shorten the TTL.",
-    toPass: tables.length > 0 ? formatBestEffort(tables) : undefined,
-  };
-}
-
 function describeFault(trap: Trap): string {
   if (trap.action === "outage") return `${trap.host} is down for 5 s`;
   return trap.action === "drop"
@@ -117,7 +88,7 @@ function describeFault(trap: Trap): string {
 
 function createCase({ references, step, once }: Subject, cached: CachedRead, trap: Trap): Case {
   const { read, paths, tables } = cached;
-  const isOk = (response: Response): boolean => isAcknowledged(response, once.responses[0]!);
+  const isOk = (response: Response): boolean => succeedsLike(response, once);
   const script: Case["script"] = async (tools) => {
     const { response: before } = await observe(tools, read);
     const isStale = (response: Response) => subtract(paths, listChangedPaths(before, response)).length > 0;
@@ -135,7 +106,7 @@ function createCase({ references, step, once }: Subject, cached: CachedRead, tra
       if (tables.length === 0) await references.close();
       if (wasAcknowledged && isUnusable(response))
         throw new NoVerdict(`${read.route} got ${response.status} after the fault.`);
-      return wasAcknowledged && isStale(response) ? [describeStale(cached, response)] : [];
+      return wasAcknowledged && isStale(response) ? [describeLostInvalidation(cached, response)] : [];
     };
   };
   const when = `${read.route} is cached, and ${describeFault(trap)}`;
@@ -157,10 +128,8 @@ export async function listReadBackCases(subject: Subject, steps: readonly Step[]
   const writes = references.listOwnCalls(once).filter(isDurable);
   // In real time, only Redis shows how long an entry lasts.
   if (step.role !== "write" || (!references.hasVirtualTime && listCommands(writes).length === 0)) return [];
-  const names = new Set(steps.slice(0, steps.indexOf(step)).map(({ name }) => name));
-  const reads = steps.filter(
-    (other) => other.role === "read" && listReferences(other).every((name) => names.has(name)),
-  );
+  const earlier = steps.slice(0, steps.indexOf(step));
+  const reads = steps.filter((other) => other.role === "read" && canFollow(other, earlier));
   const cacheHosts = new Set(writes.filter(({ decoded }) => decoded.kind === "redis").map(({ to }) => to));
   const cases: Case[] = [];
   for (const read of new Map(

@@ -104,6 +104,16 @@ export class References {
     );
   }
 
+  /** Runs a script with requests that the probe made up. If the service can't handle them, that shows nothing. */
+  async attemptGuess<Value>(script: Script<Value>): Promise<Value | undefined> {
+    try {
+      return (await this.attempt(script)).value;
+    } catch (error) {
+      if (error instanceof NoVerdict) return undefined;
+      throw error;
+    }
+  }
+
   async close(): Promise<void> {
     await this.#running.session?.close();
   }

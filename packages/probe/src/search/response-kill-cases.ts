@@ -4,49 +4,14 @@ import type { Tools } from "../backend.ts";
 import { isDurable, writesTo } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { mayReach } from "../catalog.ts";
-import { raise } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
-import type { Baseline } from "../checks/runs.ts";
-import { describeRuns } from "../data/describe-changes.ts";
-import { listTables, subtract, tableOf } from "../data/effects.ts";
+import { checkKilledWork } from "../checks/late-work.ts";
+import { succeedsLike } from "../checks/runs.ts";
+import { listTables } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
-import type { Normalizer } from "../data/normalizer.ts";
-import { formatBestEffort } from "../requests/declarations.ts";
-import { isAcknowledged } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import type { Case, Subject } from "./case.ts";
 import { readValue } from "./references.ts";
-
-/** @param hasStored Whether the response waited for a write, which may be a job in a table that isn't compared. */
-export function checkKilledWork(
-  normalizer: Normalizer,
-  baseline: Baseline,
-  effect: Effect,
-  hasStored = false,
-): Alarm[] {
-  const expected = normalizer.apply(baseline.once.effect);
-  const actual = normalizer.apply(effect);
-  const lost = subtract(expected, actual).filter((change) => !baseline.step.bestEffort?.includes(tableOf(change)));
-  if (lost.length === 0) return [];
-  const rows = lost.filter((change) => !normalizer.hints.outsideHosts.has(tableOf(change)));
-  // Only "201 Created" promises that something is stored.
-  const wasPromised = rows.length > 0 && baseline.once.responses[0]!.status === 201;
-  const isAltered = subtract(actual, expected).length > 0;
-  const summary = isAltered ? "leaves different data after a restart" : "responds before its work is stored";
-  return [
-    {
-      ...raise("lost", summary, lost),
-      compared: [expected, actual],
-      states: describeRuns([
-        ["Without the fault", expected],
-        ["After the restart", actual],
-      ]),
-      needsReview: hasStored || actual.length > 0 || !wasPromised,
-      fix: "Commit the work, or a job that does it, before you respond.",
-      toPass: formatBestEffort(listTables(lost)),
-    },
-  ];
-}
 
 /** Returns the response, unless it waits for the write. Holding the write keeps it from outrunning the kill. */
 async function sendAheadOf(tools: Tools, step: Step, call: Call): Promise<Response | undefined> {
@@ -65,7 +30,7 @@ async function respondsBefore({ references, step, once }: Subject, call: Call): 
     const response = await sendAheadOf(tools, step, call);
     tools.watch();
     await tools.settle();
-    return response !== undefined && isAcknowledged(response, once.responses[0]!);
+    return response !== undefined && succeedsLike(response, once);
   });
   return readValue(attempt);
 }
@@ -95,7 +60,7 @@ export async function listResponseKillCases(subject: Subject): Promise<Case[]> {
     tools.endDiagram();
     if (check(effect).length > 0) effect = await tools.settle("takeover");
     return async () => {
-      if (response && isAcknowledged(response, once.responses[0]!)) return check(effect);
+      if (response && succeedsLike(response, once)) return check(effect);
       throw new NoVerdict("it didn't respond ahead of its work again.");
     };
   };

@@ -1,9 +1,9 @@
 // Redelivers an `# @idempotent` request after a restart. Deduplicating in memory passes every other case.
-import { NoVerdict } from "../backend.ts";
+import { isFailure } from "../checks/alarm.ts";
 import { checkIdempotent } from "../checks/faults.ts";
+import { reviewAfterRestart } from "../checks/late-work.ts";
 import type { Baseline } from "../checks/runs.ts";
 import { weigh } from "../checks/weigh.ts";
-import { isDenied, isSuccess } from "../responses.ts";
 import type { Case, Subject } from "./case.ts";
 
 export async function listRestartCases(subject: Subject): Promise<Case[]> {
@@ -14,22 +14,13 @@ export async function listRestartCases(subject: Subject): Promise<Case[]> {
     const first = await deliver(tools);
     const duplicate = await deliver(tools);
     const plain = check({ ...subject, once: first, twice: duplicate });
-    if (plain.some(({ needsReview }) => !needsReview)) return async () => plain;
+    if (plain.some(isFailure)) return async () => plain;
     await tools.restart();
     if (tools.hasCredentials(step)) await tools.signIn(step);
     const once = { ...first, effect: await tools.settle() };
     const second = await deliver(tools);
     const twice = { ...second, responses: [...first.responses, ...second.responses] };
-    return async () => {
-      const alarms = check({ ...subject, once, twice });
-      const response = second.responses[0]!;
-      // A new kind of rejection may have come before the check for duplicates, and so may a rate limit.
-      const isUsual = response.status === duplicate.responses[0]!.status && response.status !== 429;
-      if (isDenied(response) || (alarms.length === 0 && !isSuccess(response) && !isUsual))
-        throw new NoVerdict(`it gets ${response.status} after a restart.`);
-      // A job that the restart set off could also have changed the data.
-      return alarms.map((alarm) => ({ ...alarm, needsReview: true }));
-    };
+    return async () => reviewAfterRestart(check({ step, once, twice }), second.responses[0]!, duplicate.responses[0]!);
   };
   const when = "it's sent again after a restart";
   return [{ step, when, script, isWrite: true, hasTrap: false, isOptional: true, needsFreshStart: true }];

@@ -1,10 +1,8 @@
 // Chooses the requests that a request is overlapped with.
-import { NoVerdict } from "../backend.ts";
 import type { Target } from "../backend.ts";
 import { differ, listTables } from "../data/effects.ts";
 import type { View } from "../data/normalizer.ts";
 import { isSuccess, parseBody } from "../responses.ts";
-import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
 import { listChangedCopies, listHeaderCopies } from "./changed-copies.ts";
 import type { ChangedCopy } from "./changed-copies.ts";
@@ -22,23 +20,15 @@ export const describeCopy = ({ step, once }: Subject): Rival => ({
 });
 
 /** Keeps a few copies of each kind that the service accepts, and that leave other data than the earlier ones do. */
-export async function findChangedCopies(
-  { references, step, once }: Subject,
-  earlier: readonly Step[],
-): Promise<Rival[]> {
-  const { normalizer } = references;
+export async function findChangedCopies({ references, step, once }: Subject): Promise<Rival[]> {
+  const { normalizer, earlier } = references;
   const rivals: Rival[] = [];
   const seen = [[], normalizer.apply(once.effect)];
   const take = async (copies: readonly ChangedCopy[], count: number): Promise<void> => {
     const limit = rivals.length + count;
     for (const { step: target, value, isApplied } of copies) {
       if (rivals.length === limit) return;
-      const attempt = await references.attempt(references.createScript([target])).catch((error: unknown) => {
-        // A copy is a guess, and may refer to a value that its response doesn't have.
-        if (error instanceof NoVerdict) return undefined;
-        throw error;
-      });
-      const alone = attempt?.value;
+      const alone = await references.attemptGuess(references.createScript([target]));
       if (alone === undefined || !isSuccess(alone.responses[0]!) || isApplied?.(alone.effect) === false) continue;
       const changes = normalizer.apply(alone.effect);
       if (seen.some((other) => differ(changes, other).length === 0)) continue;

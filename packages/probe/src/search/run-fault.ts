@@ -3,10 +3,11 @@ import type { Tools, Trap } from "../backend.ts";
 import { isDurable } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import { listPermanentKeys } from "../checks/expiry.ts";
+import { succeedsLike } from "../checks/runs.ts";
 import type { FaultRun } from "../checks/runs.ts";
 import { differ, subtract } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
-import { isAcknowledged, isDenied, readRetryAfterMs } from "../responses.ts";
+import { isDenied, readRetryAfterMs } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { awaitLateWork } from "./late-work.ts";
 import type { Request } from "./late-work.ts";
@@ -22,12 +23,11 @@ async function resend(tools: Tools, step: Step): Promise<Response> {
 }
 
 async function retryAsClient(tools: Tools, { step, once }: Request, canWait: boolean): Promise<Response> {
-  const isOk = (response: Response): boolean => isAcknowledged(response, once.responses[0]!);
   let response = await resend(tools, step);
-  if (isOk(response) || !(canWait || response.status === 429)) return response;
+  if (succeedsLike(response, once) || !(canWait || response.status === 429)) return response;
   for await (const _ of tools.backOff(readRetryAfterMs(response))) {
     response = await resend(tools, step);
-    if (isOk(response) || response.status === "hung") break;
+    if (succeedsLike(response, once) || response.status === "hung") break;
   }
   return response;
 }
@@ -38,7 +38,7 @@ async function drain(tools: Tools, { references, step, once }: Request, trap: Tr
   for (let left = drainCount; left > 0; left--) {
     tools.watch(trap);
     const repeated = await tools.send(step);
-    wasAccepted ||= isAcknowledged(repeated, once.responses[0]!);
+    wasAccepted ||= succeedsLike(repeated, once);
     if (repeated.status === "hung" || repeated.status === 429) break;
     await (isDenied(repeated) ? references.renewCredentials(tools) : tools.pause("next-fault"));
   }
@@ -50,9 +50,8 @@ async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains:
   const { references, step, once } = request;
   const { normalizer } = references;
   const expected = normalizer.apply(once.effect);
-  const isOk = (response: Response): boolean => isAcknowledged(response, once.responses[0]!);
   const isLost = (response: Response, effect: Effect): boolean =>
-    isOk(response) && subtract(expected, normalizer.apply(effect)).length > 0;
+    succeedsLike(response, once) && subtract(expected, normalizer.apply(effect)).length > 0;
   const { calls, sprung } = tools.watch(trap);
   const call = "call" in trap ? trap.call : undefined;
   const count = (list: readonly Call[]): number => list.filter(({ label }) => label === call?.label).length;
@@ -67,7 +66,7 @@ async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains:
   const lateWork = trap.action === "kill" ? "takeover" : "redelivery";
   // A late retry can finish the work, or do it again.
   if (isLost(response, effect)) effect = await tools.settle(lateWork);
-  else if (isOk(response) && call?.isWrite && !wasResent()) {
+  else if (succeedsLike(response, once) && call?.isWrite && !wasResent()) {
     const later = await tools.settle("retry");
     // Otherwise, only the passing time has changed the data.
     if (wasResent()) effect = later;
@@ -77,9 +76,9 @@ async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains:
   const first = { response, effect, held, wasReplayed, wasResent: wasResent() };
   if (response.status === "hung") return first;
   const waitOut = (given: FaultRun) => awaitLateWork(tools, request, given, () => resend(tools, step));
-  const run = isOk(response) ? await waitOut(first) : first;
+  const run = succeedsLike(response, once) ? await waitOut(first) : first;
   const changes = normalizer.apply(effect);
-  const isFinished = isOk(response) || (changes.length > 0 && differ(changes, expected).length === 0);
+  const isFinished = succeedsLike(response, once) || (changes.length > 0 && differ(changes, expected).length === 0);
   if (drains && (isFinished || changes.length === 0) && ((await drain(tools, request, trap)) || isFinished)) {
     // The data can't be compared after several successes, but the service still has to respond.
     const { status } = await tools.send(step);

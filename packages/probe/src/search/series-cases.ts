@@ -1,14 +1,13 @@
 // Fills a limit with different requests, and has two more compete for its last slot.
 import { NoVerdict } from "../backend.ts";
-import type { Script, Target, Tools, Trap } from "../backend.ts";
+import type { Target, Tools, Trap } from "../backend.ts";
 import type { Call } from "../calls.ts";
-import { hang, nameTables } from "../checks/alarm.ts";
-import type { Alarm } from "../checks/alarm.ts";
-import type { Run } from "../checks/runs.ts";
-import { describeRuns } from "../data/describe-changes.ts";
-import { listRows, listTables, tableOf } from "../data/effects.ts";
-import type { Effect } from "../data/effects.ts";
-import { isAcknowledged, isSuccess } from "../responses.ts";
+import { hang } from "../checks/alarm.ts";
+import { describeOverflow, listGuardedTables } from "../checks/limits.ts";
+import type { LimitRun } from "../checks/limits.ts";
+import { succeedsLike } from "../checks/runs.ts";
+import { listRows } from "../data/effects.ts";
+import { isSuccess } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
@@ -17,14 +16,10 @@ import { isAtLimit, maxLimit } from "./limit-cases.ts";
 import { listSeries } from "./series.ts";
 import type { Series } from "./series.ts";
 
-type Outcome = Pick<Run, "responses" | "effect">;
-
 interface Limit {
   readonly series: Series;
   readonly size: number;
 }
-
-const isOk = ({ once }: Subject, response: Response): boolean => isAcknowledged(response, once.responses[0]!);
 
 /** Sends what the nth request needs, and returns that request. */
 async function prepare(tools: Tools, series: Series, nth: number): Promise<Step | undefined> {
@@ -36,7 +31,7 @@ async function prepare(tools: Tools, series: Series, nth: number): Promise<Step 
 /** Sends up to `count` requests, and stops at the first that fails. */
 async function fill(tools: Tools, subject: Subject, series: Series, count: number): Promise<Response[]> {
   const responses: Response[] = [];
-  while (responses.length < count && responses.every((response) => isOk(subject, response))) {
+  while (responses.length < count && responses.every((response) => succeedsLike(response, subject.once))) {
     const step = await prepare(tools, series, responses.length);
     if (step === undefined) break;
     responses.push(await tools.send(step));
@@ -56,55 +51,18 @@ async function approach(
   const one = await prepare(tools, series, size - 1);
   const other = await prepare(tools, series, size);
   await tools.pause("next-request");
-  if (!one || !other || responses.filter((response) => isOk(subject, response)).length < size - 1) return undefined;
+  if (!one || !other || responses.filter((response) => succeedsLike(response, subject.once)).length < size - 1)
+    return undefined;
   return [one, { ...other, instance: tools.instances > 1 ? 1 : 0 }];
 }
 
-/** A series is a guess, so one that the service can't handle shows nothing. */
-async function attempt<Value>({ references }: Subject, script: Script<Value>): Promise<Value | undefined> {
-  try {
-    return (await references.attempt(script)).value;
-  } catch (error) {
-    if (error instanceof NoVerdict) return undefined;
-    throw error;
-  }
-}
-
 /** Sends the rejected request first. If it then takes the other's place, there's a limit, and not an invalid value. */
-async function runSwapped(tools: Tools, subject: Subject, limit: Limit): Promise<Outcome | undefined> {
+async function runSwapped(tools: Tools, subject: Subject, limit: Limit): Promise<LimitRun | undefined> {
   const pair = await approach(tools, subject, limit);
   const run = pair && (await subject.references.createScript(pair.toReversed())(tools));
-  return run && isOk(subject, run.responses[0]!) && !isOk(subject, run.responses[1]!) ? run : undefined;
-}
-
-const countAdded = ({ references }: Subject, effect: Effect, table: string): number =>
-  listRows(references.normalizer.apply(effect), "+", table).length;
-
-/** Generated IDs differ between these runs, so only the number of rows is compared. */
-function describeOverflow(subject: Subject, size: number, serial: Outcome, run: Outcome): Alarm {
-  const {
-    references: { normalizer },
-    step,
-  } = subject;
-  const actual = normalizer.apply(run.effect);
-  const tables = listGuardedTables(subject).filter(
-    (table) => countAdded(subject, run.effect, table) > countAdded(subject, serial.effect, table),
-  );
-  const changes = actual.filter((change) => tables.includes(tableOf(change)));
-  const describe = (label: string, { responses, effect }: Outcome) =>
-    [
-      `${label} (${responses.map(({ status }) => status).join(", ")})`,
-      normalizer.apply(effect).filter((change) => tables.length === 0 || tables.includes(tableOf(change))),
-    ] as const;
-  return {
-    check: "race",
-    pair: [step, step],
-    summary: `races with itself: ${size + 1} requests succeed, although only ${size} can in series`,
-    detail: `with itself ${tables.length > 0 ? nameTables(changes) : "(responses)"}`,
-    states: describeRuns([describe("One after the other", serial), describe("Overlapping", run)]),
-    changes,
-    ...(tables.length === 0 && { topic: "both-succeed", needsReview: true }),
-  };
+  return run && succeedsLike(run.responses[0]!, subject.once) && !succeedsLike(run.responses[1]!, subject.once)
+    ? run
+    : undefined;
 }
 
 function listHolds({ references, once }: Subject): [moment: string, trap: Trap][] {
@@ -127,7 +85,7 @@ function listHolds({ references, once }: Subject): [moment: string, trap: Trap][
   ];
 }
 
-function listCases(subject: Subject, limit: Limit, serial: Outcome): Case[] {
+function listCases(subject: Subject, limit: Limit, serial: LimitRun): Case[] {
   return listHolds(subject).map(([moment, trap]) => ({
     step: subject.step,
     when: `there's room for one more of ${limit.size} different requests, and another runs ${moment}`,
@@ -141,8 +99,8 @@ function listCases(subject: Subject, limit: Limit, serial: Outcome): Case[] {
       const effect = await tools.settle();
       return async () => {
         if (run?.responses.some(({ status }) => status === "hung")) return [hang];
-        if (run?.responses.every((response) => isOk(subject, response)))
-          return [describeOverflow(subject, limit.size, serial, { ...run, effect })];
+        if (run?.responses.every((response) => succeedsLike(response, subject.once)))
+          return [describeOverflow(subject.references.normalizer, subject, limit.size, serial, { ...run, effect })];
         if (run === undefined || run.obstacle !== undefined)
           throw new NoVerdict("the requests didn't overlap at the limit.");
         return [];
@@ -151,32 +109,27 @@ function listCases(subject: Subject, limit: Limit, serial: Outcome): Case[] {
   }));
 }
 
-/** Lists the tables that the request writes, and that an exact copy adds nothing to. */
-function listGuardedTables(subject: Subject): string[] {
-  const { references, once, twice = once } = subject;
-  return listTables(references.normalizer.apply(once.effect)).filter((table) => {
-    const count = countAdded(subject, once.effect, table);
-    return count > 0 && countAdded(subject, twice.effect, table) === count;
-  });
-}
-
 /** Whether an exact copy is rejected or ignored, so that it can't reach a limit. */
 function rejectsCopies(subject: Subject): boolean {
   const { references, once, twice } = subject;
   const changes = references.normalizer.apply(once.effect);
   const gainsRows = (table: string) => listRows(changes, "+", table).length > listRows(changes, "-", table).length;
-  const guarded = listGuardedTables(subject);
-  return twice !== undefined && (isOk(subject, twice.responses[1]!) ? guarded.some(gainsRows) : guarded.length > 0);
+  const guarded = listGuardedTables(subject.references.normalizer, subject);
+  return (
+    twice !== undefined &&
+    (succeedsLike(twice.responses[1]!, subject.once) ? guarded.some(gainsRows) : guarded.length > 0)
+  );
 }
 
-export async function listSeriesCases(subject: Subject, earlier: readonly Step[]): Promise<Case[]> {
+export async function listSeriesCases(subject: Subject): Promise<Case[]> {
   if (subject.step.role !== "write" || !rejectsCopies(subject)) return [];
   const cases: Case[] = [];
-  for (const series of listSeries(subject.step, earlier)) {
-    const responses = (await attempt(subject, (tools) => fill(tools, subject, series, maxLimit + 1))) ?? [];
-    const size = responses.findIndex((response) => !isOk(subject, response));
+  for (const series of listSeries(subject.step, subject.references.earlier)) {
+    const responses =
+      (await subject.references.attemptGuess((tools) => fill(tools, subject, series, maxLimit + 1))) ?? [];
+    const size = responses.findIndex((response) => !succeedsLike(response, subject.once));
     if (size < series.minLimit || !isAtLimit(responses[size]!)) continue;
-    const serial = await attempt(subject, (tools) => runSwapped(tools, subject, { series, size }));
+    const serial = await subject.references.attemptGuess((tools) => runSwapped(tools, subject, { series, size }));
     if (serial === undefined) continue;
     cases.push(...listCases(subject, { series, size }, serial));
     // A limit of one may only be the uniqueness rule, with the real limit behind it.

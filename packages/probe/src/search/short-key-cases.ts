@@ -2,11 +2,10 @@
 import { NoVerdict } from "../backend.ts";
 import { listCommands, listRewrittenKeys } from "../calls.ts";
 import type { Call } from "../calls.ts";
-import type { Alarm } from "../checks/alarm.ts";
+import { describeLostUpdate } from "../checks/caches.ts";
+import { succeedsLike } from "../checks/runs.ts";
 import { decodeBytes } from "../data/bytes.ts";
-import { shorten } from "../data/describe-changes.ts";
 import { listTouchedRows, tableOfKey } from "../data/effects.ts";
-import { isAcknowledged } from "../responses.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 
@@ -19,23 +18,6 @@ function listStored(calls: readonly Call[], key: string): string[] {
     if (/^hm?set$/.test(name)) return decodeBytes(args.slice(1).join(" "));
     return /^(set|p?setex)$/.test(name) ? decodeBytes(args[name === "set" ? 1 : 2] ?? "") : [];
   });
-}
-
-function describeLostUpdate({ step }: Subject, key: string, serial: string[], stored: string[]): Alarm {
-  const show = (label: string, values: string[]) => ({
-    label,
-    changes: values.map((value) => shorten(JSON.stringify({ key, value }), 140)),
-  });
-  return {
-    check: "race",
-    pair: [step, step],
-    summary: "races with itself: it loses an update to a Redis key with a short TTL",
-    detail: `with itself (${tableOfKey(key)})`,
-    states: [show("One after the other", serial), show("Overlapping", stored)],
-    // It may be a rate limit that's meant to be approximate.
-    needsReview: true,
-    fix: "Update the key in one step, with INCRBY, WATCH, or a script.",
-  };
 }
 
 function listCases(subject: Subject, key: string, serial: string[]): Case[] {
@@ -52,10 +34,10 @@ function listCases(subject: Subject, key: string, serial: string[]): Case[] {
       const { responses, calls, obstacle } = await tools.overlap(step, rival, { action: "hold-reply", call });
       await tools.settle();
       const stored = listStored(calls, key);
-      const areBothOk = responses.every((response) => isAcknowledged(response, once.responses[0]!));
+      const areBothOk = responses.every((response) => succeedsLike(response, once));
       return async () => {
         if (areBothOk && stored.length > 1 && new Set(stored).size === 1)
-          return [describeLostUpdate(subject, key, serial, stored)];
+          return [describeLostUpdate(step, key, serial, stored)];
         if (obstacle !== undefined) throw new NoVerdict("the requests didn't overlap.");
         return [];
       };

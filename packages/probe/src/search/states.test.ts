@@ -1,11 +1,11 @@
 import { decodeCall } from "@fieldbook/harness/traffic";
 import { expect, it } from "vitest";
 import { CallLog } from "../calls.ts";
+import { checkEarlyEvent } from "../checks/early-event.ts";
+import { checkKilledWork } from "../checks/late-work.ts";
 import { add, createNormalizer, createRun, createStep, summarize } from "../checks/runs.fixture.ts";
 import type { Row } from "../data/effects.ts";
 import { readTtls } from "./cached-reads.ts";
-import { checkEarlyEvent } from "./early-cases.ts";
-import { checkKilledWork } from "./response-kill-cases.ts";
 import { listSeries, varyValue } from "./series.ts";
 
 const note: Row = ["notes", { text: "hi" }];
@@ -42,11 +42,9 @@ it.each([
   { name: "is stored for later", left: [order, log], verdicts: ["review lost (orders)"] },
 ])("judges an early event that $name", ({ usual = [paid], left = [order], verdicts }) => {
   const once = createRun({ ...add(order), existing: [["carts", { ref: "pi_a" }]] }, 200);
-  const references = { normalizer: createNormalizer() };
-  const setting = { references, step: createStep("POST /checkout"), once, twice: once };
   const event = createStep("POST /paid", { body: '{"ref":"pi_a"}' });
   const delivery = { event, usual: createRun(add(...usual), 200, 200), cause: undefined };
-  expect(summarize(checkEarlyEvent(setting, delivery, add(...left)))).toEqual(verdicts);
+  expect(summarize(checkEarlyEvent(createNormalizer(), once, delivery, add(...left)))).toEqual(verdicts);
 });
 
 it.each([

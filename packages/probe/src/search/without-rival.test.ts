@@ -5,8 +5,8 @@ import { checkRace } from "../checks/races.ts";
 import type { Race } from "../checks/races.ts";
 import { add, both, createNormalizer, createRun, createStep } from "../checks/runs.fixture.ts";
 import { weigh } from "../checks/weigh.ts";
+import { checkWithoutRival } from "./judge.ts";
 import type { References } from "./references.ts";
-import { checkWithoutRival } from "./without-rival.ts";
 
 const charge = (order: string) => add(["pay.example", { order }]);
 const pay = (order: string) => both(charge(order), add(["payments", { order }]));
