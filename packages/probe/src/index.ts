@@ -34,7 +34,7 @@ export { createExpander, parseDotenv } from "./requests/dotenv.ts";
 export { parseRequests } from "./requests/requests-file.ts";
 export { splitCommands } from "./requests/shell-words.ts";
 export { describeRejection, hangMs, isSuccess, parseBody } from "./responses.ts";
-export { explore } from "./search/explore.ts";
+export { explore } from "./search/scheduler.ts";
 export type * from "./types.ts";
 export { probeCommand } from "./launch/probe-command.ts";
 export { databaseChoices } from "./launch/settings.ts";

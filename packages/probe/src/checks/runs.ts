@@ -19,6 +19,10 @@ export interface CleanRun extends Run {
   readonly foregroundCalls: number;
   /** The time until the last response. */
   readonly durationMs?: number;
+  /** The responses to the file's other requests, as far as they've been sent. */
+  readonly otherResponses?: readonly Response[];
+  /** Whether it makes some calls only the first time, which suggests that it keeps their results in memory. */
+  readonly hasColdCalls?: boolean;
   /** The same run with other IDs, times, and random numbers. */
   readonly varied?: CleanRun;
 }

@@ -6,6 +6,7 @@ import { UserError } from "@fieldbook/kernel";
 import { NoVerdict } from "../backend.ts";
 import { findNamespaceCommand } from "../isolation/namespaces.ts";
 import { Crew } from "../search/crew.ts";
+import { LanePool } from "../search/lane-pool.ts";
 import type { ProgressListener, Result } from "../types.ts";
 import { RemoteLane } from "./remote-lane.ts";
 import { schemaHint } from "./settings.ts";
@@ -49,26 +50,25 @@ export async function probeCommand(plan: RunPlan, onProgress: ProgressListener):
   const prefix = plan.isIsolated ? findNamespaceCommand() : [];
   // A lane exits when we do, but not if it's stuck, as in a fake's endless loop.
   const watchdog = new Watchdog(mkdtempSync(join(tmpdir(), "fieldbook-run-")));
-  const recruit = (listener?: ProgressListener) => new RemoteLane(plan, prefix, watchdog, listener);
-  const options = { jobs: chooseJobs(plan), maxStarting: availableParallelism(), recruit };
+  const pool = new LanePool((listener) => new RemoteLane(plan, prefix, watchdog, listener), availableParallelism());
   let latest: Result = { findings: [], coverage: [], notes: [], unknown: ["the run was interrupted during startup."] };
-  const crew = new Crew({ ...plan, schemaHint }, options, (text, partial) => {
+  const search = new Crew({ ...plan, schemaHint }, pool, (text, partial) => {
     latest = partial ?? latest;
     onProgress(text, partial);
   });
   const interrupted = Promise.withResolvers<Result>();
   const interrupt = (): void => {
     interrupted.resolve(latest);
-    void crew.close();
+    void pool.close();
   };
   process.on("SIGINT", interrupt).on("SIGTERM", interrupt);
   try {
-    return await Promise.race([crew.run(), interrupted.promise]);
+    return await Promise.race([search.run(chooseJobs(plan)), interrupted.promise]);
   } catch (error) {
     if (!(error instanceof NoVerdict)) throw error;
     return { ...latest, unknown: [error.message] };
   } finally {
-    await crew.close();
+    await pool.close();
     process.off("SIGINT", interrupt).off("SIGTERM", interrupt);
     watchdog.release();
   }

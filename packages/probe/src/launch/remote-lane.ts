@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { Watchdog } from "@fieldbook/harness";
 import { NoVerdict } from "../backend.ts";
 import { readNamespaceIds } from "../isolation/isolate.ts";
-import type { Recruit } from "../search/crew.ts";
+import type { Recruit } from "../search/lane-pool.ts";
 import type { ProgressListener } from "../types.ts";
 import type { RunPlan } from "./settings.ts";
 

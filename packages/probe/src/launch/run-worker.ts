@@ -4,7 +4,7 @@ import { NoVerdict } from "../backend.ts";
 import { isolate } from "../isolation/isolate.ts";
 import { loadFakes } from "../outside/fakes.ts";
 import { ProcessLane } from "../process/backend.ts";
-import type { Failure } from "../search/crew.ts";
+import type { Failure } from "../search/lane-pool.ts";
 import { Launcher } from "./launcher.ts";
 import type { LaneCall, LaneMessage } from "./remote-lane.ts";
 import { schemaHint } from "./settings.ts";

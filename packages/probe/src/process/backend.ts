@@ -2,7 +2,7 @@
 import { NoVerdict } from "../backend.ts";
 import type { Backend } from "../backend.ts";
 import { Normalizer } from "../data/normalizer.ts";
-import type { Failure, Recruit, SurveySummary } from "../search/crew.ts";
+import type { Failure, Recruit, SurveySummary } from "../search/lane-pool.ts";
 import type { CaseOrder, Outcome, Summary } from "../search/lane.ts";
 import { LocalLane } from "../search/local-lane.ts";
 import type { ProgressListener, SearchPlan } from "../types.ts";

@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { Launcher } from "../launch/launcher.ts";
 import { parseRequests } from "../requests/requests-file.ts";
 import { Crew } from "../search/crew.ts";
+import { LanePool } from "../search/lane-pool.ts";
 import { ProcessLane } from "./backend.ts";
 import type { Instance, ProxyPorts } from "./sandbox.ts";
 
@@ -64,9 +65,9 @@ async function probe(
       schemaHint: "",
     };
     const recruit = () => new ProcessLane(plan, launcher, { fakes: new Map(), settleMs, hangMs }, () => {});
-    const crew = new Crew(plan, { jobs: 1, maxStarting: 1, recruit }, () => {});
-    const result = await crew.run();
-    await crew.close();
+    const pool = new LanePool(recruit, 1);
+    const result = await new Crew(plan, pool, () => {}).run(1);
+    await pool.close();
     finished.abort();
     return {
       ...result,

@@ -23,8 +23,6 @@ export interface Context {
   readonly backgroundCalls: ReadonlySet<string>;
 }
 
-export const noContext: Context = { steps: [], earlier: [], secrets: [], settings: [], backgroundCalls: new Set() };
-
 export const hashSite = ({ route }: Step, { label }: Call): string =>
   createHash("sha256").update(`${route} ${label}`).digest("hex").slice(0, 12);
 

@@ -1,4 +1,7 @@
 // All the work of a run, done or not, in an order that doesn't depend on which lane does what.
+//
+// A request has batches, and listing a batch adds its cases. Case 2.3005 is the fifth case in block 3 of the second
+// request. Blocks keep an ID stable when other batches grow, and let `--case` list only the batches that it needs.
 import type { Finding, SearchPlan } from "../types.ts";
 import { listBatches } from "./batches.ts";
 import type { Batch } from "./batches.ts";
@@ -7,6 +10,8 @@ import { Findings } from "./findings.ts";
 import type { Debrief, ListedCase, Listing, Outcome } from "./lane.ts";
 
 const casesPerBlock = 1000;
+/** Every request finishes one tier before any starts the next. */
+const tiers = { likelyRace: 0, likelyFault: 1, other: 2 };
 
 export interface RequestEntry {
   readonly index: number;
@@ -60,7 +65,7 @@ export class Agenda {
       const request: RequestEntry = { index, route, budget, batches: [], debriefs: [] };
       for (const [position, batch] of listBatches(steps, index).entries()) {
         const { isLikely = false } = batch;
-        const rank = this.#rank(isLikely ? 0 : 2, [index, batch.block, 0, position, -1]);
+        const rank = this.#rank(isLikely ? tiers.likelyRace : tiers.other, [index, batch.block, 0, position, -1]);
         request.batches.push({ ...batch, request, index: position, rank, isLikely, cases: [] });
       }
       return request;
@@ -79,7 +84,7 @@ export class Agenda {
     batch.cases = listing.cases
       .map((item, position) => {
         const id = `${request.index + 1}.${block * casesPerBlock + offset + position + 1}`;
-        const tier = item.isLikely ? Number(!item.isRace) : 2;
+        const tier = item.isLikely ? tiers[item.isRace ? "likelyRace" : "likelyFault"] : tiers.other;
         const rank = this.#rank(tier, [request.index, block, Number(!item.isWrite), index, position]);
         return { ...item, request, batch, position, id, rank };
       })
@@ -91,7 +96,7 @@ export class Agenda {
     return this.requests.find((other) => other.index < index && other.batches[0]!.listing?.wasAccepted === false);
   }
 
-  /** Lists a request's cases in order. Once a server is seen to read one request at a time, only the twins remain. */
+  /** Lists a request's cases in order. Once a server is seen to read one request at a time, overlaps use two instances. */
   listCases(request: RequestEntry): CaseTask[] {
     if (this.findBlocker(request)) return [];
     const cases = request.batches.flatMap((batch) => batch.cases).sort(compareRanks);
@@ -142,7 +147,8 @@ export class Agenda {
   }
 
   #isNeeded({ request, index, block, needsWrite, rival }: BatchTask): boolean {
-    const [{ listing, cases }, { only }] = [request.batches[0]!, this.plan];
+    const { listing, cases } = request.batches[0]!;
+    const { only } = this.plan;
     if (this.findBlocker(request)) return false;
     if (index === 0) return true;
     if (listing !== undefined && (listing.baseline === undefined || (needsWrite && !listing.baseline.canRace)))
@@ -151,7 +157,7 @@ export class Agenda {
       return cases.length === 0 && Math.floor(Number(only.split(".")[1]) / casesPerBlock) === block;
     // A pair overlaps before its earlier request, or before the later one if that needs the state in between.
     const earlier = this.requests.find((other) => other.index === rival && other.index < request.index);
-    const mirror = earlier?.batches.find((batch) => batch.rival === request.index);
-    return mirror === undefined || !this.#isNeeded(mirror) || mirror.listing?.cases.length === 0;
+    const samePair = earlier?.batches.find((batch) => batch.rival === request.index);
+    return samePair === undefined || !this.#isNeeded(samePair) || samePair.listing?.cases.length === 0;
   }
 }

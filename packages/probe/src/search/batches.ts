@@ -21,6 +21,7 @@ import { listRestartCases } from "./restart-cases.ts";
 import { describeCopy, findChangedCopies, findRival } from "./rivals.ts";
 import { listSeriesCases } from "./series-cases.ts";
 import { listShortKeyCases } from "./short-key-cases.ts";
+import { learnCleanRun } from "./subject.ts";
 
 /** The request whose cases are being listed. */
 export interface Turn {
@@ -103,7 +104,8 @@ async function listReorderedCases(turn: Turn, first: Step, hasOverlapped: boolea
   const earlier = await findPairState(turn.subject, first, hasOverlapped);
   if (earlier === undefined) return [];
   const references = own.startingAfter(earlier);
-  const subject = { references, step: first, once: await references.begin(first), twice: undefined };
+  const once = await learnCleanRun(references, first, await references.runFirst(first));
+  const subject = { references, step: first, once, twice: undefined };
   // One request's sessions may be data while the other's keys are only a cache.
   references.normalizer.expiringKeys = "unknown";
   // Every problem here only skips the pair, because the user never asked for this order.
@@ -136,7 +138,10 @@ const createOptional = (name: string, block: number, list: (subject: Subject) =>
   name,
   block,
   needsWrite: true,
-  list: async ({ subject, remarks }) => (await list(subject).catch(record(remarks, `${name}: `, true))) ?? [],
+  async list({ subject, remarks }) {
+    const cases = await list(subject).catch(record(remarks, `${name}: `, true));
+    return (cases ?? []).map((item) => ({ ...item, isOptional: true }));
+  },
 });
 
 /** Declarations have their own block, so that adding the one that a finding offers doesn't change that finding's case ID. */
@@ -151,19 +156,11 @@ function listDeclaredBatches(steps: readonly Step[], index: number, block: numbe
 export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
   { name: "faults and races with an exact copy", block: 0, isLikely: true, list: listOwnCases },
   { name: "races with changed copies", block: 0, needsWrite: true, list: listChangedCopyCases },
-  ...steps.flatMap(({ role, route }, rival): Batch[] =>
-    role === "write" && rival !== index
-      ? [
-          {
-            name: `races with ${route}`,
-            block: rival + 1,
-            needsWrite: true,
-            rival,
-            list: (turn) => listPairCases(turn, rival),
-          },
-        ]
-      : [],
-  ),
+  ...steps.flatMap(({ role, route }, rival): Batch[] => {
+    if (role !== "write" || rival === index) return [];
+    const list = (turn: Turn) => listPairCases(turn, rival);
+    return [{ name: `races with ${route}`, block: rival + 1, needsWrite: true, rival, list }];
+  }),
   { name: "races at a limit or with a cache", block: steps.length + 1, list: listLimitsAndCaches },
   createOptional("a kill after the response", steps.length + 2, listResponseKillCases),
   createOptional("reading back", steps.length + 3, (subject) => listReadBackCases(subject, steps)),

@@ -35,7 +35,7 @@ async function listFills({ references, step, once }: Subject, write: Step): Prom
     isWrite: false,
     hasTrap: true,
     isOptional: true,
-    needsFreshStart: references.hasColdCalls,
+    needsFreshStart: once.hasColdCalls,
     async script(tools) {
       const run = await tools.overlap(step, rival, { action: "hold-reply", call });
       await tools.settle();
@@ -86,7 +86,7 @@ export async function listCacheCases(subject: Subject, steps: readonly Step[]): 
   const { references, step, once, twice } = subject;
   // A read that changes lasting data, such as a Redis key without a TTL, gets the ordinary overlaps instead.
   const fillsCache =
-    step.role === "read" && twice === undefined && (references.hasColdCalls || once.calls.some(overwritesKey));
+    step.role === "read" && twice === undefined && (once.hasColdCalls === true || once.calls.some(overwritesKey));
   const cases: Case[] = [];
   for (const other of steps.filter((given) => canFollow(given, references.earlier))) {
     if (fillsCache && other.role === "write") cases.push(...(await listFills(subject, other)));

@@ -10,7 +10,8 @@ import { Agenda } from "./agenda.ts";
 import { listBatches } from "./batches.ts";
 import { Budget } from "./budget.ts";
 import { Crew } from "./crew.ts";
-import type { Recruit } from "./crew.ts";
+import { LanePool } from "./lane-pool.ts";
+import type { Recruit } from "./lane-pool.ts";
 import type { ListedCase } from "./lane.ts";
 
 const steps = parseRequests(
@@ -97,11 +98,11 @@ async function search({ jobs = 1, seed = 0, isQuiet = true, change, ...given }: 
   };
   const plan = { steps, ignore: [], workers: [], only: undefined, budgetMs: Infinity, schemaHint: "", ...given };
   const announce = createAnnouncer();
-  const crew = new Crew(plan, { jobs, maxStarting: 2, recruit }, (_text, partial) => {
+  const pool = new LanePool(recruit, 2);
+  const result = await new Crew(plan, pool, (_text, partial) => {
     live += announce(buildReport(partial!, ["crash POST /c"], []));
-  });
-  const result = await crew.run();
-  await crew.close();
+  }).run(jobs);
+  await pool.close();
   expect(open.size).toBe(0);
   return { result, ran, live, text: formatText(buildReport(result, [], []), false) };
 }

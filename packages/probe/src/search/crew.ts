@@ -1,170 +1,117 @@
-// Starts several lanes, and runs one search across them.
+// Runs one search on several lanes. A full survey is mostly waiting, so the extra lanes speculate:
+//
+// 1. The main lane makes the full survey, which watches for late and background work.
+// 2. Meanwhile, each extra lane makes a brief one, assumes that there's no such work, and starts on the cases.
+//    Nothing that they find is reported yet.
+// 3. If the full pass agrees with theirs, their results count. Otherwise, the results are discarded, and new lanes
+//    replace them.
+// 4. The main lane joins the search, and the clock starts on the sum of the requests' budgets.
 import { isDeepStrictEqual } from "node:util";
 import type { ProgressListener, Result, SearchPlan } from "../types.ts";
 import { Agenda } from "./agenda.ts";
-import type { Lane } from "./lane.ts";
+import { LanePool } from "./lane-pool.ts";
+import type { Failure, Recruit, SurveySummary } from "./lane-pool.ts";
 import { buildOverdueResult } from "./result.ts";
 import { Scheduler } from "./scheduler.ts";
 
 /** A longer timer would fire at once. */
 const maxTimerMs = 2 ** 31 - 1;
-/** The time that startup and the survey get on top of the budgets, so that a stuck service can't hang the run. */
+/** The time that steps 1 to 3 get on top of the budgets, so that a stuck service can't hang the run. */
 const startupAllowanceMs = 3_600_000;
 
-export interface Failure {
-  readonly failure: Result;
-}
-
-export interface SurveySummary {
-  /** The tables that each request changed, up to the first that failed. */
-  readonly tables: readonly (readonly string[])[];
-  /** Whether the service did nothing during any of the survey's waits. */
-  readonly isQuiet: boolean;
-}
-
-/** A lane that has yet to be set up. */
-export interface Recruit extends Lane {
-  /** Starts the servers and the service. */
-  start(): Promise<Failure | undefined>;
-  /** A brief survey skips the waits for late and background work, so it's only valid for a quiet service. */
-  survey(isBrief: boolean): Promise<Failure | SurveySummary>;
-  /** Its pending calls never settle. */
-  close(): Promise<void>;
-}
-
-export interface CrewOptions {
-  readonly jobs: number;
-  /** The number of lanes that may be starting at once. Startup is CPU-bound, so more would only delay the first case. */
-  readonly maxStarting: number;
-  recruit(onProgress?: ProgressListener): Recruit;
-}
-
-/**
- * The first lane makes the full survey, which is mostly waiting. Meanwhile, the others assume that the service is quiet,
- * and start on the cases. Their results are held back until the survey agrees, and thrown away if it doesn't.
- */
 export class Crew {
   readonly #plan: SearchPlan;
-  readonly #options: CrewOptions;
+  readonly #pool: LanePool;
   readonly #onProgress: ProgressListener;
-  readonly #lanes: Recruit[] = [];
-  /** The lanes that didn't wait for the full survey, with their own. */
-  readonly #early = new Map<Recruit, SurveySummary | undefined>();
-  readonly #failed = Promise.withResolvers<never>();
-  readonly #surveyed = Promise.withResolvers<void>();
+  /** The lanes from step 2, each with its brief pass once that's done. */
+  readonly #speculating = new Map<Recruit, SurveySummary | undefined>();
+  readonly #extraLaneError = Promise.withResolvers<never>();
+  readonly #speculationOver = Promise.withResolvers<void>();
   readonly #notes = new Set<string>();
   #scheduler: Scheduler;
-  #survey: SurveySummary | undefined;
-  #vacancies: number;
-  #starting = 0;
-  #isClosed = false;
-  #deadline: NodeJS.Timeout | undefined;
+  #fullPass: SurveySummary | undefined;
 
-  constructor(plan: SearchPlan, options: CrewOptions, onProgress: ProgressListener) {
+  /** Close the pool after the run, or at any time to stop it. */
+  constructor(plan: SearchPlan, pool: LanePool, onProgress: ProgressListener) {
     this.#plan = plan;
-    this.#options = options;
+    this.#pool = pool;
     this.#onProgress = onProgress;
-    this.#vacancies = options.jobs - 1;
     this.#scheduler = this.#createScheduler();
   }
 
-  /** Call `close` afterward, or at any time to stop the run. */
-  run(): Promise<Result> {
-    return Promise.race([this.#lead(), this.#failed.promise, this.#awaitDeadline()]);
-  }
-
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    clearTimeout(this.#deadline);
-    await Promise.all(this.#lanes.map((lane) => lane.close()));
-  }
-
-  /** Limits the cases to the sum of the budgets. That time starts after the survey, so a slow start takes none of it. */
-  async #awaitDeadline(): Promise<Result> {
-    const untouched = new Agenda(this.#plan, false);
-    const totalMs = this.#plan.budgetMs * Math.max(1, untouched.requests.length);
-    const startupMs = totalMs + startupAllowanceMs;
-    await Promise.race([this.#surveyed.promise, this.#wait(startupMs)]);
-    if (this.#survey === undefined) {
+  async run(jobs: number): Promise<Result> {
+    const budgetMs = this.#plan.budgetMs * Math.max(1, this.#scheduler.agenda.requests.length);
+    const startupMs = budgetMs + startupAllowanceMs;
+    const starting = this.#startMainLane();
+    this.#startExtraLanes(jobs - 1);
+    const main = await this.#within(startupMs, starting);
+    if (main === "timeout") {
       const reason = `startup and the first pass through the requests didn't finish in ${startupMs / 1000} s.`;
-      return buildOverdueResult(untouched, reason);
+      return buildOverdueResult(new Agenda(this.#plan, false), reason);
     }
-    await this.#wait(totalMs);
-    return buildOverdueResult(
-      this.#scheduler.agenda,
-      `the budget ran out for the whole run after ${totalMs / 1000} s.`,
-    );
+    if ("failure" in main) return main.failure;
+    this.#scheduler.add(main);
+    this.#speculationOver.resolve();
+    const result = await this.#within(budgetMs, this.#scheduler.finish());
+    if (result !== "timeout") return { ...result, notes: [...result.notes, ...this.#notes] };
+    const reason = `the budget ran out for the whole run after ${budgetMs / 1000} s.`;
+    return buildOverdueResult(this.#scheduler.agenda, reason);
   }
 
-  /** Replaces the deadline. With `--case`, there is none. */
-  #wait(ms: number): Promise<void> {
-    clearTimeout(this.#deadline);
-    return new Promise((resolve) => {
-      if (this.#plan.only === undefined && !this.#isClosed)
-        this.#deadline = setTimeout(resolve, Math.min(ms, maxTimerMs));
+  /** With `--case`, there's no time limit. */
+  #within<Value>(ms: number, work: Promise<Value>): Promise<Value | "timeout"> {
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<"timeout">((resolve) => {
+      if (this.#plan.only === undefined) timer = setTimeout(resolve, Math.min(ms, maxTimerMs), "timeout").unref();
     });
+    return Promise.race([work, timeout, this.#extraLaneError.promise]).finally(() => clearTimeout(timer));
   }
 
   #createScheduler(): Scheduler {
     const scheduler: Scheduler = new Scheduler(new Agenda(this.#plan, false), (text, partial) => {
-      if (this.#survey !== undefined && this.#scheduler === scheduler) this.#onProgress(text, partial);
+      const isConfirmed = this.#fullPass !== undefined && this.#scheduler === scheduler;
+      if (isConfirmed) this.#onProgress(text, partial);
     });
     return scheduler;
   }
 
-  async #lead(): Promise<Result> {
-    const lane = this.#options.recruit(this.#onProgress);
-    const started = this.#start(lane);
-    this.#fillVacancies();
-    const survey = (await started) ?? (await lane.survey(false));
-    if ("failure" in survey) return survey.failure;
-    this.#survey = survey;
-    if (!survey.isQuiet || this.#early.values().some((own) => own !== undefined && !this.#agrees(own))) {
+  #contradictsFullPass(brief: SurveySummary | undefined): boolean {
+    return (
+      brief !== undefined && this.#fullPass !== undefined && !isDeepStrictEqual(brief.tables, this.#fullPass.tables)
+    );
+  }
+
+  /** Steps 1 and 3. */
+  async #startMainLane(): Promise<Recruit | Failure> {
+    const [lane, failure] = await this.#pool.start(this.#onProgress);
+    const pass = failure ?? (await lane.survey(false));
+    if ("failure" in pass) return pass;
+    this.#fullPass = pass;
+    if (!pass.isQuiet || this.#speculating.values().some((brief) => this.#contradictsFullPass(brief))) {
       this.#scheduler = this.#createScheduler();
-      await Promise.all(this.#early.keys().map((early) => early.close()));
-      this.#vacancies += this.#early.size;
-      this.#fillVacancies();
+      await Promise.all(this.#speculating.keys().map((other) => other.close()));
+      this.#startExtraLanes(this.#speculating.size);
     }
-    this.#scheduler.add(lane);
-    this.#surveyed.resolve();
-    const result = await this.#scheduler.finish();
-    return { ...result, notes: [...result.notes, ...this.#notes] };
+    return lane;
   }
 
-  #agrees({ tables }: SurveySummary): boolean {
-    return this.#survey === undefined || isDeepStrictEqual(tables, this.#survey.tables);
+  #startExtraLanes(count: number): void {
+    for (let left = count; left > 0; left--) this.#startExtraLane().catch(this.#extraLaneError.reject);
   }
 
-  #fillVacancies(): void {
-    while (this.#vacancies > 0 && this.#starting < this.#options.maxStarting && !this.#isClosed) {
-      this.#vacancies--;
-      this.#assist().catch(this.#failed.reject);
-    }
-  }
-
-  async #start(lane: Recruit): Promise<Failure | undefined> {
-    this.#lanes.push(lane);
-    this.#starting++;
-    const failure = await lane.start();
-    this.#starting--;
-    if (failure === undefined) this.#fillVacancies();
-    return failure;
-  }
-
-  async #assist(): Promise<void> {
-    const lane = this.#options.recruit();
-    const failure = await this.#start(lane);
-    const isBrief = this.#survey?.isQuiet ?? this.#plan.workers.length === 0;
-    if (isBrief) this.#early.set(lane, undefined);
-    const survey = failure ?? (await lane.survey(isBrief));
-    if ("failure" in survey || (isBrief && !this.#agrees(survey))) {
-      const reason =
-        "failure" in survey ? survey.failure.unknown[0]!.split("\n")[0] : "its requests changed other tables.";
+  /** Step 2. If the service is known to have background work, the lane makes a full pass and waits for step 4. */
+  async #startExtraLane(): Promise<void> {
+    const [lane, failure] = await this.#pool.start();
+    const isBrief = this.#fullPass?.isQuiet ?? this.#plan.workers.length === 0;
+    if (isBrief) this.#speculating.set(lane, undefined);
+    const pass = failure ?? (await lane.survey(isBrief));
+    if ("failure" in pass || (isBrief && this.#contradictsFullPass(pass))) {
+      const reason = "failure" in pass ? pass.failure.unknown[0]!.split("\n")[0] : "its requests changed other tables.";
       this.#notes.add(`Ran with fewer --jobs, because a copy of the service didn't work: ${reason}`);
       return lane.close();
     }
-    if (isBrief) this.#early.set(lane, survey);
-    else await this.#surveyed.promise;
+    if (isBrief) this.#speculating.set(lane, pass);
+    else await this.#speculationOver.promise;
     this.#scheduler.add(lane);
   }
 }

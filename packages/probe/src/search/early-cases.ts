@@ -49,7 +49,7 @@ function createCase(subject: Subject, delivery: Delivery): Case {
   const when = `it arrives before ${step.route}${cause ? ` has the reply to ${quote(cause)}` : ""}`;
   // A fake's IDs only repeat on a fresh service.
   const needsFreshStart = references.hasVirtualTime;
-  return { step: event, when, script, needsFreshStart, isWrite: true, hasTrap: cause !== undefined, isOptional: true };
+  return { step: event, when, script, needsFreshStart, isWrite: true, hasTrap: cause !== undefined };
 }
 
 /** PUT and DELETE set a state, so their order is meant to matter. So is the order of one client's requests. */

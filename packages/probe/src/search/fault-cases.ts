@@ -14,6 +14,7 @@ import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { judgeFault, judgeKill } from "./judge.ts";
 import { lazy } from "./lazy.ts";
+import { readValue } from "./references.ts";
 import { runFault } from "./run-fault.ts";
 
 function createCase(subject: Subject, when: string, trap: Trap, drains = false): Case {
@@ -56,7 +57,12 @@ function listNetworkCases(subject: Subject, calls: readonly Call[]): Case[] {
 
 /** Returns the request's effect after a restart with no fault. A restart may change data too, such as a list of instances. */
 async function runControl({ references, step, once }: Subject): Promise<Effect> {
-  const control = await references.runAfterRestart(step);
+  const attempt = await references.attempt(async (tools) => {
+    await tools.restart();
+    if (tools.hasCredentials(step)) await tools.signIn(step);
+    return references.createScript([step])(tools);
+  }, true);
+  const control = readValue(attempt);
   if (!succeedsLike(control.responses[0]!, once))
     throw new NoVerdict(`it gets ${control.responses[0]!.status} after any restart, so it relies on memory.`);
   return control.effect;

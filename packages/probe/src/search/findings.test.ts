@@ -3,6 +3,7 @@ import type { Attempt } from "../backend.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { createStep } from "../checks/runs.fixture.ts";
 import type { Case } from "./case.ts";
+import { createContext } from "./context.ts";
 import { Findings } from "./findings.ts";
 
 const lost: Alarm = { check: "lost", summary: "", detail: "(a)" };
@@ -10,6 +11,7 @@ const item = { step: createStep("POST /a"), when: "x", hasTrap: true } as Case;
 
 /** A service that raises some alarms when it's reused, and others after a fresh start. */
 const createService = (warm: Alarm[], fresh: Alarm[], wasSprung = true) => ({
+  context: createContext({ steps: [] }, [], new Set()),
   close: async () => {},
   attempt: async <Value>(_script: unknown, isFresh = false): Promise<Attempt<Value>> => ({
     value: (async () => (isFresh ? fresh : warm)) as Value,

@@ -4,7 +4,7 @@ import type { Attempt } from "../backend.ts";
 import { crash } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { listFormerKeys } from "../released/former-keys.ts";
-import { explainRace, hashSite, noContext, redact } from "../replay/explain.ts";
+import { explainRace, hashSite, redact } from "../replay/explain.ts";
 import { record } from "../replay/record.ts";
 import type { Recording } from "../replay/record.ts";
 import { listKeys, reviewSuffix } from "../report/keys.ts";
@@ -78,12 +78,16 @@ export class Findings {
     return [...this.#byKey.values()];
   }
 
-  /** A new finding, or a run without a verdict, only counts on a fresh service. */
+  /**
+   * Runs a case on the warm service, which earlier cases have used. If that raises a new alarm or has no verdict, the
+   * case runs again on a fresh service, and only that run counts.
+   */
   async tryCase(references: Pick<References, "attempt" | "close" | "context">, id: string, item: Case): Promise<void> {
     let recording: Recording = { before: [], after: [] };
     const script: Case["script"] = (tools) => item.script(record(tools, (recording = { before: [], after: [] })));
     let attempt = await references.attempt(script, item.needsFreshStart);
-    const [{ step, when, faulted }, { context = noContext }] = [item, references];
+    const { step, when, faulted } = item;
+    const { context } = references;
     const describe = (alarm: Alarm): Finding => {
       const evidence = faulted ? { site: hashSite(step, faulted) } : explainRace(alarm, recording, context);
       const cause = { case: id, when, error: attempt.crash, ...evidence };
@@ -95,7 +99,8 @@ export class Findings {
       throw error;
     });
     if (alarms === undefined || (attempt.isWarm && alarms.some((alarm) => this.#isNew(item.step, alarm)))) {
-      const [[warmAlarm], error] = [alarms ?? [], attempt.crash ?? "The request got no response."];
+      const warmAlarm = alarms?.[0];
+      const error = attempt.crash ?? "The request got no response.";
       this.suspected = alarms?.map(describe);
       attempt = await references.attempt(script, true);
       alarms = await judge(item, attempt);

@@ -24,7 +24,11 @@ async function wait(expected: Effect, readyAt: number, rejection?: Response, has
       yield void (minutes += ms / 60_000);
     },
   };
-  const references = { normalizer: createNormalizer(), hasVirtualTime, polls: [] } as unknown as References;
+  const references = {
+    normalizer: createNormalizer(),
+    hasVirtualTime,
+    background: { polls: [] },
+  } as unknown as References;
   const retry = rejection && { response: rejection, effect: add(), hasCredentials: false };
   const run: FaultRun = { response: { status: retry ? 500 : 200 }, effect: add(), held: 0, wasResent: false, retry };
   const request = { references, step: createStep("POST /a"), once: createRun(expected, 200) };

@@ -53,7 +53,7 @@ async function* follow(tools: Tools, { references, once }: Request, first: Fault
  * have changed other data too.
  */
 export async function awaitLateWork(tools: Tools, request: Request, run: FaultRun, resend: Resend): Promise<FaultRun> {
-  const { normalizer, polls } = request.references;
+  const { normalizer, background } = request.references;
   const expected = normalizer.apply(request.once.effect);
   const compare = (given: FaultRun) => {
     const changes = normalizer.apply((given.retry ?? given).effect);
@@ -64,7 +64,7 @@ export async function awaitLateWork(tools: Tools, request: Request, run: FaultRu
   // A row that expires on its own mustn't hide a lost delete.
   const isLostDelete = extra.length === 0 && missing.every((change) => readChange(change)[0] === "-");
   const left = listTables(normalizer.apply((run.retry ?? run).effect));
-  const isPolled = polls.some((call) => left.some((table) => mayTouch(call, table)));
+  const isPolled = background.polls.some((call) => left.some((table) => mayTouch(call, table)));
   const mayBeSwept = run.retry !== undefined && isPolled;
   if (isLostDelete || (missing.length === 0 && !mayBeSwept) || (run.retry ?? run).response.status === "hung")
     return run;

@@ -8,7 +8,7 @@ import { Findings } from "./findings.ts";
 import type { BatchOrder, CaseOrder, Debrief, Lane, ListedCase, Listing, Outcome } from "./lane.ts";
 import { References } from "./references.ts";
 import { createRemarks, record } from "./remarks.ts";
-import { listChangedTables, prepareSubject } from "./subject.ts";
+import { assertUnchanged, listChangedTables, prepareSubject } from "./subject.ts";
 
 interface Request {
   readonly references: References;
@@ -37,11 +37,14 @@ export class LocalLane implements Lane {
   }
 
   list(order: BatchOrder): Promise<Listing | undefined> {
-    const [{ steps }, { request: index, batch }] = [this.#plan, order];
+    const { steps } = this.#plan;
+    const { request: index, batch } = order;
     return this.#withinBudget(order, async (request) => {
-      const [{ references }, remarks] = [request, createRemarks()];
-      const subject = (request.subject ??= await prepareSubject(references, steps[index]!, remarks));
-      if (subject === undefined) return { ...remarks, cases: [], wasAccepted: references.wasAccepted };
+      const { references } = request;
+      const remarks = createRemarks();
+      const subject = request.subject ?? (await prepareSubject(references, steps[index]!, remarks));
+      if ("wasAccepted" in subject) return { ...remarks, cases: [], wasAccepted: subject.wasAccepted };
+      request.subject = subject;
       const cases = await listBatches(steps, index)[batch]!.list({ steps, index, subject, remarks });
       request.batches.set(batch, cases);
       const baseline = {
@@ -70,8 +73,9 @@ export class LocalLane implements Lane {
 
   async leave(index: number): Promise<Debrief> {
     const request = this.#open(index);
-    const [{ references, subject }, remarks] = [request, createRemarks()];
-    if (request.needsCheck) await references.assertUnchanged(subject!.step, subject!.once).catch(record(remarks, ""));
+    const { references, subject } = request;
+    const remarks = createRemarks();
+    if (request.needsCheck) await assertUnchanged(subject!).catch(record(remarks, ""));
     request.needsCheck = false;
     await references.close();
     const { route } = this.#plan.steps[index]!;
@@ -82,10 +86,7 @@ export class LocalLane implements Lane {
         ? [`Restarted for each case of ${route}, because the service remembers earlier requests.`]
         : [],
       maskedPaths: [...references.normalizer.maskedPaths],
-      backgroundTables: [
-        ...references.backgroundTables,
-        ...[...references.jobColumns].flatMap(([table, columns]) => columns.map((column) => `${table}.${column}`)),
-      ],
+      backgroundTables: references.background.listNames(),
     };
   }
 
@@ -95,8 +96,11 @@ export class LocalLane implements Lane {
 
   #open(index: number): Request {
     if (!this.#requests.has(index)) {
-      const earlier = this.#plan.steps.slice(0, index);
-      this.#requests.set(index, { references: new References(earlier, this.#plan, this.#backend), batches: new Map() });
+      const scope = { plan: this.#plan, backend: this.#backend, deadlineMs: Infinity };
+      this.#requests.set(index, {
+        references: new References(this.#plan.steps.slice(0, index), scope),
+        batches: new Map(),
+      });
     }
     return this.#requests.get(index)!;
   }
@@ -106,9 +110,7 @@ export class LocalLane implements Lane {
     work: (request: Request) => Promise<Value>,
   ): Promise<Value | undefined> {
     const request = this.#open(order.request);
-    const readClockMs = chooseClock(this.#backend.hasVirtualTime);
-    const deadlineMs = readClockMs() + order.leftMs;
-    request.references.readBudgetMs = () => deadlineMs - readClockMs();
+    request.references.scope.deadlineMs = chooseClock(this.#backend.hasVirtualTime)() + order.leftMs;
     try {
       return await work(request);
     } catch (error) {
@@ -118,7 +120,7 @@ export class LocalLane implements Lane {
       request.needsCheck = false;
       return undefined;
     } finally {
-      request.references.readBudgetMs = () => Infinity;
+      request.references.scope.deadlineMs = Infinity;
     }
   }
 }

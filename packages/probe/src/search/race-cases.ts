@@ -162,7 +162,7 @@ export function listOverlaps(
       (call) => `overtakes ${call}, which is 40 s late`,
     ),
     // Two first requests can both initialize something in memory.
-    { ...together, needsFreshStart: references.hasColdCalls && !isReversed },
+    { ...together, needsFreshStart: subject.once.hasColdCalls && !isReversed },
     ...writes.flatMap((call) =>
       Array.from({ length: call.commits }, (_item, commit) =>
         create(`${rival} runs before ${quote(call)} commits`, { action: "hold-commit", call, commit }),

@@ -49,7 +49,8 @@ async function findCachedRead({ references, step }: Subject, read: Step): Promis
   });
   const countQueries = ({ calls }: { calls: readonly Call[] }): number =>
     calls.filter(
-      ({ decoded, label }) => decoded.kind !== "redis" && !references.polls.some((poll) => poll.label === label),
+      ({ decoded, label }) =>
+        decoded.kind !== "redis" && !references.background.polls.some((poll) => poll.label === label),
     ).length;
   const { first, before, write, fill, hit } = readValue(await references.attempt(script, references.hasVirtualTime));
   const hitKeys = listCommands(hit.calls).flatMap(({ isWrite, args }) => (isWrite ? [] : args.map(decodeBytes)));
@@ -118,7 +119,6 @@ function createCase({ references, step, once }: Subject, cached: CachedRead, tra
     faulted: "call" in trap ? trap.call : undefined,
     isWrite: true,
     hasTrap: true,
-    isOptional: true,
     needsFreshStart: tables.length === 0,
   };
 }

@@ -65,5 +65,5 @@ export async function listResponseKillCases(subject: Subject): Promise<Case[]> {
     };
   };
   const when = "the process is killed right after it responds";
-  return [{ step, when, script, isWrite: true, hasTrap: false, isOptional: true }];
+  return [{ step, when, script, isWrite: true, hasTrap: false }];
 }

@@ -23,5 +23,5 @@ export async function listRestartCases(subject: Subject): Promise<Case[]> {
     return async () => reviewAfterRestart(check({ step, once, twice }), second.responses[0]!, duplicate.responses[0]!);
   };
   const when = "it's sent again after a restart";
-  return [{ step, when, script, isWrite: true, hasTrap: false, isOptional: true, needsFreshStart: true }];
+  return [{ step, when, script, isWrite: true, hasTrap: false, needsFreshStart: true }];
 }

@@ -41,7 +41,10 @@ export async function findChangedCopies({ references, step, once }: Subject): Pr
   await take(listChangedCopies(step), 3);
   await take(listHeaderCopies(step), 2);
   const keyColumns = once.effect.removed.flatMap(([table]) => normalizer.hints.keyColumns.get(table) ?? []);
-  const bodies = [...earlier.map(({ body }) => parseBody(body)), ...references.responses.map(({ body }) => body)];
+  const bodies = [
+    ...earlier.map(({ body }) => parseBody(body)),
+    ...(once.otherResponses ?? []).map(({ body }) => body),
+  ];
   await take(listFieldCopies(step, once, [...new Set(keyColumns)], bodies), 1);
   return rivals;
 }

@@ -1,4 +1,9 @@
-// Sends one request with one fault, and then behaves as its client would.
+// Sends one request with one fault, and then behaves as its client would:
+//
+// 1. Send the request with the trap set, and read the data.
+// 2. If it succeeded, wait for the service's own retries and late work.
+// 3. For one call of each kind, repeat the fault until a leaking pool would be empty.
+// 4. If its work isn't done, retry it without the fault, and wait for late work again.
 import type { Tools, Trap } from "../backend.ts";
 import { isDurable } from "../calls.ts";
 import type { Call } from "../calls.ts";

@@ -1,15 +1,27 @@
-// Hands the agenda's tasks to lanes.
+// Hands tasks to lanes. Whenever a lane is idle, it picks a task, and takes the first of these steps that applies:
+//
+// 1. If the task is for another request, or there is none, it leaves its request. That checks the service's state.
+// 2. If it hasn't listed the task's batch, it does. A case is a closure, so each lane has to build its own.
+// 3. It claims the task and runs it. Until then, another lane may take the task.
+//
+// The search is over once no task is ready, and every lane that claimed one has left its request.
+import assert from "node:assert";
 import { isDeepStrictEqual } from "node:util";
-import type { ProgressListener, Result } from "../types.ts";
-import { compareRanks } from "./agenda.ts";
-import type { Agenda, BatchTask, CaseTask, RequestEntry, Task } from "./agenda.ts";
+import type { Backend } from "../backend.ts";
+import type { ProgressListener, Result, SearchPlan } from "../types.ts";
+import { Agenda, compareRanks } from "./agenda.ts";
+import type { BatchTask, CaseTask, RequestEntry, Task } from "./agenda.ts";
 import type { Lane, Listing } from "./lane.ts";
+import { LocalLane } from "./local-lane.ts";
 import { buildPartialResult, buildResult } from "./result.ts";
 
 /** Getting a lane ready for a request takes about as long as this many cases. */
 const casesPerLane = 10;
 /** A guess for a batch that hasn't been listed. Most are empty. */
 const casesPerBatch = 3;
+
+/** A second lane always helps. A third needs more than 10 cases left, and a fourth more than 20. */
+const isWorthJoining = (backlog: number, lanes: number): boolean => backlog > (lanes - 1) * casesPerLane;
 
 /** A lane, and what it's ready for. */
 interface Seat {
@@ -94,29 +106,29 @@ export class Scheduler {
     if (task === undefined) return undefined;
     const missing = listPrerequisites(task).find((batch) => !seat.listings.has(batch));
     if (missing !== undefined) return this.#list(seat, missing);
+    assert(!task.isStarted, "A task can only be claimed once.");
     task.isStarted = true;
     seat.hasWorked = true;
     return "batch" in task ? this.#run(seat, task) : this.#list(seat, task);
   }
 
-  /** Follows the agenda's order, except to avoid the restarts and clean runs that another request or batch needs. */
+  /** Switching costs restarts, so it prefers likely cases, then its current request, then the longest backlog. */
   #choose(seat: Seat): Task | undefined {
     const disagreements = listDisagreements(seat);
     const ready = this.agenda
       .listReady()
       .filter((task) => !listPrerequisites(task).some((batch) => disagreements.includes(batch)));
     if (this.#seats.length === 1) return ready[0];
-    const backlogs = Map.groupBy(ready, ({ request }) => request);
-    const choices = [...backlogs].flatMap(([request, tasks]) => {
-      const isOwn = request === seat.request;
+    const choices = [...Map.groupBy(ready, ({ request }) => request)].flatMap(([request, tasks]) => {
+      const isCurrent = request === seat.request;
       const others = this.#seats.filter((other) => other !== seat && other.request === request).length;
       const backlog = tasks.reduce((sum, task) => sum + ("batch" in task ? 1 : casesPerBatch), 0);
-      if (!isOwn && backlog <= (others - 1) * casesPerLane) return [];
-      const need = others === 0 ? Number.MAX_SAFE_INTEGER : backlog / others;
+      if (!isCurrent && !isWorthJoining(backlog, others)) return [];
+      const backlogEach = others === 0 ? Number.MAX_SAFE_INTEGER : backlog / others;
       return tasks.map((task) => {
-        const isUrgent = task.isLikely && (isOwn || others === 0);
-        const missing = listPrerequisites(task).filter((batch) => !seat.listings.has(batch)).length;
-        return { task, rank: [Number(!isUrgent), Number(!isOwn), -need, missing] };
+        const isUrgent = task.isLikely && (isCurrent || others === 0);
+        const batchesToList = listPrerequisites(task).filter((batch) => !seat.listings.has(batch)).length;
+        return { task, rank: [Number(!isUrgent), Number(!isCurrent), -backlogEach, batchesToList] };
       });
     });
     return choices.sort(compareRanks)[0]?.task;
@@ -156,4 +168,11 @@ export class Scheduler {
   #report(text: string): void {
     this.#onProgress(text, buildPartialResult(this.agenda));
   }
+}
+
+/** Runs the whole search in one lane. */
+export function explore(plan: SearchPlan, backend: Backend, onProgress: ProgressListener): Promise<Result> {
+  const scheduler = new Scheduler(new Agenda(plan, backend.hasVirtualTime), onProgress);
+  scheduler.add(new LocalLane(plan, backend));
+  return scheduler.finish();
 }

@@ -92,7 +92,6 @@ function listCases(subject: Subject, limit: Limit, serial: LimitRun): Case[] {
     trap,
     isWrite: true,
     hasTrap: true,
-    isOptional: true,
     async script(tools) {
       const pair = await approach(tools, subject, limit);
       const run = pair && (await tools.overlap(pair[0], { target: pair[1], alone: subject.once }, trap));

@@ -29,7 +29,6 @@ function listCases(subject: Subject, key: string, serial: string[]): Case[] {
     when: `the second request runs just after ${quote(call)}`,
     isWrite: true,
     hasTrap: true,
-    isOptional: true,
     async script(tools) {
       const { responses, calls, obstacle } = await tools.overlap(step, rival, { action: "hold-reply", call });
       await tools.settle();

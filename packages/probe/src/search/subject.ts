@@ -1,17 +1,88 @@
 // Learns what a request does without faults.
+import { NoVerdict } from "../backend.ts";
 import { isDeliberateNoOp, noChangeReason } from "../checks/no-op-write.ts";
 import type { CleanRun } from "../checks/runs.ts";
-import { listTables } from "../data/effects.ts";
+import { differ, listTables, subtract, tableOf } from "../data/effects.ts";
+import type { Effect } from "../data/effects.ts";
 import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
 import { listUnmatched } from "./declared-cases.ts";
+import { lazy } from "./lazy.ts";
+import { readValue } from "./references.ts";
 import type { References } from "./references.ts";
 import { record } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
+import { keepRepeatedCalls } from "./repeated-calls.ts";
 import { listUncomparedWrites } from "./uncompared-writes.ts";
 
 export const listChangedTables = ({ normalizer }: References, once: CleanRun): string[] =>
   listTables(normalizer.apply(once.effect));
+
+/**
+ * Turns a request's first run into the one that its cases are compared with:
+ *
+ * 1. Watch the idle service, to leave out its background work.
+ * 2. Repeat the request with other IDs and times, to mask the fields that vary.
+ * 3. Repeat it after a restart, because findings come from later starts. The very first start may differ, for example
+ *    by creating a key file, so a mismatch starts over once.
+ */
+export async function learnCleanRun(
+  references: References,
+  step: Step,
+  first: CleanRun,
+  canStartOver = true,
+): Promise<CleanRun> {
+  const { normalizer, hasVirtualTime, background, scope } = references;
+  background.learn(
+    readValue(await references.attempt((tools) => tools.watchIdle())),
+    first,
+    normalizer,
+    scope.plan.ignore,
+  );
+  const restart = lazy(() => references.run([step], true));
+  // A repeat has to wait for the real clock's next second, and a restart uses that time.
+  if (!hasVirtualTime) await restart();
+  const { varied } = await references.repeat([step], first);
+  const warmLabels = new Set(varied!.calls.map(({ label }) => label));
+  const hasColdCalls = first.calls.slice(0, first.foregroundCalls).some(({ label }) => !warmLabels.has(label));
+  const once = { ...first, varied, hasColdCalls };
+  const restarted = await restart();
+  // A real process has a new PID with each start.
+  if (!hasVirtualTime && references.haveSameShape(first, restarted)) normalizer.learn(first.effect, restarted.effect);
+  normalizer.learnFromRestart(first.effect, restarted.effect);
+  if (step.role === "read") normalizer.expiringKeys = "cache";
+  else if (normalizer.apply(first.effect).length === 0) normalizer.expiringKeys = "data";
+  const tables = listDifferingTables(references, first, restarted).join(", ");
+  if (tables !== "") {
+    if (canStartOver) return learnCleanRun(references, step, await references.runFirst(step), false);
+    throw new NoVerdict(`its changes to ${tables} differ with each start. Leave them out with --ignore TABLE.`);
+  }
+  if (hasVirtualTime) return once;
+  assertRepeatable(references, once);
+  return keepRepeatedCalls(once, [varied!, await references.runOnce([step], false)], background.labels, restarted);
+}
+
+const listDifferingTables = ({ normalizer }: References, one: CleanRun, other: CleanRun): string[] =>
+  listTables(differ(normalizer.apply(one.effect), normalizer.apply(other.effect)));
+
+/** @throws NoVerdict if a run does less than the request did in the survey. */
+function assertRepeatable({ normalizer, session }: References, { effect }: CleanRun): void {
+  const list = (given: Effect): string[] => normalizer.apply(given).map(tableOf);
+  const skipped = new Set(subtract(list(session.firstEffect ?? effect), list(effect)));
+  if (skipped.size > 0)
+    throw new NoVerdict(
+      `some changes to ${[...skipped].join(", ")} only happened the first time. If they're an earlier request's late work, raise --settle. Otherwise, the service keeps state outside its databases.`,
+    );
+}
+
+/** @throws NoVerdict if the cases left something in memory that changes the request's work. */
+export async function assertUnchanged({ references, step, once }: Subject): Promise<void> {
+  const tables = listDifferingTables(references, once, await references.runOnce([step], false));
+  if (tables.length > 0)
+    throw new NoVerdict(
+      `after the cases, a fault-free run leaves other data in ${tables.join(", ")}. If a column depends on the time, add --ignore TABLE.COLUMN.`,
+    );
+}
 
 function checkEffect(step: Step, references: References, once: CleanRun, { unknown, skipped }: Remarks): void {
   if (step.role !== "write" || listChangedTables(references, once).length > 0) return;
@@ -19,14 +90,15 @@ function checkEffect(step: Step, references: References, once: CleanRun, { unkno
   (hasVerdict ? skipped : unknown).push(noChangeReason);
 }
 
-/** Returns `undefined` if the request has no clean run to compare with. */
+/** Without a clean run to compare with, it only returns whether the request succeeded. */
 export async function prepareSubject(
   references: References,
   step: Step,
   remarks: Remarks,
-): Promise<Subject | undefined> {
-  const once = await references.begin(step).catch(record(remarks, ""));
-  if (once === undefined) return undefined;
+): Promise<Subject | { wasAccepted: boolean }> {
+  const first = await references.runFirst(step).catch(record(remarks, ""));
+  const once = first && (await learnCleanRun(references, step, first).catch(record(remarks, "")));
+  if (once === undefined) return { wasAccepted: first !== undefined };
   checkEffect(step, references, once, remarks);
   const runTwice = async () => references.repeat([step, step], await references.run([step, step]));
   // A write to data that isn't compared, such as a one-time code with a short TTL, can still succeed twice.

@@ -4,7 +4,7 @@ import { CallLog } from "../calls.ts";
 import { add, both, createNormalizer, createQuery, createRun, update } from "../checks/runs.fixture.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { Normalizer } from "../data/normalizer.ts";
-import { listJobColumns } from "./job-columns.ts";
+import { listJobColumns } from "./background-work.ts";
 import { listUncomparedWrites } from "./uncompared-writes.ts";
 
 const catalog = [
@@ -35,9 +35,7 @@ it.each([
   const normalizer = new Normalizer([], { ...createNormalizer().hints, catalog });
   const references = {
     normalizer,
-    backgroundTables: new Set(["wallets"]),
-    jobColumns: new Map<string, string[]>(),
-    polls: [],
+    background: { tables: new Set(["wallets"]), columns: new Map<string, string[]>(), polls: [] },
     listOwnCalls: () => calls,
   };
   const once = { ...createRun(update(changed, { n: 0 }, { n: 1 }), 200), calls, foregroundCalls: 1 };
@@ -50,10 +48,8 @@ const tick = update("wallets", { id: 1, n: 5, ticks: 0 }, { ticks: 1 });
 const run = (sql: string, effect = tick): CleanRun => ({ ...createRun(effect, 200), calls: [createQuery(sql)] });
 const job = "update wallets set ticks = ticks + 1";
 const withJob = {
-  polls: [createQuery(job)],
   normalizer: new Normalizer([], { ...createNormalizer().hints, catalog }),
-  backgroundTables: new Set<string>(),
-  jobColumns: new Map([["wallets", ["ticks"]]]),
+  background: { tables: new Set<string>(), columns: new Map([["wallets", ["ticks"]]]), polls: [createQuery(job)] },
   listOwnCalls: ({ calls }: CleanRun) => [...calls],
 };
 const listUnknown = (once: CleanRun, twice = once) => listUncomparedWrites(withJob, true, once, twice).unknown;

@@ -6,11 +6,14 @@ import type { CleanRun } from "../checks/runs.ts";
 import { listTouchedRows, tableOfKey } from "../data/effects.ts";
 import type { Row } from "../data/effects.ts";
 import { hasWorkerName } from "../servers/redis-rows.ts";
+import { BackgroundWork } from "./background-work.ts";
 import type { References } from "./references.ts";
 import { createRemarks } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
 
-type Setting = Pick<References, "normalizer" | "backgroundTables" | "jobColumns" | "polls" | "listOwnCalls">;
+type Setting = Pick<References, "normalizer" | "listOwnCalls"> & {
+  readonly background: Pick<BackgroundWork, "tables" | "columns" | "polls">;
+};
 
 /** Finds the tables and columns that both a request and a background job write to. */
 function findSharedData(references: Setting, once: CleanRun, twice: CleanRun) {
@@ -26,11 +29,11 @@ function findSharedData(references: Setting, once: CleanRun, twice: CleanRun) {
       .listOwnCalls(run)
       .filter((call) => writesTo(call, table) || (hasChanged && mayReach(call, table, catalog)));
   };
-  const tables = [...references.backgroundTables].filter((table) => listWrites(once, table).length > 0);
-  const columns = [...references.jobColumns].flatMap(([table, names]) => {
+  const tables = [...references.background.tables].filter((table) => listWrites(once, table).length > 0);
+  const columns = [...references.background.columns].flatMap(([table, names]) => {
     // A second copy may take another branch. The job also runs between the two.
     const later = listWrites(twice, table).filter(
-      ({ label }) => !references.polls.some((poll) => poll.label === label),
+      ({ label }) => !references.background.polls.some((poll) => poll.label === label),
     );
     const writes = [...listWrites(once, table), ...later];
     // A new row sets every column, if only to its default.
