@@ -16,7 +16,7 @@ const haveSameKeys = (one: object, other: object): boolean => differ(Object.keys
 
 /** A fake's IDs start over in each run, so they only look stable. */
 const maskGenerated = (value: unknown, { issuedIds }: DataHints): string =>
-  String(JSON.stringify(value))
+  JSON.stringify(value ?? null)
     .replaceAll(uuid, "*")
     .replaceAll(time, "*")
     .replaceAll(coarseTime, "*")

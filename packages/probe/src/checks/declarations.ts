@@ -1,7 +1,7 @@
 // The rules for `# @once` and `# @unique`, with no fault or overlap.
 import { describeBody } from "../data/describe-bodies.ts";
 import { differ } from "../data/effects.ts";
-import { Normalizer } from "../data/normalizer.ts";
+import type { Normalizer } from "../data/normalizer.ts";
 import { listUniquePaths } from "../requests/declarations.ts";
 import { readSharedValue } from "../responses.ts";
 import type { Response, Step } from "../types.ts";

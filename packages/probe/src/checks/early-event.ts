@@ -2,7 +2,7 @@ import type { Call } from "../calls.ts";
 import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
-import { Normalizer } from "../data/normalizer.ts";
+import type { Normalizer } from "../data/normalizer.ts";
 import type { Step } from "../types.ts";
 import { raise } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";

@@ -1,8 +1,7 @@
 // Compares a run that has a fault with the clean run, in the terms that the fault rules share.
 import { listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
-import { Normalizer } from "../data/normalizer.ts";
-import type { View } from "../data/normalizer.ts";
+import type { Normalizer, View } from "../data/normalizer.ts";
 import type { Response, Step } from "../types.ts";
 import { nameTables } from "./alarm.ts";
 import { overshoots } from "./bookkeeping.ts";

@@ -1,7 +1,7 @@
 // Different requests generate different IDs, so these rules only compare the number of rows.
 import { describeRuns } from "../data/describe-changes.ts";
 import { listRows, listTables, tableOf } from "../data/effects.ts";
-import { Normalizer } from "../data/normalizer.ts";
+import type { Normalizer } from "../data/normalizer.ts";
 import type { Alarm } from "./alarm.ts";
 import { formatStatuses } from "./runs.ts";
 import type { Baseline, Run } from "./runs.ts";

@@ -15,7 +15,7 @@ it.each<[string, Response | number, boolean, string?]>([
   [read, 302, false],
   [read, { status: 200, body: { ok: false } }, false],
   [read, { status: 200, headers: { "content-type": "text/html" }, body: "<form>" }, false],
-])("decides whether %s with %j is a deliberate no-op: %s", (sql, response, expected, sqlState = undefined) => {
+])("decides whether %s with %j is a deliberate no-op: %s", (sql, response, expected, sqlState) => {
   const normalizer = createNormalizer(["ignored"], { orders: ["id"] });
   expect(isDeliberateNoOp(createRun(add(), response), [{ ...createQuery(sql), sqlState }], normalizer)).toBe(expected);
 });

@@ -1,7 +1,7 @@
 // An access log or a rate limit rightly records every request, including one that fails.
 import { differ, listChangedColumns, listRows, listTables, overlook } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
-import { Normalizer } from "../data/normalizer.ts";
+import type { Normalizer } from "../data/normalizer.ts";
 import { inheritKeys } from "../released/former-keys.ts";
 import { isFailure, isRace, toReview } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";

@@ -5,7 +5,7 @@ import type { Call } from "../calls.ts";
 import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listTables, subtract } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
-import { Normalizer } from "../data/normalizer.ts";
+import type { Normalizer } from "../data/normalizer.ts";
 import { inheritAllKeys } from "../released/former-keys.ts";
 import type { Response } from "../types.ts";
 import { nameTables } from "./alarm.ts";

@@ -5,14 +5,14 @@ import { Watchdog } from "@fieldbook/harness";
 import { UserError } from "@fieldbook/kernel";
 import { NoVerdict } from "../backend.ts";
 import { findNamespaceCommand } from "../isolation/namespaces.ts";
-import { Crew } from "../search/crew.ts";
-import { LanePool } from "../search/lane-pool.ts";
+import { ParallelSearch } from "../search/parallel-search.ts";
+import { RunnerPool } from "../search/runner-pool.ts";
 import type { ProgressListener, Result } from "../types.ts";
-import { RemoteLane } from "./remote-lane.ts";
+import { RemoteRunner } from "./remote-runner.ts";
 import { schemaHint } from "./settings.ts";
 import type { RunPlan } from "./settings.ts";
 
-/** A lane is idle for about half of its time. */
+/** A runner is idle for about half of its time. */
 const jobsPerCore = 2;
 const maxDefaultJobs = 8;
 const bytesPerJob = 2 ** 31;
@@ -44,15 +44,15 @@ function chooseJobs({ jobs, only, isIsolated }: RunPlan): number {
   return jobs ?? Math.min(jobsPerCore * availableParallelism(), fitting, maxDefaultJobs);
 }
 
-/** Probes a real service. A run can take an hour, so after Ctrl-C or a lane's death, it returns the findings so far. */
+/** Probes a real service. A run can take an hour, so after Ctrl-C or a runner's death, it returns the findings so far. */
 export async function probeCommand(plan: RunPlan, onProgress: ProgressListener): Promise<Result> {
   assertRunnable(plan);
   const prefix = plan.isIsolated ? findNamespaceCommand() : [];
-  // A lane exits when we do, but not if it's stuck, as in a fake's endless loop.
+  // A runner exits when we do, but not if it's stuck, as in a fake's endless loop.
   const watchdog = new Watchdog(mkdtempSync(join(tmpdir(), "fieldbook-run-")));
-  const pool = new LanePool((listener) => new RemoteLane(plan, prefix, watchdog, listener), availableParallelism());
+  const pool = new RunnerPool((listener) => new RemoteRunner(plan, prefix, watchdog, listener), availableParallelism());
   let latest: Result = { findings: [], coverage: [], notes: [], unknown: ["the run was interrupted during startup."] };
-  const search = new Crew({ ...plan, schemaHint }, pool, (text, partial) => {
+  const search = new ParallelSearch({ ...plan, schemaHint }, pool, (text, partial) => {
     latest = partial ?? latest;
     onProgress(text, partial);
   });

@@ -2,16 +2,16 @@
 import { NoVerdict } from "../backend.ts";
 import type { Backend } from "../backend.ts";
 import { Normalizer } from "../data/normalizer.ts";
-import type { Failure, Recruit, SurveySummary } from "../search/lane-pool.ts";
-import type { CaseOrder, Outcome, Summary } from "../search/lane.ts";
-import { LocalLane } from "../search/local-lane.ts";
+import type { Failure, PooledRunner, FirstPassSummary } from "../search/runner-pool.ts";
+import type { CaseJob, Outcome, Summary } from "../search/runner.ts";
+import { LocalRunner } from "../search/local-runner.ts";
 import type { ProgressListener, SearchPlan } from "../types.ts";
 import { Crash } from "./fleet.ts";
 import { Rig } from "./rig.ts";
 import type { ProcessOptions } from "./rig.ts";
 import type { Sandbox } from "./sandbox.ts";
 import { ProcessSession } from "./session.ts";
-import { survey } from "./survey.ts";
+import { runFirstPass } from "./first-pass.ts";
 
 function summarize({ sandbox, stubs, lateMs, hangMs }: Rig): ReturnType<Backend["summarize"]> {
   const [{ notes, unknown }, { stubbed }] = [sandbox.summarize(), stubs.services];
@@ -29,12 +29,12 @@ function summarize({ sandbox, stubs, lateMs, hangMs }: Rig): ReturnType<Backend[
 }
 
 /** Probes the service in a sandbox. */
-export class ProcessLane implements Recruit {
+export class ProcessRunner implements PooledRunner {
   readonly #plan: SearchPlan;
   readonly #rig: Rig;
   readonly #onProgress: ProgressListener;
-  /** The survey sets it. */
-  #lane!: LocalLane;
+  /** The first pass sets it. */
+  #runner!: LocalRunner;
 
   constructor(plan: SearchPlan, sandbox: Sandbox, options: ProcessOptions, onProgress: ProgressListener) {
     this.#plan = plan;
@@ -47,33 +47,33 @@ export class ProcessLane implements Recruit {
     return this.#setUp(() => this.#rig.startAll().then(() => undefined));
   }
 
-  survey(isBrief: boolean): Promise<Failure | SurveySummary> {
+  runFirstPass(isBrief: boolean): Promise<Failure | FirstPassSummary> {
     const [rig, plan] = [this.#rig, this.#plan];
     const { issuedIds, hosts } = rig.stubs.services;
     const hints = { issuedIds, outsideHosts: hosts, keyColumns: new Map<string, string[]>() };
     const normalizer = new Normalizer(plan.ignore, hints);
     return this.#setUp(async () => {
       if (rig.lastFailure !== undefined) throw rig.lastFailure;
-      const surveyed = await survey(rig, plan, normalizer, this.#onProgress, isBrief);
+      const firstPass = await runFirstPass(rig, plan, normalizer, this.#onProgress, isBrief);
       for (const store of rig.sandbox.stores)
         for (const [table, columns] of await store.readKeyColumns()) hints.keyColumns.set(table, columns);
       const catalog = await rig.sandbox.stores.find(({ kind }) => kind !== "redis")?.readCatalog?.();
-      this.#lane = new LocalLane(plan, {
+      this.#runner = new LocalRunner(plan, {
         hints: { ...hints, catalog },
         hasVirtualTime: false,
-        open: (earlier) => new ProcessSession(rig, surveyed, plan.steps, earlier),
+        open: (earlier) => new ProcessSession(rig, firstPass, plan.steps, earlier),
         summarize: () => summarize(rig),
       });
-      const tables = surveyed.runs.map(({ effect }) => normalizer.listTouchedTables(effect).sort());
-      return { tables, isQuiet: surveyed.isQuiet };
+      const tables = firstPass.runs.map(({ effect }) => normalizer.listTouchedTables(effect).sort());
+      return { tables, isQuiet: firstPass.isQuiet };
     });
   }
 
-  list: Recruit["list"] = (order) => this.#lane.list(order);
-  leave: Recruit["leave"] = (request) => this.#lane.leave(request);
+  list: PooledRunner["list"] = (job) => this.#runner.list(job);
+  leave: PooledRunner["leave"] = (request) => this.#runner.leave(request);
 
-  async run(order: CaseOrder): Promise<Outcome | undefined> {
-    const outcome = await this.#lane.run(order);
+  async run(job: CaseJob): Promise<Outcome | undefined> {
+    const outcome = await this.#runner.run(job);
     if (outcome === undefined) return undefined;
     const summary = `gets no response while the service is idle for ${this.#rig.hangMs / 1000} s`;
     return {
@@ -83,7 +83,7 @@ export class ProcessLane implements Recruit {
   }
 
   async summarize(): Promise<Summary> {
-    return { ...(await this.#lane.summarize()), logs: this.#rig.sandbox.quoteLogs() };
+    return { ...(await this.#runner.summarize()), logs: this.#rig.sandbox.quoteLogs() };
   }
 
   /** Stops the service, but not the sandbox's servers. */

@@ -86,8 +86,8 @@ async function runRival(
     Map.groupBy(calls.slice(from).filter(isOwn), ({ label }) => label)
       .entries()
       .some(([label, { length }]) => length >= (usual.get(label)?.length ?? 20 * minPolls) + min);
-  const hasTwin = rig.sandbox.instanceCount > 1 && (first.instance ?? 0) === (target.instance ?? 0);
-  const silenceMs = (hasTwin ? 4 * briefMs : rig.settleMs) + 2 * (alone.durationMs ?? 0);
+  const alsoRunsAcrossInstances = rig.sandbox.instanceCount > 1 && (first.instance ?? 0) === (target.instance ?? 0);
+  const silenceMs = (alsoRunsAcrossInstances ? 4 * briefMs : rig.settleMs) + 2 * (alone.durationMs ?? 0);
   const sent = begin(stage, target);
   const flight = [...rig.flights].at(-1);
   const classify = (quietMs: number, idleMs: number): Outcome | undefined => {

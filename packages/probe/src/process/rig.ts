@@ -1,4 +1,4 @@
-// The running parts of the process back end, and the operations that the survey and the scripts share.
+// The running parts of the process back end, and the operations that the first pass and the scripts share.
 import type { Socket } from "node:net";
 import type { Call } from "../calls.ts";
 import { subtractRows } from "../data/effects.ts";

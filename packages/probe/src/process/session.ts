@@ -1,4 +1,4 @@
-// Runs scripts against real processes, starting from the state that the survey saved.
+// Runs scripts against real processes, starting from the state that the first pass saved.
 import { NoVerdict } from "../backend.ts";
 import type { Attempt, Script, Session } from "../backend.ts";
 import type { Effect } from "../data/effects.ts";
@@ -8,7 +8,7 @@ import { drawDiagram } from "./diagram.ts";
 import { Crash } from "./fleet.ts";
 import type { Rig } from "./rig.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
-import type { FirstRun, Survey } from "./survey.ts";
+import type { FirstRun, FirstPass } from "./first-pass.ts";
 import { NeedsRestart, ProcessTools } from "./tools.ts";
 
 const maxRuns = 3;
@@ -16,22 +16,22 @@ const maxRuns = 3;
 export class ProcessSession implements Session {
   readonly firstEffect: Effect | undefined;
   readonly #rig: Rig;
-  readonly #survey: Survey;
+  readonly #firstPass: FirstPass;
   /** The state that every script starts from, once `#unsent` is empty. */
   #saved: Pick<FirstRun, "start" | "restoreClient"> | undefined;
-  /** The earlier requests from the point where they leave the file's order. The survey saved no state for those. */
+  /** The earlier requests from the point where they leave the file's order. The first pass saved no state for those. */
   #unsent: readonly Step[];
   /** The data once the service had started. It's missing if the service needs a restart. */
   #start: StoreSnapshot | undefined;
   #hasConfirmedHang = false;
 
-  constructor(rig: Rig, survey: Survey, steps: readonly Step[], earlier: readonly Step[]) {
+  constructor(rig: Rig, firstPass: FirstPass, steps: readonly Step[], earlier: readonly Step[]) {
     const index = steps.findIndex((step, position) => step !== earlier[position]);
     this.#rig = rig;
-    this.#survey = survey;
-    this.#saved = survey.runs[index];
+    this.#firstPass = firstPass;
+    this.#saved = firstPass.runs[index];
     this.#unsent = earlier.slice(index);
-    this.firstEffect = this.#unsent.length === 0 ? survey.runs[index]?.effect : undefined;
+    this.firstEffect = this.#unsent.length === 0 ? firstPass.runs[index]?.effect : undefined;
   }
 
   /** A run that didn't go as planned is discarded. */
@@ -60,7 +60,7 @@ export class ProcessSession implements Session {
   }
 
   async #run<Value>(script: Script<Value>, isFresh: boolean, deadlineMs: number): Promise<Attempt<Value>> {
-    const [rig, survey] = [this.#rig, this.#survey];
+    const [rig, firstPass] = [this.#rig, this.#firstPass];
     const { wire, fleet } = rig;
     const isWarm = !isFresh && this.#start !== undefined && fleet.members.every(({ process }) => process);
     // Once a hang is a finding, the full wait would only add more of its causes.
@@ -74,7 +74,7 @@ export class ProcessSession implements Session {
         const start = await this.#reset(isWarm);
         wire.timeline = [];
         wire.disturbance = undefined;
-        tools = new ProcessTools({ rig, survey, start, isWarm, hangMs });
+        tools = new ProcessTools({ rig, firstPass, start, isWarm, hangMs });
         // Only the script is cut short, because half a reset would still be running during the next one.
         if (deadlineMs < Infinity)
           timer = setTimeout(() => rig.fail(new OutOfBudget()), Math.max(0, deadlineMs - performance.now()));
@@ -102,7 +102,7 @@ export class ProcessSession implements Session {
   /** Saves the state that they leave, so that their IDs are the same in every script. */
   async #sendUnsent(): Promise<void> {
     const rig = this.#rig;
-    const { client, quietMs } = this.#survey;
+    const { client, quietMs } = this.#firstPass;
     await this.#reset(false);
     for (const member of rig.fleet.members) member.isUsed = true;
     for (const step of this.#unsent) {
@@ -117,7 +117,7 @@ export class ProcessSession implements Session {
   /** Puts the data back, and returns it. */
   async #reset(isWarm: boolean): Promise<StoreSnapshot> {
     const [rig, saved] = [this.#rig, this.#saved];
-    if (saved === undefined) throw new NoVerdict(this.#survey.rejection);
+    if (saved === undefined) throw new NoVerdict(this.#firstPass.rejection);
     saved.restoreClient();
     if (!isWarm) await rig.stop(rig.fleet.members.filter(({ isUsed, process }) => isUsed || !process));
     rig.wire.watch();

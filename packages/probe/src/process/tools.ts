@@ -12,7 +12,7 @@ import { Snare } from "./proxy/wire.ts";
 import { briefMs, compare } from "./rig.ts";
 import type { Delivery, Rig } from "./rig.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
-import type { Survey } from "./survey.ts";
+import type { FirstPass } from "./first-pass.ts";
 import { isAlive } from "./threads.ts";
 import { openTunnel } from "./tunnel.ts";
 
@@ -27,7 +27,7 @@ export class NeedsRestart extends Error {}
 
 interface Setting {
   readonly rig: Rig;
-  readonly survey: Survey;
+  readonly firstPass: FirstPass;
   readonly start: StoreSnapshot;
   /** A new finding only counts on a fresh service, so a warm one gets shorter waits where they can only add alarms. */
   readonly isWarm: boolean;
@@ -49,7 +49,7 @@ export class ProcessTools implements Tools {
   #baseline: StoreSnapshot["rows"];
   #quietMs = briefMs;
   #pollMs = briefMs;
-  /** Whether a fault or an overlap may have left data that the survey never showed to the pollers. */
+  /** Whether a fault or an overlap may have left data that the first pass never showed to the pollers. */
   #isUnusual = false;
   #snare: Snare | undefined;
   /** The part of a fault that happens outside the proxy, while it's under way. */
@@ -65,14 +65,14 @@ export class ProcessTools implements Tools {
 
   async send(target: Target, isCutOff = false): Promise<Response> {
     if (this.isOver) return never;
-    const { rig, survey, hangMs } = this.#setting;
+    const { rig, firstPass, hangMs } = this.#setting;
     const member = rig.fleet.members[target.instance ?? 0]!;
     const children = member.pids.filter(isAlive);
     this.#expect(target);
     rig.wire.record({ from: "client", to: member.name, text: target.route });
     const talk = async (how: Delivery): Promise<Response> => {
       const port = target.method === "WEBSOCKET" ? await openTunnel(how.port, how.onSocket) : how.port;
-      return survey.client.send(target, { ...how, port, isCutOff });
+      return firstPass.client.send(target, { ...how, port, isCutOff });
     };
     // A script may not be awaiting this request yet, so an error has to end the run directly.
     const response = await rig.deliver(member, talk, hangMs).catch((error: unknown) => rig.fail(error));
@@ -91,18 +91,18 @@ export class ProcessTools implements Tools {
   }
 
   listResponses(steps?: readonly Step[]): Response[] {
-    return this.#setting.survey.client.listResponses(steps);
+    return this.#setting.firstPass.client.listResponses(steps);
   }
 
   hasCredentials(step: Step): boolean {
-    return this.#setting.survey.client.hasCredentials(step);
+    return this.#setting.firstPass.client.hasCredentials(step);
   }
 
   async signIn(step: Step): Promise<void> {
-    const { rig, survey } = this.#setting;
+    const { rig, firstPass } = this.#setting;
     const before = await rig.snapshot();
     if (this.isOver) return never;
-    await rig.deliver(rig.fleet.members[0]!, (how) => survey.client.signIn(step, how));
+    await rig.deliver(rig.fleet.members[0]!, (how) => firstPass.client.signIn(step, how));
     await this.pause();
     const { added, removed } = compare(before, await rig.snapshot());
     this.#baseline = [...subtractRows(this.#baseline, removed), ...added];
@@ -168,8 +168,8 @@ export class ProcessTools implements Tools {
     return effect;
   }
 
-  async watchIdle(): Promise<Survey["idle"]> {
-    return this.#setting.survey.idle;
+  async watchIdle(): Promise<FirstPass["idle"]> {
+    return this.#setting.firstPass.idle;
   }
 
   async countHeld(): Promise<number> {
@@ -203,17 +203,17 @@ export class ProcessTools implements Tools {
   }
 
   #expect({ route }: Target): void {
-    this.#quietMs = Math.max(this.#quietMs, this.#setting.survey.quietMs.get(route) ?? 0);
-    this.#pollMs = Math.max(this.#pollMs, this.#setting.survey.pollMs.get(route) ?? 0);
+    this.#quietMs = Math.max(this.#quietMs, this.#setting.firstPass.quietMs.get(route) ?? 0);
+    this.#pollMs = Math.max(this.#pollMs, this.#setting.firstPass.pollMs.get(route) ?? 0);
   }
 
   /** Waits for pollers that ignore a clean run, if this run changed a table that they read. */
   async #awaitPollers(waitedMs: number): Promise<void> {
-    const { rig, survey, start } = this.#setting;
+    const { rig, firstPass, start } = this.#setting;
     if (!this.#isUnusual || this.#pollMs <= waitedMs) return;
     const { added, removed, expiring } = compare(start, await rig.snapshot());
     const tables = new Set([added, removed, expiring!.added, expiring!.removed].flat().map(([table]) => table));
-    if (tables.values().some((table) => survey.idle.calls.some((call) => mayTouch(call, table))))
+    if (tables.values().some((table) => firstPass.idle.calls.some((call) => mayTouch(call, table))))
       await this.#awaitQuiet(this.#pollMs);
   }
 
@@ -240,7 +240,7 @@ export class ProcessTools implements Tools {
     await clock.until(({ idleMs }) => hasFinished() || idleMs >= settleMs / 2);
     if (hasFinished())
       wire.disturbance =
-        "a poller sends the same call, and got its fault. Turn the poller off, or run it with --worker.";
+        "a poller sends the same call, and got its fault. BatchContext the poller off, or run it with --worker.";
   }
 
   #onSpring(snare: Snare): void {

@@ -5,9 +5,9 @@ import { keyedRandom } from "@fieldbook/kernel";
 import { describe, expect, it } from "vitest";
 import { Launcher } from "../launch/launcher.ts";
 import { parseRequests } from "../requests/requests-file.ts";
-import { Crew } from "../search/crew.ts";
-import { LanePool } from "../search/lane-pool.ts";
-import { ProcessLane } from "./backend.ts";
+import { ParallelSearch } from "../search/parallel-search.ts";
+import { RunnerPool } from "../search/runner-pool.ts";
+import { ProcessRunner } from "./backend.ts";
 import type { Instance, ProxyPorts } from "./sandbox.ts";
 
 const node = `"${process.execPath}" traps.mjs`;
@@ -64,9 +64,9 @@ async function probe(
       budgetMs,
       schemaHint: "",
     };
-    const recruit = () => new ProcessLane(plan, launcher, { fakes: new Map(), settleMs, hangMs }, () => {});
-    const pool = new LanePool(recruit, 1);
-    const result = await new Crew(plan, pool, () => {}).run(1);
+    const createRunner = () => new ProcessRunner(plan, launcher, { fakes: new Map(), settleMs, hangMs }, () => {});
+    const pool = new RunnerPool(createRunner, 1);
+    const result = await new ParallelSearch(plan, pool, () => {}).run(1);
     await pool.close();
     finished.abort();
     return {

@@ -4,7 +4,7 @@ import { mayReach } from "../catalog.ts";
 import type { Run } from "../checks/runs.ts";
 import { differ } from "../data/effects.ts";
 import type { Effect, Row } from "../data/effects.ts";
-import { Normalizer } from "../data/normalizer.ts";
+import type { Normalizer } from "../data/normalizer.ts";
 
 /** Lists the columns that the idle service updates. It's empty if rows come or go, or if no primary key can tell. */
 export function listJobColumns({ added, removed }: Effect, table: string, keys: readonly string[]): string[] {

@@ -24,7 +24,7 @@ import { listShortKeyCases } from "./short-key-cases.ts";
 import { learnCleanRun } from "./subject.ts";
 
 /** The request whose cases are being listed. */
-export interface Turn {
+export interface BatchContext {
   readonly steps: readonly Step[];
   readonly index: number;
   readonly subject: Subject;
@@ -42,36 +42,43 @@ export interface Batch {
   readonly needsWrite?: boolean;
   /** The position of the request that it overlaps with. */
   readonly rival?: number;
-  list(turn: Turn): Promise<Case[]>;
+  list(context: BatchContext): Promise<Case[]>;
 }
 
-async function listOverlaps({ subject, remarks }: Turn, rival: Rival | undefined): Promise<Case[]> {
+async function listOverlaps({ subject, remarks }: BatchContext, rival: Rival | undefined): Promise<Case[]> {
   if (rival === undefined) return [];
   const prefix = rival.isOptional ? `races with ${rival.name}: ` : "races: ";
   return (await listRaceCases(subject, rival).catch(record(remarks, prefix, rival.isOptional))) ?? [];
 }
 
 /** Lists the overlaps on both real instances. Many servers take one request at a time, so the second isn't optional. */
-async function listTwinCases(turn: Turn, rival: Rival | undefined): Promise<Case[]> {
-  const { references, step } = turn.subject;
-  if (rival === undefined || references.hasVirtualTime || references.instances === 1) return listOverlaps(turn, rival);
+async function listInstanceOverlaps(context: BatchContext, rival: Rival | undefined): Promise<Case[]> {
+  const { service, step } = context.subject;
+  if (rival === undefined || service.hasVirtualTime || service.instances === 1) return listOverlaps(context, rival);
   const target = { ...rival.target, instance: 1 };
-  const alone = await references.run([target]).catch(record(turn.remarks, "on the second instance: "));
+  const alone = await service.run([target]).catch(record(context.remarks, "on the second instance: "));
   const works = alone !== undefined && succeedsLike(alone.responses[0]!, rival.alone);
   if (alone !== undefined && !works && rival.target === step)
-    turn.remarks.unknown.push(
+    context.remarks.unknown.push(
       `it gets ${alone.responses[0]!.status} from the second instance. If the service keeps sessions in memory, add --instances 1.`,
     );
   const name = `${rival.name}, on another instance,`;
-  const twins = works ? await listOverlaps(turn, { ...rival, target, alone, name }) : [];
-  return [...(await listOverlaps(turn, { ...rival, hasTwin: twins.length > 0 })), ...twins];
+  const acrossInstances = works ? await listOverlaps(context, { ...rival, target, alone, name }) : [];
+  return [
+    ...(await listOverlaps(context, { ...rival, alsoRunsAcrossInstances: acrossInstances.length > 0 })),
+    ...acrossInstances,
+  ];
 }
 
 /** Lists the overlaps with one request, on the same worker and on another. */
-async function listCasesWith(turn: Turn, other: Step, mustChange: View | "nothing" = "data"): Promise<Case[]> {
-  const { steps, index, subject, remarks } = turn;
+async function listCasesWith(
+  context: BatchContext,
+  other: Step,
+  mustChange: View | "nothing" = "data",
+): Promise<Case[]> {
+  const { steps, index, subject, remarks } = context;
   const cases: Case[] = [];
-  const { instances, hasVirtualTime } = subject.references;
+  const { instances, hasVirtualTime } = subject.service;
   for (const instance of hasVirtualTime && instances > 1 ? [0, 1] : [0]) {
     const isNext = instance === 0 && other === steps[index + 1];
     const onError = record(remarks, isNext ? "races: " : `races with ${other.route}: `, !isNext);
@@ -81,53 +88,54 @@ async function listCasesWith(turn: Turn, other: Step, mustChange: View | "nothin
         : await findRival(subject, { ...other, instance }, isNext, mustChange).catch(onError);
     if (rival === undefined && instance > 0 && cases.length > 0)
       remarks.skipped.push(`${other.route} doesn't work on the second worker.`);
-    cases.push(...(await listTwinCases(turn, rival)));
+    cases.push(...(await listInstanceOverlaps(context, rival)));
   }
   return cases;
 }
 
-async function listOwnCases(turn: Turn): Promise<Case[]> {
-  const { references, step, once, twice } = turn.subject;
-  const races = twice === undefined ? [] : await listCasesWith(turn, step);
-  return [...markLikelyFaults(listFaultCases(turn.subject)), ...markLikelyRaces(races, references.listOwnCalls(once))];
+async function listOwnCases(context: BatchContext): Promise<Case[]> {
+  const { service, step, once, twice } = context.subject;
+  const races = twice === undefined ? [] : await listCasesWith(context, step);
+  return [...markLikelyFaults(listFaultCases(context.subject)), ...markLikelyRaces(races, service.listOwnCalls(once))];
 }
 
-async function listChangedCopyCases(turn: Turn): Promise<Case[]> {
+async function listChangedCopyCases(context: BatchContext): Promise<Case[]> {
   const cases: Case[] = [];
-  for (const rival of await findChangedCopies(turn.subject)) cases.push(...(await listTwinCases(turn, rival)));
+  for (const rival of await findChangedCopies(context.subject))
+    cases.push(...(await listInstanceOverlaps(context, rival)));
   return cases;
 }
 
 /** Lists the overlaps with an earlier request, from a state in which neither request has been sent. */
-async function listReorderedCases(turn: Turn, first: Step, hasOverlapped: boolean): Promise<Case[]> {
-  const { references: own, step: second } = turn.subject;
-  const earlier = await findPairState(turn.subject, first, hasOverlapped);
+async function listReorderedCases(context: BatchContext, first: Step, hasOverlapped: boolean): Promise<Case[]> {
+  const { service: own, step: second } = context.subject;
+  const earlier = await findPairState(context.subject, first, hasOverlapped);
   if (earlier === undefined) return [];
-  const references = own.startingAfter(earlier);
-  const once = await learnCleanRun(references, first, await references.runFirst(first));
-  const subject = { references, step: first, once, twice: undefined };
+  const service = own.startingAfter(earlier);
+  const once = await learnCleanRun(service, first, await service.runFirst(first));
+  const subject = { service, step: first, once, twice: undefined };
   // One request's sessions may be data while the other's keys are only a cache.
-  references.normalizer.expiringKeys = "unknown";
+  service.normalizer.expiringKeys = "unknown";
   // Every problem here only skips the pair, because the user never asked for this order.
-  const remarks = { unknown: turn.remarks.skipped, skipped: turn.remarks.skipped };
+  const remarks = { unknown: context.remarks.skipped, skipped: context.remarks.skipped };
   const mustChange = own.normalizer.expiringKeys === "data" ? "nothing" : "data";
-  const cases = await listCasesWith({ ...turn, subject, remarks }, second, mustChange);
-  return cases.map((item) => ({ ...item, references }));
+  const cases = await listCasesWith({ ...context, subject, remarks }, second, mustChange);
+  return cases.map((item) => ({ ...item, service }));
 }
 
 /** The earlier request of a pair tries first. If it has no cases, the later one tries every other way. */
-async function listPairCases(turn: Turn, position: number): Promise<Case[]> {
-  const other = turn.steps[position]!;
-  if (position > turn.index || turn.subject.step.role !== "write") return listCasesWith(turn, other);
-  const cases = await listCasesWith(turn, other, "with-expiring");
-  const onError = record(turn.remarks, `races with ${other.route}: `, true);
-  cases.push(...((await listReorderedCases(turn, other, cases.length > 0).catch(onError)) ?? []));
+async function listPairCases(context: BatchContext, position: number): Promise<Case[]> {
+  const other = context.steps[position]!;
+  if (position > context.index || context.subject.step.role !== "write") return listCasesWith(context, other);
+  const cases = await listCasesWith(context, other, "with-expiring");
+  const onError = record(context.remarks, `races with ${other.route}: `, true);
+  cases.push(...((await listReorderedCases(context, other, cases.length > 0).catch(onError)) ?? []));
   if (cases.length === 0)
-    turn.remarks.skipped.push(`no overlap with ${other.route}, because they never both work from one state.`);
+    context.remarks.skipped.push(`no overlap with ${other.route}, because they never both work from one state.`);
   return cases;
 }
 
-async function listLimitsAndCaches({ steps, subject, remarks }: Turn): Promise<Case[]> {
+async function listLimitsAndCaches({ steps, subject, remarks }: BatchContext): Promise<Case[]> {
   const limits = await listLimitCases(subject).catch(record(remarks, "races at a limit: ", true));
   const caches = await listCacheCases(subject, steps).catch(record(remarks, "races with a cache: ", true));
   return [...(limits ?? []), ...(caches ?? [])];
@@ -158,7 +166,7 @@ export const listBatches = (steps: readonly Step[], index: number): Batch[] => [
   { name: "races with changed copies", block: 0, needsWrite: true, list: listChangedCopyCases },
   ...steps.flatMap(({ role, route }, rival): Batch[] => {
     if (role !== "write" || rival === index) return [];
-    const list = (turn: Turn) => listPairCases(turn, rival);
+    const list = (context: BatchContext) => listPairCases(context, rival);
     return [{ name: `races with ${route}`, block: rival + 1, needsWrite: true, rival, list }];
   }),
   { name: "races at a limit or with a cache", block: steps.length + 1, list: listLimitsAndCaches },

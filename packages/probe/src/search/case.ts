@@ -4,7 +4,7 @@ import type { Baseline } from "../checks/runs.ts";
 import { shorten } from "../data/describe-changes.ts";
 import type { Call } from "../calls.ts";
 import type { Step } from "../types.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 /**
  * Checks a finished run. It may make more clean runs to gather evidence.
@@ -27,19 +27,19 @@ export interface Case {
   /** Whether it needs a service that hasn't handled the request before. */
   readonly needsFreshStart?: boolean;
   /** Whether the same overlap also runs across two instances. */
-  readonly hasTwin?: boolean;
+  readonly alsoRunsAcrossInstances?: boolean;
   /** Whether it runs ahead of the others, and with `--quick`. */
   readonly isLikely?: boolean;
   /** It's only used to rank and identify the case. */
   readonly trap?: Trap;
   /** The clean runs for its starting state, if that isn't the probed request's own. */
-  readonly references?: References;
+  readonly service?: Service;
   readonly script: Script<Judge>;
 }
 
 /** The request that's being probed. */
 export interface Subject extends Baseline {
-  readonly references: References;
+  readonly service: Service;
 }
 
 export const quote = ({ text }: Call): string => `"${shorten(text, 72)}"`;

@@ -11,9 +11,9 @@ import type { Step } from "../types.ts";
 import type { Case, Subject } from "./case.ts";
 
 /** Returns a reason for no verdict for each declaration that has nothing to check. */
-export function listUnmatched({ step, once, twice, references }: Subject): string[] {
+export function listUnmatched({ step, once, twice, service }: Subject): string[] {
   const { unique = [], bestEffort = [], isOnce = false, location } = step;
-  const { normalizer } = references;
+  const { normalizer } = service;
   const [response] = once.responses;
   const tables = listTables(normalizer.apply(once.effect, "with-expiring"));
   const paths = listLeaves(response!.body, "$").map(([path]) => path);
@@ -40,11 +40,11 @@ export function listUnmatched({ step, once, twice, references }: Subject): strin
 }
 
 export function listDeclaredCases(subject: Subject): Case[] {
-  const { references, step } = subject;
+  const { service, step } = subject;
   if (!step.isOnce && step.unique === undefined) return [];
   const script: Case["script"] = async (tools) => {
-    const twice = await references.createScript([step, step])(tools);
-    return async () => checkSentTwice(references.normalizer, subject, twice);
+    const twice = await service.createScript([step, step])(tools);
+    return async () => checkSentTwice(service.normalizer, subject, twice);
   };
   return [{ step, when: "it's sent a second time", hasTrap: false, isWrite: true, needsFreshStart: true, script }];
 }

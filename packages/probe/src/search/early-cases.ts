@@ -11,7 +11,7 @@ import type { Response, Step } from "../types.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { canFollow } from "./pair-state.ts";
-import { readValue } from "./references.ts";
+import { readValue } from "./service.ts";
 
 const readCredentials = ({ headers }: Step) => headers.find(([name]) => name === "authorization")?.[1];
 
@@ -29,7 +29,7 @@ async function sendEarly(tools: Tools, step: Step, { event, usual, cause }: Deli
 }
 
 function createCase(subject: Subject, delivery: Delivery): Case {
-  const { references, step, once } = subject;
+  const { service, step, once } = subject;
   const { event, usual, cause } = delivery;
   const isOk = (response: Response, index: number): boolean => isAcknowledged(response, usual.responses[index]!);
   const script: Case["script"] = async (tools) => {
@@ -42,13 +42,13 @@ function createCase(subject: Subject, delivery: Delivery): Case {
     }
     tools.endDiagram();
     const find = (): Alarm[] =>
-      responses.every(isOk) ? checkEarlyEvent(references.normalizer, once, delivery, effect) : [];
+      responses.every(isOk) ? checkEarlyEvent(service.normalizer, once, delivery, effect) : [];
     if (find().length > 0) effect = await tools.settle("takeover");
     return async () => find();
   };
   const when = `it arrives before ${step.route}${cause ? ` has the reply to ${quote(cause)}` : ""}`;
   // A fake's IDs only repeat on a fresh service.
-  const needsFreshStart = references.hasVirtualTime;
+  const needsFreshStart = service.hasVirtualTime;
   return { step: event, when, script, needsFreshStart, isWrite: true, hasTrap: cause !== undefined };
 }
 
@@ -66,24 +66,19 @@ const fillIn = (event: Step, { step, once }: Baseline): Step =>
   replaceReferences(event, (whole, name, path) => (name === step.name && selectText(once.responses[0], path)) || whole);
 
 export async function listEarlyCases(subject: Subject, steps: readonly Step[]): Promise<Case[]> {
-  const { references, step, once } = subject;
+  const { service, step, once } = subject;
   const index = steps.indexOf(step);
-  const cause = references.listOwnCalls(once).findLast(({ decoded }) => decoded.kind === "http" && decoded.isWrite);
+  const cause = service.listOwnCalls(once).findLast(({ decoded }) => decoded.kind === "http" && decoded.isWrite);
   const cases: Case[] = [];
   for (const later of steps.slice(index + 1).filter((other) => step.role === "write" && mayOvertake(other, step))) {
     // Only the provider can know a value before the client does.
     const event = cause ? fillIn(later, subject) : later;
     if (!canFollow(event, steps.slice(0, index))) continue;
     // With other serial IDs, an event that guessed one does nothing.
-    const varied = readValue(
-      await references.attempt(references.createScript([step, event], once), references.hasVirtualTime),
-    );
-    if (
-      !varied.responses.every(isSuccess) ||
-      listUntouched(references.normalizer, once, varied, once.effect).length === 0
-    )
+    const varied = readValue(await service.attempt(service.createScript([step, event], once), service.hasVirtualTime));
+    if (!varied.responses.every(isSuccess) || listUntouched(service.normalizer, once, varied, once.effect).length === 0)
       continue;
-    const usual = await references.repeat([step, event], await references.run([step, event]));
+    const usual = await service.repeat([step, event], await service.run([step, event]));
     cases.push(createCase(subject, { event, usual, cause }));
   }
   return cases;

@@ -8,18 +8,18 @@ import { listBatches } from "./batches.ts";
 import type { Subject } from "./case.ts";
 import { listDeclaredCases, listUniqueCases, listUnmatched } from "./declared-cases.ts";
 import { judgeFault, judgeKill } from "./judge.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 /** @param next The result of any further run. */
 function createSubject(once: CleanRun, next: CleanRun, declared: Partial<Step> = {}): Subject {
-  const references = {
+  const service = {
     normalizer: createNormalizer(),
     hasVirtualTime: true,
     createScript: () => async () => next,
     attempt: async () => ({ value: next }),
     close: async () => {},
-  } as unknown as References;
-  return { references, once, twice: undefined, step: createStep("POST /a", declared) };
+  } as unknown as Service;
+  return { service, once, twice: undefined, step: createStep("POST /a", declared) };
 }
 
 const order = add(["orders", { item: "tea" }]);
@@ -105,8 +105,8 @@ it("checks a value that only an earlier request declares, and has no verdict wit
   const once = createRun(order, ok(1));
   const subject = { ...createSubject(once, once), twice: once };
   const steps = [{ ...subject.step, unique }, subject.step];
-  const turn = { steps, index: 1, subject, remarks: { unknown: [], skipped: [] } };
-  const [item] = await listBatches(steps, 1).at(-1)!.list(turn);
+  const context = { steps, index: 1, subject, remarks: { unknown: [], skipped: [] } };
+  const [item] = await listBatches(steps, 1).at(-1)!.list(context);
   const tools = { listResponses: () => [ok(1)], send: async () => ({ status: 429 }), settle: async () => add() };
   const judge = await item!.script(tools as unknown as Tools);
   await expect(judge(false)).rejects.toThrow("it got 429");

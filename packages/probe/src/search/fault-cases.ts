@@ -14,7 +14,7 @@ import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { judgeFault, judgeKill } from "./judge.ts";
 import { lazy } from "./lazy.ts";
-import { readValue } from "./references.ts";
+import { readValue } from "./service.ts";
 import { runFault } from "./run-fault.ts";
 
 function createCase(subject: Subject, when: string, trap: Trap, drains = false): Case {
@@ -41,7 +41,7 @@ function listNetworkCases(subject: Subject, calls: readonly Call[]): Case[] {
     list.map((call) =>
       createCase(subject, describe(quote(call)), { action, call }, action === "drop" && isFirstOfKind(call)),
     );
-  const { hasVirtualTime } = subject.references;
+  const { hasVirtualTime } = subject.service;
   const slowWrites = hasVirtualTime ? writes.filter((call) => isHttp(call) || call === writes.at(-1)) : [];
   const hosts = hasVirtualTime ? [...lastCalls.keys()] : [];
   const httpWrites = writes.filter(({ decoded }) => decoded.kind === "http" && decoded.url.startsWith("/"));
@@ -56,11 +56,11 @@ function listNetworkCases(subject: Subject, calls: readonly Call[]): Case[] {
 }
 
 /** Returns the request's effect after a restart with no fault. A restart may change data too, such as a list of instances. */
-async function runControl({ references, step, once }: Subject): Promise<Effect> {
-  const attempt = await references.attempt(async (tools) => {
+async function runControl({ service, step, once }: Subject): Promise<Effect> {
+  const attempt = await service.attempt(async (tools) => {
     await tools.restart();
     if (tools.hasCredentials(step)) await tools.signIn(step);
-    return references.createScript([step])(tools);
+    return service.createScript([step])(tools);
   }, true);
   const control = readValue(attempt);
   if (!succeedsLike(control.responses[0]!, once))
@@ -116,18 +116,18 @@ function listDisconnectCases(subject: Subject, foreground: readonly Call[]): Cas
 }
 
 function listRedeliveryCases(subject: Subject): Case[] {
-  const { references, step } = subject;
+  const { service, step } = subject;
   if (!step.isIdempotent) return [];
   const script: Case["script"] = async (tools) => {
-    const twice = await references.createScript([step, step])(tools);
-    return async () => weigh((view) => checkIdempotent(references.normalizer, { ...subject, twice }, view));
+    const twice = await service.createScript([step, step])(tools);
+    return async () => weigh((view) => checkIdempotent(service.normalizer, { ...subject, twice }, view));
   };
   return [{ step, when: "it's sent a second time", hasTrap: false, isWrite: true, script }];
 }
 
 export function listFaultCases(subject: Subject): Case[] {
-  const { references, once } = subject;
-  const calls = references.listOwnCalls(once);
+  const { service, once } = subject;
+  const calls = service.listOwnCalls(once);
   const foreground = new Set(once.calls.slice(0, once.foregroundCalls));
   const writes = calls.filter(({ isWrite }) => isWrite);
   return [

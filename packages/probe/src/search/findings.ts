@@ -12,8 +12,8 @@ import { listOffers } from "../report/settle.ts";
 import type { Cause, Finding, Step } from "../types.ts";
 import { quote } from "./case.ts";
 import type { Case, Judge } from "./case.ts";
-import { readValue } from "./references.ts";
-import type { References } from "./references.ts";
+import { readValue } from "./service.ts";
+import type { Service } from "./service.ts";
 
 const identify = (key: string): string => (key.endsWith(reviewSuffix) ? key.slice(0, -reviewSuffix.length) : key);
 
@@ -82,12 +82,12 @@ export class Findings {
    * Runs a case on the warm service, which earlier cases have used. If that raises a new alarm or has no verdict, the
    * case runs again on a fresh service, and only that run counts.
    */
-  async tryCase(references: Pick<References, "attempt" | "close" | "context">, id: string, item: Case): Promise<void> {
+  async tryCase(service: Pick<Service, "attempt" | "close" | "context">, id: string, item: Case): Promise<void> {
     let recording: Recording = { before: [], after: [] };
     const script: Case["script"] = (tools) => item.script(record(tools, (recording = { before: [], after: [] })));
-    let attempt = await references.attempt(script, item.needsFreshStart);
+    let attempt = await service.attempt(script, item.needsFreshStart);
     const { step, when, faulted } = item;
-    const { context } = references;
+    const { context } = service;
     const describe = (alarm: Alarm): Finding => {
       const evidence = faulted ? { site: hashSite(step, faulted) } : explainRace(alarm, recording, context);
       const cause = { case: id, when, error: attempt.crash, ...evidence };
@@ -102,14 +102,14 @@ export class Findings {
       const warmAlarm = alarms?.[0];
       const error = attempt.crash ?? "The request got no response.";
       this.suspected = alarms?.map(describe);
-      attempt = await references.attempt(script, true);
+      attempt = await service.attempt(script, true);
       alarms = await judge(item, attempt);
       if ((warmAlarm?.check === "crash" || warmAlarm?.check === "hang") && alarms.length === 0)
         throw new NoVerdict(
           `there was a ${warmAlarm.check} when ${item.when}, but only after the earlier cases.\n  ${error}\n  Look for a connection or state that an earlier fault left behind.`,
         );
     }
-    if (alarms.some(({ check }) => check === "stuck" || check === "hang")) await references.close();
+    if (alarms.some(({ check }) => check === "stuck" || check === "hang")) await service.close();
     for (const alarm of alarms) this.merge(describe(alarm));
   }
 

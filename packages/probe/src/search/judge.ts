@@ -16,10 +16,10 @@ import { inheritAllKeys, inheritKeys } from "../released/former-keys.ts";
 import { isSuccess } from "../responses.ts";
 import { sendCopies } from "./case.ts";
 import type { Subject } from "./case.ts";
-import { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 /** The clean runs for a race, from the cheapest to the most reliable. The later ones are only made after an alarm. */
-export interface Stages {
+export interface SerialRuns {
   readonly first: Race;
   /** With the fields that vary masked. */
   learned(): Promise<Race>;
@@ -28,15 +28,15 @@ export interface Stages {
 }
 
 /** Finds access logs and rate limits by experiment: a request for a path that doesn't exist writes them too. */
-async function findRequestLogs({ references, step, once }: Subject): Promise<string[]> {
+async function findRequestLogs({ service, step, once }: Subject): Promise<string[]> {
   const path = step.path.replace(/\/?(?=\?|$)/, "/fieldbook/not-found");
-  const { value: run } = await references.attempt(references.createScript([{ ...step, path }]), true);
+  const { value: run } = await service.attempt(service.createScript([{ ...step, path }]), true);
   if (run?.responses[0]!.status !== 404) {
-    await references.close();
+    await service.close();
     return [];
   }
-  const usual = references.normalizer.apply(once.effect, "with-expiring");
-  const rejected = references.normalizer.apply(run.effect, "with-expiring");
+  const usual = service.normalizer.apply(once.effect, "with-expiring");
+  const rejected = service.normalizer.apply(run.effect, "with-expiring");
   return listTables(rejected).filter((table) => describeWrites(rejected, table) === describeWrites(usual, table));
 }
 
@@ -49,7 +49,7 @@ async function listRequestLogs(subject: Subject): Promise<string[]> {
 }
 
 export async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm[]> {
-  const { normalizer, hasVirtualTime, hasBackgroundWork } = subject.references;
+  const { normalizer, hasVirtualTime, hasBackgroundWork } = subject.service;
   let alarms = weighFault(normalizer, subject, run);
   if (alarms.some(({ check }) => check === "partial"))
     alarms = excuseLoggedRetry(normalizer, subject, run, await listRequestLogs(subject));
@@ -66,8 +66,8 @@ export async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm
 
 /** Checks a run with a kill, apart from the tables that any restart changes. */
 export async function judgeKill(subject: Subject, run: FaultRun, control: Effect): Promise<Alarm[]> {
-  const { references, once } = subject;
-  const read = (effect: Effect) => references.normalizer.apply(effect);
+  const { service, once } = subject;
+  const read = (effect: Effect) => service.normalizer.apply(effect);
   const tables = listTables(differ(read(once.effect), read(control)));
   const omit = ({ effect, retry, early, ...rest }: FaultRun): FaultRun => ({
     ...rest,
@@ -85,28 +85,19 @@ export async function judgeKill(subject: Subject, run: FaultRun, control: Effect
 }
 
 /** Repeats a hold with no rival, to see whether the delay alone explains the wrong data. */
-export async function checkWithoutRival(
-  references: References,
-  race: Race,
-  trap: Trap,
-  alarms: Alarm[],
-): Promise<Alarm[]> {
+export async function checkWithoutRival(service: Service, race: Race, trap: Trap, alarms: Alarm[]): Promise<Alarm[]> {
   const alarm = alarms.find(({ check, changes = [] }) => check === "race" && changes.length > 0);
   if (alarm === undefined || !("call" in trap)) return alarms;
   const { pair, alone, lead } = race;
   const rival = { target: pair[1], alone: alone[1], isAbsent: true };
-  const attempt = await references.attempt(async (tools) => {
+  const attempt = await service.attempt(async (tools) => {
     await sendCopies(tools, pair[0], lead?.responses.length ?? 0);
     const { responses, calls } = await tools.overlap(pair[0], rival, trap);
     return { response: responses[0]!, effect: await tools.settle(), calls: [...calls] };
-  }, references.hasVirtualTime);
+  }, service.hasVirtualTime);
   if (attempt.value === undefined || !attempt.wasSprung) return alarms;
   const run = { ...attempt.value, trap, drawDiagram: () => attempt.drawDiagram() };
-  return alarms.toSpliced(
-    alarms.indexOf(alarm),
-    1,
-    ...reclassifyIfNoRivalNeeded(references.normalizer, race, run, alarm),
-  );
+  return alarms.toSpliced(alarms.indexOf(alarm), 1, ...reclassifyIfNoRivalNeeded(service.normalizer, race, run, alarm));
 }
 
 /**
@@ -119,19 +110,19 @@ export async function checkWithoutRival(
  */
 export async function judgeRace(
   subject: Subject,
-  stages: Stages,
+  serialRuns: SerialRuns,
   run: Overlap & { trap?: Trap },
   isWarm: boolean,
 ): Promise<Alarm[]> {
-  const { normalizer } = subject.references;
-  assertAdmitted(stages.first, run, isWarm);
-  const suspected = weighRace(normalizer, stages.first, run);
+  const { normalizer } = subject.service;
+  assertAdmitted(serialRuns.first, run, isWarm);
+  const suspected = weighRace(normalizer, serialRuns.first, run);
   if (!suspected.some(isRace)) return suspected;
-  const hasRejection = stages.first.kind !== "other" && !run.responses.every(isSuccess);
+  const hasRejection = serialRuns.first.kind !== "other" && !run.responses.every(isSuccess);
   const logs = hasRejection ? await listRequestLogs(subject) : [];
-  const learned = await stages.learned();
+  const learned = await serialRuns.learned();
   const alarms = excuseLoggedRival(normalizer, learned, run, logs);
   if (isWarm || !alarms.some(isRace)) return alarms;
-  const confirmed = inheritKeys(excuseLoggedRival(normalizer, await stages.fresh(), run, logs), alarms);
-  return run.trap ? checkWithoutRival(subject.references, learned, run.trap, confirmed) : confirmed;
+  const confirmed = inheritKeys(excuseLoggedRival(normalizer, await serialRuns.fresh(), run, logs), alarms);
+  return run.trap ? checkWithoutRival(subject.service, learned, run.trap, confirmed) : confirmed;
 }

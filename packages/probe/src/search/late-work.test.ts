@@ -6,7 +6,7 @@ import type { Effect } from "../data/effects.ts";
 import { readRetryAfterMs } from "../responses.ts";
 import type { Response } from "../types.ts";
 import { awaitLateWork } from "./late-work.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 const order = add(["orders", { item: "tea" }]);
 
@@ -24,14 +24,14 @@ async function wait(expected: Effect, readyAt: number, rejection?: Response, has
       yield void (minutes += ms / 60_000);
     },
   };
-  const references = {
+  const service = {
     normalizer: createNormalizer(),
     hasVirtualTime,
     background: { polls: [] },
-  } as unknown as References;
+  } as unknown as Service;
   const retry = rejection && { response: rejection, effect: add(), hasCredentials: false };
   const run: FaultRun = { response: { status: retry ? 500 : 200 }, effect: add(), held: 0, wasResent: false, retry };
-  const request = { references, step: createStep("POST /a"), once: createRun(expected, 200) };
+  const request = { service, step: createStep("POST /a"), once: createRun(expected, 200) };
   const result = await awaitLateWork(tools as Tools, request, run, async () => {
     wasRetried = minutes >= readyAt;
     return wasRetried ? { status: 200 } : rejection!;

@@ -10,7 +10,7 @@ import { isServerError, readRetryAfterMs } from "../responses.ts";
 import type { Response } from "../types.ts";
 import type { Subject } from "./case.ts";
 
-export type Request = Pick<Subject, "references" | "step" | "once">;
+export type Request = Pick<Subject, "service" | "step" | "once">;
 
 /** A round is two minutes of virtual time, so these outlast an hourly job. */
 const maxRounds = 32;
@@ -23,7 +23,7 @@ const maxCalls = { related: 2000, unrelated: 200 };
 type Resend = () => Promise<Response>;
 
 /** Yields the run as it stands after each wait. */
-async function* follow(tools: Tools, { references, once }: Request, first: FaultRun, resend: Resend) {
+async function* follow(tools: Tools, { service, once }: Request, first: FaultRun, resend: Resend) {
   let { response } = first.retry ?? first;
   const isRejected = (): boolean =>
     first.retry !== undefined &&
@@ -40,7 +40,7 @@ async function* follow(tools: Tools, { references, once }: Request, first: Fault
     }
     yield describe(await tools.settle());
   }
-  for (let round = 1; references.hasVirtualTime && round <= maxRounds; round++) {
+  for (let round = 1; service.hasVirtualTime && round <= maxRounds; round++) {
     yield describe(await tools.settle("redelivery"));
     if (!isRejected() || !retryRounds.has(round)) continue;
     response = await resend();
@@ -53,7 +53,7 @@ async function* follow(tools: Tools, { references, once }: Request, first: Fault
  * have changed other data too.
  */
 export async function awaitLateWork(tools: Tools, request: Request, run: FaultRun, resend: Resend): Promise<FaultRun> {
-  const { normalizer, background } = request.references;
+  const { normalizer, background } = request.service;
   const expected = normalizer.apply(request.once.effect);
   const compare = (given: FaultRun) => {
     const changes = normalizer.apply((given.retry ?? given).effect);

@@ -26,7 +26,7 @@ export function markLikelyRaces(cases: readonly Case[], calls: readonly Call[]):
   return cases.map((item) => {
     const { trap } = item;
     const isWindow = trap?.action === "hold-reply" || (trap?.action === "hold" && isPicked(trap.call));
-    return { ...item, isLikely: isWindow && !item.hasTwin };
+    return { ...item, isLikely: isWindow && !item.alsoRunsAcrossInstances };
   });
 }
 

@@ -9,7 +9,7 @@ import { lazy } from "./lazy.ts";
 import { sendCopies } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { listOverlaps } from "./race-cases.ts";
-import { readValue } from "./references.ts";
+import { readValue } from "./service.ts";
 
 export const maxLimit = 10;
 
@@ -17,19 +17,19 @@ export const maxLimit = 10;
 export const isAtLimit = ({ status }: Response): boolean => Number(status) < 500 && status !== 429 && status !== 401;
 
 /** Returns how many copies succeed in a row, if that's at least two and the next one is rejected. */
-async function findLimit({ references, step, once, twice }: Subject): Promise<number | undefined> {
-  const { normalizer } = references;
+async function findLimit({ service, step, once, twice }: Subject): Promise<number | undefined> {
+  const { normalizer } = service;
   const good = once.responses[0]!;
   if (twice === undefined || !isAcknowledged(twice.responses[1]!, good)) return undefined;
   if (differ(normalizer.apply(once.effect), normalizer.apply(twice.effect)).length === 0) return undefined;
-  const attempt = await references.attempt(references.createScript(Array.from({ length: maxLimit + 1 }, () => step)));
+  const attempt = await service.attempt(service.createScript(Array.from({ length: maxLimit + 1 }, () => step)));
   const { responses } = readValue(attempt);
   const limit = responses.findIndex((response) => !isAcknowledged(response, good));
   return limit >= 2 && isAtLimit(responses[limit]!) ? limit : undefined;
 }
 
 export async function listLimitCases(subject: Subject): Promise<Case[]> {
-  const { references, step } = subject;
+  const { service, step } = subject;
   const limit = await findLimit(subject);
   if (limit === undefined) return [];
   const keepLast = (run: CleanRun): CleanRun => ({
@@ -40,22 +40,22 @@ export async function listLimitCases(subject: Subject): Promise<Case[]> {
   const build = async (isFresh: boolean): Promise<Race> => {
     const send = async (count: number): Promise<CleanRun> => {
       const copies = Array.from({ length: count }, () => step);
-      return references.repeat(copies, await references.run(copies, isFresh));
+      return service.repeat(copies, await service.run(copies, isFresh));
     };
     const [lead, full, over] = [await send(limit - 1), await send(limit), keepLast(await send(limit + 1))];
     // The traps go on the last request's calls, which may differ from the first one's.
-    const last = await references.attempt(async (tools) => {
+    const last = await service.attempt(async (tools) => {
       await sendCopies(tools, step, limit - 1);
-      return references.createScript([step])(tools);
+      return service.createScript([step])(tools);
     });
     const { responses, varied } = keepLast(full);
     const alone = { ...readValue(last), effect: full.effect, responses, varied };
-    const rival = { ...step, instance: references.instances > 1 ? 1 : 0 };
+    const rival = { ...step, instance: service.instances > 1 ? 1 : 0 };
     return { kind: "copy", pair: [step, rival], lead, alone: [alone, alone], orders: [over, flip(over)] };
   };
   const first = await build(false);
-  const stages = { first, learned: async () => first, fresh: lazy(() => build(true)) };
-  return listOverlaps(subject, stages, "the second request", false).map((item) => ({
+  const serialRuns = { first, learned: async () => first, fresh: lazy(() => build(true)) };
+  return listOverlaps(subject, serialRuns, "the second request", false).map((item) => ({
     ...item,
     when: `there's room for one more of ${limit} requests, and ${item.when}`,
     isOptional: true,

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { add, createNormalizer, createRun, createStep } from "../checks/runs.fixture.ts";
 import type { Step } from "../types.ts";
 import { findPairState } from "./pair-state.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 /** Reads `NAME`, or `NAME<SOURCE` for a request that refers to another's response. */
 function parse(word: string): Step {
@@ -11,7 +11,7 @@ function parse(word: string): Step {
 }
 
 /** A shop in which "ship" needs "pay," and "pay" does nothing after "cancel" or a second time. */
-function startingAfter(earlier: readonly Step[]): References {
+function startingAfter(earlier: readonly Step[]): Service {
   const has = (wanted: string) => earlier.some(({ name }) => name === wanted);
   const run = createRun(has("cancel") || has("pay") ? add() : add(["payments", {}]), 200);
   const attempt = async () => ({ value: has("ship") && !has("pay") ? undefined : run });
@@ -21,7 +21,7 @@ function startingAfter(earlier: readonly Step[]): References {
     attempt,
     createScript() {},
     normalizer: createNormalizer(),
-  } as unknown as References;
+  } as unknown as Service;
 }
 
 it.each([
@@ -34,8 +34,8 @@ it.each([
   ["a pay<a last", undefined],
 ])("in %s, overlaps pay and last after %s", async (file, expected) => {
   const steps = file.split(" ").map(parse);
-  const references = startingAfter(steps.slice(0, -1));
-  const subject = { references, step: steps.at(-1)!, once: createRun(add()), twice: undefined };
+  const service = startingAfter(steps.slice(0, -1));
+  const subject = { service, step: steps.at(-1)!, once: createRun(add()), twice: undefined };
   const earlier = await findPairState(subject, steps[1]!, true);
   expect(earlier?.map(({ name }) => name).join(" ")).toBe(expected);
 });

@@ -6,7 +6,7 @@ import { listReferences } from "../requests/references.ts";
 import { isSuccess } from "../responses.ts";
 import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 /** Whether every response that a request refers to comes from one of the earlier requests. */
 export const canFollow = (step: Step, earlier: readonly Step[]): boolean =>
@@ -30,31 +30,31 @@ async function extend(
  * @param hasOverlapped Whether they already overlap in the subject's own state, where `first` is a repeat.
  */
 export async function findPairState(
-  { references, step: second }: Subject,
+  { service, step: second }: Subject,
   first: Step,
   hasOverlapped: boolean,
 ): Promise<Step[] | undefined> {
-  const position = references.earlier.indexOf(first);
-  const before = references.earlier.slice(0, position);
-  const between = references.earlier.slice(position + 1).filter(({ role, name }) => role !== "read" || name);
+  const position = service.earlier.indexOf(first);
+  const before = service.earlier.slice(0, position);
+  const between = service.earlier.slice(position + 1).filter(({ role, name }) => role !== "read" || name);
   // The first request has already tried its own state, but only with rivals that change lasting data.
   const isWorthTrying = (earlier: readonly Step[]): boolean =>
-    canFollow(second, earlier) && (earlier.length > before.length || references.normalizer.expiringKeys === "data");
+    canFollow(second, earlier) && (earlier.length > before.length || service.normalizer.expiringKeys === "data");
   const all = await extend(before, between);
   if (!isWorthTrying(all)) return undefined;
 
-  const listChangedTables = async (state: References): Promise<string[] | undefined> => {
+  const listChangedTables = async (state: Service): Promise<string[] | undefined> => {
     const { value: run } = await state.attempt(state.createScript([first]));
-    return run && isSuccess(run.responses[0]!) ? references.normalizer.listTouchedTables(run.effect) : undefined;
+    return run && isSuccess(run.responses[0]!) ? service.normalizer.listTouchedTables(run.effect) : undefined;
   };
-  const usual = (await listChangedTables(references.startingAfter(before))) ?? [];
-  const doesItsWork = async (state: References): Promise<boolean> => {
+  const usual = (await listChangedTables(service.startingAfter(before))) ?? [];
+  const doesItsWork = async (state: Service): Promise<boolean> => {
     const tables = await listChangedTables(state);
     return tables !== undefined && usual.every((table) => tables.includes(table));
   };
-  if (hasOverlapped && (await doesItsWork(references))) return undefined;
-  if (all.length === before.length || (await doesItsWork(references.startingAfter(all)))) return all;
+  if (hasOverlapped && (await doesItsWork(service))) return undefined;
+  if (all.length === before.length || (await doesItsWork(service.startingAfter(all)))) return all;
   // A request in between needs the first one ("ship A"), or rules it out ("cancel A").
-  const some = await extend(before, between, (earlier) => doesItsWork(references.startingAfter(earlier)));
+  const some = await extend(before, between, (earlier) => doesItsWork(service.startingAfter(earlier)));
   return isWorthTrying(some) ? some : undefined;
 }

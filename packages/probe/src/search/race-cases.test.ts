@@ -17,7 +17,7 @@ import type { CleanRun } from "../checks/runs.ts";
 import type { Row } from "../data/effects.ts";
 import { checkWithoutRival } from "./judge.ts";
 import { listOverlaps, listRaceCases } from "./race-cases.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 const step = createStep("POST /a");
 const order = add(["orders", { item: "tea" }]);
@@ -39,21 +39,21 @@ it.each([
 ])("judges a rejected rival that %s", async (_name, left, reviews) => {
   const once = createRun(both(order, user(1), log(200)), 200);
   const twice = createRun(both(order, order, user(2), log(200, 200)), 200, 200);
-  const references = {
+  const service = {
     normalizer: createNormalizer(),
     hasVirtualTime: true,
     listOwnCalls: () => [],
     createScript() {},
     attempt: async () => ({ value: createRun(both(user(1), log(404)), 404) }),
-  } as unknown as References;
+  } as unknown as Service;
   const tools = {
     overlap: async () => createRun(add(), 200, 409),
     settle: async () => both(order, left),
     countHeld: async () => 0,
   } as unknown as Tools;
   const first = createRace(once, twice);
-  const stages = { first, learned: async () => first, fresh: async () => first };
-  const [item] = listOverlaps({ references, step, once, twice }, stages, "a copy", false);
+  const serialRuns = { first, learned: async () => first, fresh: async () => first };
+  const [item] = listOverlaps({ service, step, once, twice }, serialRuns, "a copy", false);
   const judge = await item!.script(tools);
   expect((await judge(false)).map(({ needsReview }) => needsReview)).toEqual(reviews);
 });
@@ -69,19 +69,19 @@ it.each([
     overlap: async () => createRun(add(), 200),
     settle: async () => effect,
   } as unknown as Tools;
-  const references = {
+  const service = {
     normalizer: createNormalizer(),
     attempt: async (script: Script<unknown>) => ({
       value: await script(tools),
       wasSprung: true,
       drawDiagram: () => "",
     }),
-  } as unknown as References;
+  } as unknown as Service;
   const full = both(order, order);
   const race = { ...createRace(createRun(full, 200), createRun(full, 200, 409)), lead: createRun(order, 200) };
-  const alarm = raise("race", "races with itself", references.normalizer.apply(order));
+  const alarm = raise("race", "races with itself", service.normalizer.apply(order));
   const trap = { action: "hold", call: createQuery("commit") } as const;
-  expect(summarize(await checkWithoutRival(references, race, trap, [alarm]))).toEqual([key]);
+  expect(summarize(await checkWithoutRival(service, race, trap, [alarm]))).toEqual([key]);
 });
 
 it.each([
@@ -92,7 +92,7 @@ it.each([
   const store = (instance = 0) => update("pages", { editor: null }, { editor: names[instance] });
   const ok = (count: number) => ({ status: 200, body: { count } });
   let freshRuns = 0;
-  const references = {
+  const service = {
     normalizer: createNormalizer(),
     listOwnCalls: () => [],
     repeat: async (_targets: unknown, run: CleanRun) => run,
@@ -100,7 +100,7 @@ it.each([
       if (isFresh) freshRuns++;
       return createRun(store(targets.at(-1)!.instance), ...targets.map((_target, index) => ok(index + 1)));
     },
-  } as unknown as References;
+  } as unknown as Service;
   const tools = {
     overlap: async () => createRun(add(), ok(3), ok(1)),
     settle: async () => store(0),
@@ -108,7 +108,7 @@ it.each([
   } as unknown as Tools;
   const [once, alone] = [createRun(store(0), ok(1)), createRun(store(1), ok(1))];
   const rival = { target: { ...step, instance: 1 }, kind, name: "a copy", alone, isOptional: false };
-  const [item] = await listRaceCases({ references, step, once, twice: once }, rival);
+  const [item] = await listRaceCases({ service, step, once, twice: once }, rival);
   const judge = await item!.script(tools);
   expect(await judge(false)).toMatchObject([{ topic: "body.count", needsReview: true }]);
   expect(freshRuns).toBe(restarts);

@@ -13,9 +13,9 @@ import { isSuccess } from "../responses.ts";
 import { quote, sendCopies } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { judgeRace } from "./judge.ts";
-import type { Stages } from "./judge.ts";
+import type { SerialRuns } from "./judge.ts";
 import { lazy } from "./lazy.ts";
-import { readValue } from "./references.ts";
+import { readValue } from "./service.ts";
 
 export interface Rival {
   readonly target: Target;
@@ -26,7 +26,7 @@ export interface Rival {
   readonly alone: CleanRun;
   readonly isOptional: boolean;
   /** Whether the same request also overlaps from another instance. */
-  readonly hasTwin?: boolean;
+  readonly alsoRunsAcrossInstances?: boolean;
 }
 
 export const obstacles = {
@@ -37,13 +37,13 @@ export const obstacles = {
 const isSameRequest = ({ step }: Subject, { target }: Rival): boolean => target === step;
 
 /** Whether the data and statuses are the same, whichever request goes first. */
-function isSymmetric({ references }: Subject, { orders }: Race): boolean {
-  const read = (run: Run) => [formatStatuses(run), ...references.normalizer.apply(run.effect, "with-expiring")];
+function isSymmetric({ service }: Subject, { orders }: Race): boolean {
+  const read = (run: Run) => [formatStatuses(run), ...service.normalizer.apply(run.effect, "with-expiring")];
   return differ(read(orders[0]), read(flip(orders[1]))).length === 0;
 }
 
-async function prepare(subject: Subject, rival: Rival): Promise<Stages> {
-  const { references, step, once, twice } = subject;
+async function prepare(subject: Subject, rival: Rival): Promise<SerialRuns> {
+  const { service, step, once, twice } = subject;
   const { target, kind } = rival;
   type Maker = (targets: readonly Target[], earlier: CleanRun | undefined) => Promise<CleanRun>;
   const build = async (make: Maker, from?: Race, isSame = isSameRequest(subject, rival)): Promise<Race> => {
@@ -52,15 +52,15 @@ async function prepare(subject: Subject, rival: Rival): Promise<Stages> {
     const alone = isSame ? once : from === undefined ? rival.alone : await make([target], from.alone[1]);
     return { pair: [step, target], kind, alone: [once, alone], orders: [forward, flip(backward)] };
   };
-  const first = await build(async (targets) => (isSameRequest(subject, rival) ? twice! : references.run(targets)));
+  const first = await build(async (targets) => (isSameRequest(subject, rival) ? twice! : service.run(targets)));
   const learned = lazy(() =>
-    build(async (targets, run) => (run!.varied ? run! : references.repeat(targets, run!)), first),
+    build(async (targets, run) => (run!.varied ? run! : service.repeat(targets, run!)), first),
   );
-  const refresh: Maker = async (targets, run) => ({ ...(await references.run(targets, true)), varied: run!.varied });
+  const refresh: Maker = async (targets, run) => ({ ...(await service.run(targets, true)), varied: run!.varied });
   const fresh = lazy(async () => {
     const race = await learned();
     // Restarts are slow in real time, so an exact copy skips the other order if it made no difference.
-    const canSkip = kind === "copy" && !references.hasVirtualTime && isSymmetric(subject, race);
+    const canSkip = kind === "copy" && !service.hasVirtualTime && isSymmetric(subject, race);
     return build(refresh, race, isSameRequest(subject, rival) || canSkip);
   });
   return { first, learned, fresh };
@@ -86,22 +86,27 @@ async function runOverlap(
 }
 
 /** Returns a case's script. In real time, an overlap only passes with evidence that it went as planned. */
-function createScript(subject: Subject, stages: Stages, trap: Trap | undefined, hasTwin: boolean): Case["script"] {
-  const { references } = subject;
-  const overlap = (tools: Tools) => runOverlap(tools, stages.first, trap);
+function createScript(
+  subject: Subject,
+  serialRuns: SerialRuns,
+  trap: Trap | undefined,
+  alsoRunsAcrossInstances: boolean,
+): Case["script"] {
+  const { service } = subject;
+  const overlap = (tools: Tools) => runOverlap(tools, serialRuns.first, trap);
   return async (tools) => {
     const run = await overlap(tools);
     return async (isWarm) => {
-      const alarms = await judgeRace(subject, stages, { ...run, trap }, isWarm);
-      if (references.hasVirtualTime || alarms.some(isFailure)) return alarms;
-      if (run.obstacle !== undefined && !hasTwin)
+      const alarms = await judgeRace(subject, serialRuns, { ...run, trap }, isWarm);
+      if (service.hasVirtualTime || alarms.some(isFailure)) return alarms;
+      if (run.obstacle !== undefined && !alsoRunsAcrossInstances)
         throw new NoVerdict(`the requests didn't overlap, because ${obstacles[run.obstacle]}.`);
-      references.obstacle = run.obstacle ?? references.obstacle;
+      service.obstacle = run.obstacle ?? service.obstacle;
       const isUsual =
-        run.responses.every(isSuccess) || stages.first.orders.map(formatStatuses).includes(formatStatuses(run));
+        run.responses.every(isSuccess) || serialRuns.first.orders.map(formatStatuses).includes(formatStatuses(run));
       if (isUsual || run.calls.some(({ sqlState }) => sqlState !== undefined)) return alarms;
       // A slow machine or a dead connection can cause a rejection too, but not the same one twice.
-      const again = readValue(await references.attempt(overlap));
+      const again = readValue(await service.attempt(overlap));
       if (formatStatuses(again) === formatStatuses(run)) return alarms;
       throw new NoVerdict(
         `the responses were ${formatStatuses(run)} in one run, and ${formatStatuses(again)} in the next.`,
@@ -111,8 +116,8 @@ function createScript(subject: Subject, stages: Stages, trap: Trap | undefined, 
 }
 
 /** Whether either request touches a table that the other changes. */
-function shareData({ references }: Subject, { alone }: Race): boolean {
-  const [one, other] = alone.map(({ effect }) => listTables(references.normalizer.apply(effect, "with-expiring")));
+function shareData({ service }: Subject, { alone }: Race): boolean {
+  const [one, other] = alone.map(({ effect }) => listTables(service.normalizer.apply(effect, "with-expiring")));
   const touches = ({ calls }: CleanRun, table: string): boolean => calls.some((call) => mayTouch(call, table));
   return (
     one!.some((table) => other!.includes(table) || touches(alone[1], table)) ||
@@ -123,29 +128,29 @@ function shareData({ references }: Subject, { alone }: Race): boolean {
 /** Holds back each write of the race's first request while its second request runs. */
 export function listOverlaps(
   subject: Subject,
-  stages: Stages,
+  serialRuns: SerialRuns,
   rival: string,
   isReversed: boolean,
-  hasTwin = false,
+  alsoRunsAcrossInstances = false,
 ): Case[] {
-  const { references } = subject;
-  const { pair, alone, kind } = stages.first;
+  const { service } = subject;
+  const { pair, alone, kind } = serialRuns.first;
   const create = (when: string, trap?: Trap): Case => ({
     step: sortByRoute(pair)[0],
     when,
     isWrite: true,
     hasTrap: trap !== undefined,
     trap,
-    hasTwin,
-    script: createScript(subject, stages, trap, hasTwin),
+    alsoRunsAcrossInstances,
+    script: createScript(subject, serialRuns, trap, alsoRunsAcrossInstances),
   });
   const each = (list: readonly Call[], action: Action, describe: (call: string) => string): Case[] =>
     list.map((call) => create(`${rival} ${describe(quote(call))}`, { action, call }));
-  const calls = references.listOwnCalls(alone[0]);
+  const calls = service.listOwnCalls(alone[0]);
   const writes = calls.filter(({ isWrite }) => isWrite);
   const holds = each(writes, "hold", (call) => `runs just before ${call}`);
   // One overlap is still worth trying, because they may share memory, or read through a view.
-  if (kind !== "copy" && !shareData(subject, stages.first)) return holds.slice(0, 1);
+  if (kind !== "copy" && !shareData(subject, serialRuns.first)) return holds.slice(0, 1);
   const lastWrite = calls.findLastIndex(({ isWrite }) => isWrite);
   // Redis clients share one connection, so holding a write would hold the rival's reads too.
   const beforeRedisWrites = calls
@@ -157,7 +162,7 @@ export function listOverlaps(
   return [
     ...holds,
     ...each(
-      references.hasVirtualTime ? writes.filter(isHttp) : [],
+      service.hasVirtualTime ? writes.filter(isHttp) : [],
       "stall",
       (call) => `overtakes ${call}, which is 40 s late`,
     ),
@@ -176,11 +181,11 @@ export function listOverlaps(
 }
 
 /** A rejected rival may release a lock that it doesn't own, and then its retry gets in. */
-function listRetryOverlaps(subject: Subject, stages: Stages): Case[] {
-  const { references, step, once } = subject;
-  const writes = references.listOwnCalls(once).filter(({ isWrite }) => isWrite);
+function listRetryOverlaps(subject: Subject, serialRuns: SerialRuns): Case[] {
+  const { service, step, once } = subject;
+  const writes = service.listOwnCalls(once).filter(({ isWrite }) => isWrite);
   const lock = writes.findIndex(isDurable);
-  if (lock < 0 || !references.hasVirtualTime) return [];
+  if (lock < 0 || !service.hasVirtualTime) return [];
   return writes.slice(lock + 1, -1).map((call) => ({
     step,
     when: `the second request runs before ${quote(call)}, and retries if it's rejected`,
@@ -189,27 +194,27 @@ function listRetryOverlaps(subject: Subject, stages: Stages): Case[] {
     isOptional: true,
     async script(tools) {
       const trap: Trap = { action: "hold", call };
-      const run = await runOverlap(tools, stages.first, trap, true);
+      const run = await runOverlap(tools, serialRuns.first, trap, true);
       // No clean run has two rejections to compare with.
       return async (isWarm) =>
-        isSuccess(run.responses[1]!) ? judgeRace(subject, stages, { ...run, trap }, isWarm) : [];
+        isSuccess(run.responses[1]!) ? judgeRace(subject, serialRuns, { ...run, trap }, isWarm) : [];
     },
   }));
 }
 
 export async function listRaceCases(subject: Subject, rival: Rival): Promise<Case[]> {
-  const stages = await prepare(subject, rival);
-  const reversed: Stages = {
-    first: reverse(stages.first),
-    learned: () => stages.learned().then(reverse),
-    fresh: () => stages.fresh().then(reverse),
+  const serialRuns = await prepare(subject, rival);
+  const reversed: SerialRuns = {
+    first: reverse(serialRuns.first),
+    learned: () => serialRuns.learned().then(reverse),
+    fresh: () => serialRuns.fresh().then(reverse),
   };
   const ownName = rival.target.route === subject.step.route ? "the first request" : subject.step.route;
   const cases = [
-    ...listOverlaps(subject, stages, rival.name, false, rival.hasTwin),
-    ...(rival.kind === "copy" ? listRetryOverlaps(subject, stages) : []),
+    ...listOverlaps(subject, serialRuns, rival.name, false, rival.alsoRunsAcrossInstances),
+    ...(rival.kind === "copy" ? listRetryOverlaps(subject, serialRuns) : []),
     // A copy makes the same calls, so holding it back instead would repeat these cases.
-    ...(rival.kind === "other" ? listOverlaps(subject, reversed, ownName, true, rival.hasTwin) : []),
+    ...(rival.kind === "other" ? listOverlaps(subject, reversed, ownName, true, rival.alsoRunsAcrossInstances) : []),
   ];
   return cases.map((item) => ({ ...item, isOptional: item.isOptional === true || rival.isOptional }));
 }

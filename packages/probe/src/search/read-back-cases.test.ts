@@ -4,7 +4,7 @@ import type { Tools } from "../backend.ts";
 import { CallLog } from "../calls.ts";
 import { add, createNormalizer, createRun, createStep, summarize } from "../checks/runs.fixture.ts";
 import { listReadBackCases } from "./read-back-cases.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 function createCommand(text: string) {
   const decoded = decodeCall("redis", Buffer.from(`${text}\r\n`))!;
@@ -36,12 +36,12 @@ it.each([
     fill: observe(fresh, `SET a:1 2 ${a}`, `SET b:1 2 ${b}`),
     hit: observe(fresh, "MGET a:1 b:1"),
   };
-  const references = {
+  const service = {
     normalizer: createNormalizer(),
     hasVirtualTime: true,
     listOwnCalls: () => value.write.calls,
     attempt: async () => ({ value }),
-  } as unknown as References;
+  } as unknown as Service;
   const bodies = [old];
   const tools = {
     watch: () => ({ calls: [] }),
@@ -51,7 +51,7 @@ it.each([
     endDiagram() {},
   } as unknown as Tools;
   const step = createStep("PUT /a", { bestEffort });
-  const subject = { references, step, once: createRun(add(), 200), twice: undefined };
+  const subject = { service, step, once: createRun(add(), 200), twice: undefined };
   const [item] = await listReadBackCases(subject, [step, createStep("GET /a", { role: "read" })]);
   const judge = await item?.script(tools);
   expect(summarize((await judge?.(false)) ?? [])).toEqual(verdicts);

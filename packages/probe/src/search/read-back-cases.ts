@@ -16,7 +16,7 @@ import { briefTtlSeconds, readLater, readTtls } from "./cached-reads.ts";
 import { quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { canFollow } from "./pair-state.ts";
-import { readValue } from "./references.ts";
+import { readValue } from "./service.ts";
 
 const isTime = (value: unknown): boolean =>
   /^(\d{10}|\d{13})?$/.test(String(value).replaceAll(time, "")) && value !== "";
@@ -39,7 +39,7 @@ async function observe(tools: Tools, step: Step): Promise<{ response: Response; 
 }
 
 /** Reads twice on each side of the write, so that there's a miss and a hit to compare. */
-async function findCachedRead({ references, step }: Subject, read: Step): Promise<CachedRead | undefined> {
+async function findCachedRead({ service, step }: Subject, read: Step): Promise<CachedRead | undefined> {
   const script = async (tools: Tools) => ({
     first: await observe(tools, read),
     before: await observe(tools, read),
@@ -50,9 +50,9 @@ async function findCachedRead({ references, step }: Subject, read: Step): Promis
   const countQueries = ({ calls }: { calls: readonly Call[] }): number =>
     calls.filter(
       ({ decoded, label }) =>
-        decoded.kind !== "redis" && !references.background.polls.some((poll) => poll.label === label),
+        decoded.kind !== "redis" && !service.background.polls.some((poll) => poll.label === label),
     ).length;
-  const { first, before, write, fill, hit } = readValue(await references.attempt(script, references.hasVirtualTime));
+  const { first, before, write, fill, hit } = readValue(await service.attempt(script, service.hasVirtualTime));
   const hitKeys = listCommands(hit.calls).flatMap(({ isWrite, args }) => (isWrite ? [] : args.map(decodeBytes)));
   const ttls = readTtls([...write.calls, ...fill.calls]);
   // A hit also renews sessions and rate limits, so their keys aren't entries.
@@ -62,14 +62,14 @@ async function findCachedRead({ references, step }: Subject, read: Step): Promis
     .map((key) => ({ table: tableOfKey(key), seconds: ttls.get(key) }));
   const isCached = entries.length > 0 || countQueries(hit) < Math.max(1, countQueries(first), countQueries(fill));
   // A rollback doesn't empty a cache in memory.
-  if (isCached && entries.length === 0) await references.close();
+  if (isCached && entries.length === 0) await service.close();
   const unstable = listChangedPaths(fill.response, hit.response);
   const paths = listChangedPaths(before.response, hit.response).filter((path) => !unstable.includes(path));
   if (!isCached || !isSuccess(write.response) || paths.length === 0) return undefined;
-  const excused = new Set([...references.normalizer.ignored, ...(step.bestEffort ?? [])]);
+  const excused = new Set([...service.normalizer.ignored, ...(step.bestEffort ?? [])]);
   const open = entries.filter(({ table, seconds = Infinity }) => seconds > briefTtlSeconds && !excused.has(table));
   // In real time, nothing shows how long an entry in memory lasts.
-  if (entries.length > 0 ? open.length === 0 : !references.hasVirtualTime) return undefined;
+  if (entries.length > 0 ? open.length === 0 : !service.hasVirtualTime) return undefined;
   const known = open.flatMap(({ seconds }) => seconds ?? []);
   return {
     read,
@@ -87,7 +87,7 @@ function describeFault(trap: Trap): string {
     : `the reply to ${quote(trap.call)} is lost`;
 }
 
-function createCase({ references, step, once }: Subject, cached: CachedRead, trap: Trap): Case {
+function createCase({ service, step, once }: Subject, cached: CachedRead, trap: Trap): Case {
   const { read, paths, tables } = cached;
   const isOk = (response: Response): boolean => succeedsLike(response, once);
   const script: Case["script"] = async (tools) => {
@@ -104,7 +104,7 @@ function createCase({ references, step, once }: Subject, cached: CachedRead, tra
     tools.endDiagram();
     if (wasAcknowledged && (isStale(response) || isUnusable(response))) response = await readLater(tools, read);
     return async () => {
-      if (tables.length === 0) await references.close();
+      if (tables.length === 0) await service.close();
       if (wasAcknowledged && isUnusable(response))
         throw new NoVerdict(`${read.route} got ${response.status} after the fault.`);
       return wasAcknowledged && isStale(response) ? [describeLostInvalidation(cached, response)] : [];
@@ -124,10 +124,10 @@ function createCase({ references, step, once }: Subject, cached: CachedRead, tra
 }
 
 export async function listReadBackCases(subject: Subject, steps: readonly Step[]): Promise<Case[]> {
-  const { references, step, once } = subject;
-  const writes = references.listOwnCalls(once).filter(isDurable);
+  const { service, step, once } = subject;
+  const writes = service.listOwnCalls(once).filter(isDurable);
   // In real time, only Redis shows how long an entry lasts.
-  if (step.role !== "write" || (!references.hasVirtualTime && listCommands(writes).length === 0)) return [];
+  if (step.role !== "write" || (!service.hasVirtualTime && listCommands(writes).length === 0)) return [];
   const earlier = steps.slice(0, steps.indexOf(step));
   const reads = steps.filter((other) => other.role === "read" && canFollow(other, earlier));
   const cacheHosts = new Set(writes.filter(({ decoded }) => decoded.kind === "redis").map(({ to }) => to));
@@ -141,7 +141,7 @@ export async function listReadBackCases(subject: Subject, steps: readonly Step[]
     for (const call of writes)
       cases.push(createCase(subject, cached, { call, action: "statements" in call.decoded ? "lose-reply" : "drop" }));
     // Many clients resend a dropped command, and only give up in an outage.
-    for (const host of references.hasVirtualTime ? cacheHosts : [])
+    for (const host of service.hasVirtualTime ? cacheHosts : [])
       cases.push(createCase(subject, cached, { host, action: "outage" }));
   }
   return cases;

@@ -11,7 +11,7 @@ import { listTables } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Response, Step } from "../types.ts";
 import type { Case, Subject } from "./case.ts";
-import { readValue } from "./references.ts";
+import { readValue } from "./service.ts";
 
 /** Returns the response, unless it waits for the write. Holding the write keeps it from outrunning the kill. */
 async function sendAheadOf(tools: Tools, step: Step, call: Call): Promise<Response | undefined> {
@@ -25,8 +25,8 @@ async function sendAheadOf(tools: Tools, step: Step, call: Call): Promise<Respon
   return undefined;
 }
 
-async function respondsBefore({ references, step, once }: Subject, call: Call): Promise<boolean> {
-  const attempt = await references.attempt(async (tools) => {
+async function respondsBefore({ service, step, once }: Subject, call: Call): Promise<boolean> {
+  const attempt = await service.attempt(async (tools) => {
     const response = await sendAheadOf(tools, step, call);
     tools.watch();
     await tools.settle();
@@ -36,8 +36,8 @@ async function respondsBefore({ references, step, once }: Subject, call: Call): 
 }
 
 /** Whether a job that also runs with no request does some of the work, as one that flushes a buffer does. */
-function leavesWorkToJob({ references, once }: Subject, writes: readonly Call[]): boolean {
-  const { normalizer, hasBackgroundWork } = references;
+function leavesWorkToJob({ service, once }: Subject, writes: readonly Call[]): boolean {
+  const { normalizer, hasBackgroundWork } = service;
   const isOwn = (table: string): boolean =>
     writes.some((call) => writesTo(call, table) || mayReach(call, table, normalizer.hints.catalog ?? []));
   return hasBackgroundWork && !listTables(normalizer.apply(once.effect)).every(isOwn);
@@ -45,14 +45,14 @@ function leavesWorkToJob({ references, once }: Subject, writes: readonly Call[])
 
 /** A restart is slow, so a request only gets this case if some of its work may follow its response. */
 export async function listResponseKillCases(subject: Subject): Promise<Case[]> {
-  const { references, step, once } = subject;
+  const { service, step, once } = subject;
   if (step.role !== "write") return [];
-  const writes = references.listOwnCalls(once).filter(({ isWrite }) => isWrite);
+  const writes = service.listOwnCalls(once).filter(({ isWrite }) => isWrite);
   const first = writes.find(({ isFromWorker }) => !isFromWorker);
   const late = first && (await respondsBefore(subject, first)) ? first : undefined;
   if (late === undefined && !leavesWorkToJob(subject, writes)) return [];
   const hasStored = late === undefined && writes.some(isDurable);
-  const check = (effect: Effect): Alarm[] => checkKilledWork(references.normalizer, subject, effect, hasStored);
+  const check = (effect: Effect): Alarm[] => checkKilledWork(service.normalizer, subject, effect, hasStored);
   const script: Case["script"] = async (tools) => {
     const response = await (late ? sendAheadOf(tools, step, late) : tools.send(step));
     await tools.restart();

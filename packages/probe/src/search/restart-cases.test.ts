@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Tools } from "../backend.ts";
 import { add, both, createNormalizer, createRun, createStep, summarize } from "../checks/runs.fixture.ts";
 import type { Response } from "../types.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 import { listRestartCases } from "./restart-cases.ts";
 
 const order = add(["orders", { item: "tea" }]);
@@ -12,9 +12,9 @@ async function redeliver(before: number, after: Response["status"], effect = ord
   const once = createRun(order, 200);
   const runs = [once, createRun(earlier, before), createRun(effect, { status: after })];
   const createScript = () => async () => runs.shift();
-  const references = { normalizer: createNormalizer(), createScript } as unknown as References;
+  const service = { normalizer: createNormalizer(), createScript } as unknown as Service;
   const tools = { restart: async () => {}, hasCredentials: () => false, settle: async () => order };
-  const [item] = await listRestartCases({ references, once, twice: undefined, step: createStep("POST /a") });
+  const [item] = await listRestartCases({ service, once, twice: undefined, step: createStep("POST /a") });
   const judge = await item!.script(tools as unknown as Tools);
   return summarize(await judge(false));
 }

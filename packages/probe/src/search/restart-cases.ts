@@ -7,9 +7,9 @@ import { weigh } from "../checks/weigh.ts";
 import type { Case, Subject } from "./case.ts";
 
 export async function listRestartCases(subject: Subject): Promise<Case[]> {
-  const { references, step } = subject;
-  const check = (baseline: Baseline) => weigh((view) => checkIdempotent(references.normalizer, baseline, view));
-  const deliver = references.createScript([step]);
+  const { service, step } = subject;
+  const check = (baseline: Baseline) => weigh((view) => checkIdempotent(service.normalizer, baseline, view));
+  const deliver = service.createScript([step]);
   const script: Case["script"] = async (tools) => {
     const first = await deliver(tools);
     const duplicate = await deliver(tools);

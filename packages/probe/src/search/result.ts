@@ -1,9 +1,9 @@
-// Turns the agenda into a result, at any point of a run.
+// Turns the task list into a result, at any point of a run.
 import { pluralize } from "@fieldbook/kernel/internal";
 import { noChangeReason } from "../checks/no-op-write.ts";
 import type { Coverage, Result } from "../types.ts";
-import type { Agenda, CaseTask, RequestEntry } from "./agenda.ts";
-import type { Summary } from "./lane.ts";
+import type { TaskList, CaseTask, RequestEntry } from "./task-list.ts";
+import type { Summary } from "./runner.ts";
 import { obstacles } from "./race-cases.ts";
 import type { Remarks } from "./remarks.ts";
 
@@ -19,80 +19,80 @@ function formatList(label: string, given: readonly string[]): string[] {
 
 const hasVerdict = ({ outcome }: CaseTask): boolean => outcome?.unknown.length === 0 && outcome.skipped.length === 0;
 
-function listRemarks(agenda: Agenda, request: RequestEntry, kind: keyof Remarks): string[] {
+function listRemarks(taskList: TaskList, request: RequestEntry, kind: keyof Remarks): string[] {
   const all = [
     ...request.batches.map(({ listing }) => listing),
-    ...agenda.listCases(request).map(({ outcome }) => outcome),
+    ...taskList.listCases(request).map(({ outcome }) => outcome),
   ];
   const reasons = all.flatMap((remarks) => remarks?.[kind] ?? []);
   const isNoOp = all.some((remarks) => remarks?.skipped.includes(noChangeReason));
-  if (!isNoOp || agenda.requests.some(({ batches }) => batches[0]!.listing?.baseline?.tables.length)) return reasons;
+  if (!isNoOp || taskList.requests.some(({ batches }) => batches[0]!.listing?.baseline?.tables.length)) return reasons;
   // No request changed anything, so a pass would mean nothing.
   return kind === "unknown" ? [noChangeReason, ...reasons] : reasons.filter((reason) => reason !== noChangeReason);
 }
 
-function describeShortfall(agenda: Agenda, request: RequestEntry): string[] {
-  const cases = agenda.listCases(request).filter((task) => task.outcome === undefined && agenda.isPlanned(task));
-  const batches = agenda.listUnlisted(request).filter((task) => agenda.isPlanned(task));
+function describeShortfall(taskList: TaskList, request: RequestEntry): string[] {
+  const cases = taskList.listCases(request).filter((task) => task.outcome === undefined && taskList.isPlanned(task));
+  const batches = taskList.listUnlisted(request).filter((task) => taskList.isPlanned(task));
   const parts = [
     ...(cases.length > 0 ? [`with ${pluralize(cases.length, "case")} left`] : []),
     ...(batches.length > 0 ? [`before ${batches.map(({ name }) => name).join(", ")}`] : []),
   ];
-  if (parts.length === 0 && request.debriefs.some(({ isUnchecked }) => isUnchecked))
+  if (parts.length === 0 && request.summaries.some(({ isUnchecked }) => isUnchecked))
     parts.push("before the last fault-free run");
   return parts.length > 0 ? [`the budget ran out ${parts.join(", and ")}. Raise --budget.`] : [];
 }
 
-function measureCoverage(agenda: Agenda, request: RequestEntry, isFinal: boolean): Coverage {
-  const { route, batches, debriefs } = request;
-  const blocker = agenda.findBlocker(request);
+function measureCoverage(taskList: TaskList, request: RequestEntry, isFinal: boolean): Coverage {
+  const { route, batches, summaries } = request;
+  const blocker = taskList.findBlocker(request);
   if (blocker !== undefined) {
     const unknown = [`not tried, because ${blocker.route} didn't run.`];
     return { route, tables: [], rivals: [], tried: 0, total: 0, unknown };
   }
-  const cases = agenda.listCases(request);
-  const unlisted = agenda.listUnlisted(request).map(({ name }) => name);
+  const cases = taskList.listCases(request);
+  const unlisted = taskList.listUnlisted(request).map(({ name }) => name);
   return {
     route,
     tables: batches[0]!.listing?.baseline?.tables ?? [],
     rivals: batches.flatMap((batch) =>
       batch.rival !== undefined && batch.cases.some(({ outcome }) => outcome)
-        ? agenda.plan.steps[batch.rival]!.route
+        ? taskList.plan.steps[batch.rival]!.route
         : [],
     ),
     tried: cases.filter(hasVerdict).length,
     total: cases.length,
     ...(unlisted.length > 0 && { unlisted }),
     unknown: [
-      ...listRemarks(agenda, request, "unknown"),
-      ...unique(debriefs.flatMap(({ unknown }) => unknown)).sort(),
-      ...(isFinal ? describeShortfall(agenda, request) : []),
+      ...listRemarks(taskList, request, "unknown"),
+      ...unique(summaries.flatMap(({ unknown }) => unknown)).sort(),
+      ...(isFinal ? describeShortfall(taskList, request) : []),
     ],
   };
 }
 
 /** Returns the result to report if the user stops the run now. */
-export const buildPartialResult = (agenda: Agenda): Result => ({
-  findings: agenda.listFindings(),
-  coverage: agenda.requests.map((request) => measureCoverage(agenda, request, false)),
+export const buildPartialResult = (taskList: TaskList): Result => ({
+  findings: taskList.listFindings(),
+  coverage: taskList.requests.map((request) => measureCoverage(taskList, request, false)),
   unknown: ["the run was interrupted, so the remaining cases weren't tried."],
   notes: [],
-  ...(agenda.plan.isQuick && { quick: true }),
+  ...(taskList.plan.isQuick && { quick: true }),
 });
 
 /** Returns the result of a run that has used up the budgets of all its requests. */
-export const buildOverdueResult = (agenda: Agenda, reason: string): Result => ({
-  ...buildPartialResult(agenda),
-  coverage: agenda.requests.map((request) => measureCoverage(agenda, request, true)),
+export const buildOverdueResult = (taskList: TaskList, reason: string): Result => ({
+  ...buildPartialResult(taskList),
+  coverage: taskList.requests.map((request) => measureCoverage(taskList, request, true)),
   unknown: [reason],
 });
 
-export function buildResult(agenda: Agenda, summaries: readonly Summary[]): Result {
-  const { only, workers, ignore, isQuick } = agenda.plan;
-  const coverage = agenda.requests.map((request) => measureCoverage(agenda, request, true));
-  const requests = agenda.requests.filter((request) => !agenda.findBlocker(request));
+export function buildResult(taskList: TaskList, summaries: readonly Summary[]): Result {
+  const { only, workers, ignore, isQuick } = taskList.plan;
+  const coverage = taskList.requests.map((request) => measureCoverage(taskList, request, true));
+  const requests = taskList.requests.filter((request) => !taskList.findBlocker(request));
   const skipped = requests.flatMap((request) =>
-    listRemarks(agenda, request, "skipped").map((reason) => `for ${request.route}: ${reason}`),
+    listRemarks(taskList, request, "skipped").map((reason) => `for ${request.route}: ${reason}`),
   );
   const unknown = unique(summaries.flatMap((summary) => summary.unknown));
   if (coverage.every((counts) => counts.unknown.length === 0)) {
@@ -104,29 +104,35 @@ export function buildResult(agenda: Agenda, summaries: readonly Summary[]): Resu
     else if (isQuick && !hasRun) unknown.push("--quick only tries writes, and it found none to try. Run without it.");
   }
   const mayLackWorker = workers.length === 0 && coverage.some(({ tables }) => tables.join() === "redis:bull");
-  const debriefs = requests.flatMap((request) => request.debriefs);
+  const details = requests.flatMap((request) => request.summaries);
   const hasRunAll = coverage.every((counts) => counts.tried > 0 || counts.unknown.length === 0);
   const notes = [
     ...(mayLackWorker ? ["A request only queued a job. If another process runs it, add --worker FILE."] : []),
     ...summaries.flatMap((summary) => summary.notes),
     ...requests
-      .flatMap((request) => agenda.listCases(request).flatMap(({ outcome }) => outcome?.obstacle ?? []))
+      .flatMap((request) => taskList.listCases(request).flatMap(({ outcome }) => outcome?.obstacle ?? []))
       .map((obstacle) => `Some requests only overlapped across instances, because ${obstacles[obstacle]}.`),
-    ...debriefs.flatMap((debrief) => debrief.notes),
+    ...details.flatMap((summary) => summary.notes),
     ...formatList("Not compared", ignore),
     ...formatList(
       "Not compared, because they change with no request",
-      debriefs.flatMap((debrief) => debrief.backgroundTables),
+      details.flatMap((summary) => summary.backgroundTables),
     ),
     ...formatList(
       "Masked, because they vary between clean runs",
-      debriefs.flatMap((debrief) => debrief.maskedPaths),
+      details.flatMap((summary) => summary.maskedPaths),
     ),
     ...skipped.map((reason) => `Skipped ${reason}`),
-    // Lanes have the same files, and the first line has the name.
+    // Runners have the same files, and the first line has the name.
     ...(hasRunAll
       ? []
       : new Map(summaries.flatMap(({ logs = [] }) => logs).map((log) => [log.split("\n")[0], log])).values()),
   ];
-  return { findings: agenda.listFindings(), coverage, unknown, notes: unique(notes), ...(isQuick && { quick: true }) };
+  return {
+    findings: taskList.listFindings(),
+    coverage,
+    unknown,
+    notes: unique(notes),
+    ...(isQuick && { quick: true }),
+  };
 }

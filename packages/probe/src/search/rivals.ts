@@ -20,15 +20,15 @@ export const describeCopy = ({ step, once }: Subject): Rival => ({
 });
 
 /** Keeps a few copies of each kind that the service accepts, and that leave other data than the earlier ones do. */
-export async function findChangedCopies({ references, step, once }: Subject): Promise<Rival[]> {
-  const { normalizer, earlier } = references;
+export async function findChangedCopies({ service, step, once }: Subject): Promise<Rival[]> {
+  const { normalizer, earlier } = service;
   const rivals: Rival[] = [];
   const seen = [[], normalizer.apply(once.effect)];
   const take = async (copies: readonly ChangedCopy[], count: number): Promise<void> => {
     const limit = rivals.length + count;
     for (const { step: target, value, isApplied } of copies) {
       if (rivals.length === limit) return;
-      const alone = await references.attemptGuess(references.createScript([target]));
+      const alone = await service.attemptGuess(service.createScript([target]));
       if (alone === undefined || !isSuccess(alone.responses[0]!) || isApplied?.(alone.effect) === false) continue;
       const changes = normalizer.apply(alone.effect);
       if (seen.some((other) => differ(changes, other).length === 0)) continue;
@@ -56,15 +56,15 @@ export async function findChangedCopies({ references, step, once }: Subject): Pr
  * @param mustChange The view of the data in which it has to change something.
  */
 export async function findRival(
-  { references, step, once }: Subject,
+  { service, step, once }: Subject,
   target: Target,
   isNext: boolean,
   mustChange: View | "nothing",
 ): Promise<Rival | undefined> {
-  if (!canFollow(target, references.earlier)) return undefined;
-  const alone = await references.run([target]);
-  const [own, tables] = [once, alone].map(({ effect }) => listTables(references.normalizer.apply(effect)));
-  const hasEffect = mustChange === "nothing" || references.normalizer.apply(alone.effect, mustChange).length > 0;
+  if (!canFollow(target, service.earlier)) return undefined;
+  const alone = await service.run([target]);
+  const [own, tables] = [once, alone].map(({ effect }) => listTables(service.normalizer.apply(effect)));
+  const hasEffect = mustChange === "nothing" || service.normalizer.apply(alone.effect, mustChange).length > 0;
   if (!isSuccess(alone.responses[0]!) || !hasEffect) return undefined;
   const isCopy = (["method", "path", "body", "headers"] as const).every(
     (key) => JSON.stringify(target[key]) === JSON.stringify(step[key]),

@@ -38,22 +38,22 @@ async function retryAsClient(tools: Tools, { step, once }: Request, canWait: boo
 }
 
 /** Repeats the fault, to use up a pool that leaks. It returns whether any of those requests succeeded. */
-async function drain(tools: Tools, { references, step, once }: Request, trap: Trap): Promise<boolean> {
+async function drain(tools: Tools, { service, step, once }: Request, trap: Trap): Promise<boolean> {
   let wasAccepted = false;
   for (let left = drainCount; left > 0; left--) {
     tools.watch(trap);
     const repeated = await tools.send(step);
     wasAccepted ||= succeedsLike(repeated, once);
     if (repeated.status === "hung" || repeated.status === 429) break;
-    await (isDenied(repeated) ? references.renewCredentials(tools) : tools.pause("next-fault"));
+    await (isDenied(repeated) ? service.renewCredentials(tools) : tools.pause("next-fault"));
   }
   tools.watch();
   return wasAccepted;
 }
 
 async function sendWithFault(tools: Tools, request: Request, trap: Trap, drains: boolean): Promise<FaultRun> {
-  const { references, step, once } = request;
-  const { normalizer } = references;
+  const { service, step, once } = request;
+  const { normalizer } = service;
   const expected = normalizer.apply(once.effect);
   const isLost = (response: Response, effect: Effect): boolean =>
     succeedsLike(response, once) && subtract(expected, normalizer.apply(effect)).length > 0;

@@ -35,7 +35,7 @@ async function fill(tools: Tools, subject: Subject, series: Series, count: numbe
     const step = await prepare(tools, series, responses.length);
     if (step === undefined) break;
     responses.push(await tools.send(step));
-    if (subject.references.hasVirtualTime) await tools.pause("next-fault");
+    if (subject.service.hasVirtualTime) await tools.pause("next-fault");
   }
   await tools.pause("next-request");
   return responses;
@@ -59,14 +59,14 @@ async function approach(
 /** Sends the rejected request first. If it then takes the other's place, there's a limit, and not an invalid value. */
 async function runSwapped(tools: Tools, subject: Subject, limit: Limit): Promise<LimitRun | undefined> {
   const pair = await approach(tools, subject, limit);
-  const run = pair && (await subject.references.createScript(pair.toReversed())(tools));
+  const run = pair && (await subject.service.createScript(pair.toReversed())(tools));
   return run && succeedsLike(run.responses[0]!, subject.once) && !succeedsLike(run.responses[1]!, subject.once)
     ? run
     : undefined;
 }
 
-function listHolds({ references, once }: Subject): [moment: string, trap: Trap][] {
-  const calls = references.listOwnCalls(once);
+function listHolds({ service, once }: Subject): [moment: string, trap: Trap][] {
+  const calls = service.listOwnCalls(once);
   const redisReads = calls.filter(({ decoded, isWrite }) => decoded.kind === "redis" && !isWrite);
   const each = (
     list: readonly Call[],
@@ -99,7 +99,7 @@ function listCases(subject: Subject, limit: Limit, serial: LimitRun): Case[] {
       return async () => {
         if (run?.responses.some(({ status }) => status === "hung")) return [hang];
         if (run?.responses.every((response) => succeedsLike(response, subject.once)))
-          return [describeOverflow(subject.references.normalizer, subject, limit.size, serial, { ...run, effect })];
+          return [describeOverflow(subject.service.normalizer, subject, limit.size, serial, { ...run, effect })];
         if (run === undefined || run.obstacle !== undefined)
           throw new NoVerdict("the requests didn't overlap at the limit.");
         return [];
@@ -110,10 +110,10 @@ function listCases(subject: Subject, limit: Limit, serial: LimitRun): Case[] {
 
 /** Whether an exact copy is rejected or ignored, so that it can't reach a limit. */
 function rejectsCopies(subject: Subject): boolean {
-  const { references, once, twice } = subject;
-  const changes = references.normalizer.apply(once.effect);
+  const { service, once, twice } = subject;
+  const changes = service.normalizer.apply(once.effect);
   const gainsRows = (table: string) => listRows(changes, "+", table).length > listRows(changes, "-", table).length;
-  const guarded = listGuardedTables(subject.references.normalizer, subject);
+  const guarded = listGuardedTables(subject.service.normalizer, subject);
   return (
     twice !== undefined &&
     (succeedsLike(twice.responses[1]!, subject.once) ? guarded.some(gainsRows) : guarded.length > 0)
@@ -123,12 +123,11 @@ function rejectsCopies(subject: Subject): boolean {
 export async function listSeriesCases(subject: Subject): Promise<Case[]> {
   if (subject.step.role !== "write" || !rejectsCopies(subject)) return [];
   const cases: Case[] = [];
-  for (const series of listSeries(subject.step, subject.references.earlier)) {
-    const responses =
-      (await subject.references.attemptGuess((tools) => fill(tools, subject, series, maxLimit + 1))) ?? [];
+  for (const series of listSeries(subject.step, subject.service.earlier)) {
+    const responses = (await subject.service.attemptGuess((tools) => fill(tools, subject, series, maxLimit + 1))) ?? [];
     const size = responses.findIndex((response) => !succeedsLike(response, subject.once));
     if (size < series.minLimit || !isAtLimit(responses[size]!)) continue;
-    const serial = await subject.references.attemptGuess((tools) => runSwapped(tools, subject, { series, size }));
+    const serial = await subject.service.attemptGuess((tools) => runSwapped(tools, subject, { series, size }));
     if (serial === undefined) continue;
     cases.push(...listCases(subject, { series, size }, serial));
     // A limit of one may only be the uniqueness rule, with the real limit behind it.

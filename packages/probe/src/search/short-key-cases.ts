@@ -21,9 +21,9 @@ function listStored(calls: readonly Call[], key: string): string[] {
 }
 
 function listCases(subject: Subject, key: string, serial: string[]): Case[] {
-  const { references, step, once } = subject;
-  const rival = { target: { ...step, instance: references.instances > 1 ? 1 : 0 }, alone: once };
-  const reads = references.listOwnCalls(once).filter((call) => !call.isWrite && listUses([call], key).length > 0);
+  const { service, step, once } = subject;
+  const rival = { target: { ...step, instance: service.instances > 1 ? 1 : 0 }, alone: once };
+  const reads = service.listOwnCalls(once).filter((call) => !call.isWrite && listUses([call], key).length > 0);
   return reads.map((call) => ({
     step,
     when: `the second request runs just after ${quote(call)}`,
@@ -45,11 +45,11 @@ function listCases(subject: Subject, key: string, serial: string[]): Case[] {
 }
 
 export async function listShortKeyCases(subject: Subject): Promise<Case[]> {
-  const { references, twice } = subject;
+  const { service, twice } = subject;
   if (twice?.varied === undefined) return [];
   const compared = new Set(listTouchedRows(twice.effect).map(([, row]) => row["key"]));
   return listRewrittenKeys(twice.calls).flatMap((key) => {
-    if (compared.has(key) || references.normalizer.ignored.has(tableOfKey(key))) return [];
+    if (compared.has(key) || service.normalizer.ignored.has(tableOfKey(key))) return [];
     const serial = listStored(twice.calls, key);
     // Each value has to build on the last one, and not on the time.
     const accumulates = new Set(serial).size > 1 && serial.join() === listStored(twice.varied!.calls, key).join();

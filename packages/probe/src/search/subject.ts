@@ -8,14 +8,14 @@ import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
 import { listUnmatched } from "./declared-cases.ts";
 import { lazy } from "./lazy.ts";
-import { readValue } from "./references.ts";
-import type { References } from "./references.ts";
+import { readValue } from "./service.ts";
+import type { Service } from "./service.ts";
 import { record } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
 import { keepRepeatedCalls } from "./repeated-calls.ts";
 import { listUncomparedWrites } from "./uncompared-writes.ts";
 
-export const listChangedTables = ({ normalizer }: References, once: CleanRun): string[] =>
+export const listChangedTables = ({ normalizer }: Service, once: CleanRun): string[] =>
   listTables(normalizer.apply(once.effect));
 
 /**
@@ -27,46 +27,46 @@ export const listChangedTables = ({ normalizer }: References, once: CleanRun): s
  *    by creating a key file, so a mismatch starts over once.
  */
 export async function learnCleanRun(
-  references: References,
+  service: Service,
   step: Step,
   first: CleanRun,
   canStartOver = true,
 ): Promise<CleanRun> {
-  const { normalizer, hasVirtualTime, background, scope } = references;
+  const { normalizer, hasVirtualTime, background, scope } = service;
   background.learn(
-    readValue(await references.attempt((tools) => tools.watchIdle())),
+    readValue(await service.attempt((tools) => tools.watchIdle())),
     first,
     normalizer,
     scope.plan.ignore,
   );
-  const restart = lazy(() => references.run([step], true));
+  const restart = lazy(() => service.run([step], true));
   // A repeat has to wait for the real clock's next second, and a restart uses that time.
   if (!hasVirtualTime) await restart();
-  const { varied } = await references.repeat([step], first);
+  const { varied } = await service.repeat([step], first);
   const warmLabels = new Set(varied!.calls.map(({ label }) => label));
   const hasColdCalls = first.calls.slice(0, first.foregroundCalls).some(({ label }) => !warmLabels.has(label));
   const once = { ...first, varied, hasColdCalls };
   const restarted = await restart();
   // A real process has a new PID with each start.
-  if (!hasVirtualTime && references.haveSameShape(first, restarted)) normalizer.learn(first.effect, restarted.effect);
+  if (!hasVirtualTime && service.haveSameShape(first, restarted)) normalizer.learn(first.effect, restarted.effect);
   normalizer.learnFromRestart(first.effect, restarted.effect);
   if (step.role === "read") normalizer.expiringKeys = "cache";
   else if (normalizer.apply(first.effect).length === 0) normalizer.expiringKeys = "data";
-  const tables = listDifferingTables(references, first, restarted).join(", ");
+  const tables = listDifferingTables(service, first, restarted).join(", ");
   if (tables !== "") {
-    if (canStartOver) return learnCleanRun(references, step, await references.runFirst(step), false);
+    if (canStartOver) return learnCleanRun(service, step, await service.runFirst(step), false);
     throw new NoVerdict(`its changes to ${tables} differ with each start. Leave them out with --ignore TABLE.`);
   }
   if (hasVirtualTime) return once;
-  assertRepeatable(references, once);
-  return keepRepeatedCalls(once, [varied!, await references.runOnce([step], false)], background.labels, restarted);
+  assertRepeatable(service, once);
+  return keepRepeatedCalls(once, [varied!, await service.runOnce([step], false)], background.labels, restarted);
 }
 
-const listDifferingTables = ({ normalizer }: References, one: CleanRun, other: CleanRun): string[] =>
+const listDifferingTables = ({ normalizer }: Service, one: CleanRun, other: CleanRun): string[] =>
   listTables(differ(normalizer.apply(one.effect), normalizer.apply(other.effect)));
 
-/** @throws NoVerdict if a run does less than the request did in the survey. */
-function assertRepeatable({ normalizer, session }: References, { effect }: CleanRun): void {
+/** @throws NoVerdict if a run does less than the request did in the first pass. */
+function assertRepeatable({ normalizer, session }: Service, { effect }: CleanRun): void {
   const list = (given: Effect): string[] => normalizer.apply(given).map(tableOf);
   const skipped = new Set(subtract(list(session.firstEffect ?? effect), list(effect)));
   if (skipped.size > 0)
@@ -76,38 +76,38 @@ function assertRepeatable({ normalizer, session }: References, { effect }: Clean
 }
 
 /** @throws NoVerdict if the cases left something in memory that changes the request's work. */
-export async function assertUnchanged({ references, step, once }: Subject): Promise<void> {
-  const tables = listDifferingTables(references, once, await references.runOnce([step], false));
+export async function assertUnchanged({ service, step, once }: Subject): Promise<void> {
+  const tables = listDifferingTables(service, once, await service.runOnce([step], false));
   if (tables.length > 0)
     throw new NoVerdict(
       `after the cases, a fault-free run leaves other data in ${tables.join(", ")}. If a column depends on the time, add --ignore TABLE.COLUMN.`,
     );
 }
 
-function checkEffect(step: Step, references: References, once: CleanRun, { unknown, skipped }: Remarks): void {
-  if (step.role !== "write" || listChangedTables(references, once).length > 0) return;
-  const hasVerdict = !step.isStrict && isDeliberateNoOp(once, references.listOwnCalls(once), references.normalizer);
+function checkEffect(step: Step, service: Service, once: CleanRun, { unknown, skipped }: Remarks): void {
+  if (step.role !== "write" || listChangedTables(service, once).length > 0) return;
+  const hasVerdict = !step.isStrict && isDeliberateNoOp(once, service.listOwnCalls(once), service.normalizer);
   (hasVerdict ? skipped : unknown).push(noChangeReason);
 }
 
 /** Without a clean run to compare with, it only returns whether the request succeeded. */
 export async function prepareSubject(
-  references: References,
+  service: Service,
   step: Step,
   remarks: Remarks,
 ): Promise<Subject | { wasAccepted: boolean }> {
-  const first = await references.runFirst(step).catch(record(remarks, ""));
-  const once = first && (await learnCleanRun(references, step, first).catch(record(remarks, "")));
+  const first = await service.runFirst(step).catch(record(remarks, ""));
+  const once = first && (await learnCleanRun(service, step, first).catch(record(remarks, "")));
   if (once === undefined) return { wasAccepted: first !== undefined };
-  checkEffect(step, references, once, remarks);
-  const runTwice = async () => references.repeat([step, step], await references.run([step, step]));
+  checkEffect(step, service, once, remarks);
+  const runTwice = async () => service.repeat([step, step], await service.run([step, step]));
   // A write to data that isn't compared, such as a one-time code with a short TTL, can still succeed twice.
   const canRace =
-    listChangedTables(references, once).length > 0 ||
-    (step.role === "write" && references.listOwnCalls(once).some(({ isWrite }) => isWrite));
+    listChangedTables(service, once).length > 0 ||
+    (step.role === "write" && service.listOwnCalls(once).some(({ isWrite }) => isWrite));
   const twice = canRace ? await runTwice().catch(record(remarks, "races: ")) : undefined;
-  const subject = { step, once, twice, references };
-  const uncompared = listUncomparedWrites(references, step.isStrict === true, once, twice);
+  const subject = { step, once, twice, service };
+  const uncompared = listUncomparedWrites(service, step.isStrict === true, once, twice);
   remarks.unknown.push(...uncompared.unknown, ...listUnmatched(subject));
   remarks.skipped.push(...uncompared.skipped);
   return subject;

@@ -33,14 +33,14 @@ it.each([
     : decodeCall("postgres", buildFrame("Q", `${text}\0`))!;
   const calls = [new CallLog().add("a", { to: "db", text, commits: 1, decoded })];
   const normalizer = new Normalizer([], { ...createNormalizer().hints, catalog });
-  const references = {
+  const service = {
     normalizer,
     background: { tables: new Set(["wallets"]), columns: new Map<string, string[]>(), polls: [] },
     listOwnCalls: () => calls,
   };
   const once = { ...createRun(update(changed, { n: 0 }, { n: 1 }), 200), calls, foregroundCalls: 1 };
-  expect(listUncomparedWrites(references, true, once).unknown).toHaveLength(count);
-  const { unknown, skipped } = listUncomparedWrites(references, false, once);
+  expect(listUncomparedWrites(service, true, once).unknown).toHaveLength(count);
+  const { unknown, skipped } = listUncomparedWrites(service, false, once);
   expect([unknown.length, skipped.length]).toEqual(text.includes("Wallets") ? [1, 0] : [0, count]);
 });
 

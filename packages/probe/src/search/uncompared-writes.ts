@@ -6,18 +6,18 @@ import type { CleanRun } from "../checks/runs.ts";
 import { listTouchedRows, tableOfKey } from "../data/effects.ts";
 import type { Row } from "../data/effects.ts";
 import { hasWorkerName } from "../servers/redis-rows.ts";
-import { BackgroundWork } from "./background-work.ts";
-import type { References } from "./references.ts";
+import type { BackgroundWork } from "./background-work.ts";
+import type { Service } from "./service.ts";
 import { createRemarks } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
 
-type Setting = Pick<References, "normalizer" | "listOwnCalls"> & {
+type Setting = Pick<Service, "normalizer" | "listOwnCalls"> & {
   readonly background: Pick<BackgroundWork, "tables" | "columns" | "polls">;
 };
 
 /** Finds the tables and columns that both a request and a background job write to. */
-function findSharedData(references: Setting, once: CleanRun, twice: CleanRun) {
-  const { hints } = references.normalizer;
+function findSharedData(service: Setting, once: CleanRun, twice: CleanRun) {
+  const { hints } = service.normalizer;
   const { catalog = [] } = hints;
   const listWrites = (run: CleanRun, table: string): Call[] => {
     // The catalog only says what may happen, such as a write to any partition, so the table has to have changed too.
@@ -25,15 +25,15 @@ function findSharedData(references: Setting, once: CleanRun, twice: CleanRun) {
       !table.startsWith("redis:") &&
       !hints.outsideHosts.has(table) &&
       listTouchedRows(run.effect).some(([name]) => name === table);
-    return references
+    return service
       .listOwnCalls(run)
       .filter((call) => writesTo(call, table) || (hasChanged && mayReach(call, table, catalog)));
   };
-  const tables = [...references.background.tables].filter((table) => listWrites(once, table).length > 0);
-  const columns = [...references.background.columns].flatMap(([table, names]) => {
+  const tables = [...service.background.tables].filter((table) => listWrites(once, table).length > 0);
+  const columns = [...service.background.columns].flatMap(([table, names]) => {
     // A second copy may take another branch. The job also runs between the two.
     const later = listWrites(twice, table).filter(
-      ({ label }) => !references.background.polls.some((poll) => poll.label === label),
+      ({ label }) => !service.background.polls.some((poll) => poll.label === label),
     );
     const writes = [...listWrites(once, table), ...later];
     // A new row sets every column, if only to its default.
@@ -62,9 +62,9 @@ function listWorkerKeys({ normalizer }: Setting, once: CleanRun): string[] {
  * A request whose first copy names a job's table in a write has no verdict. Any other write, such as a trigger's or a cascade's, is
  * only listed as skipped unless `isStrict` is set, because released versions exited 0 for it.
  */
-export function listUncomparedWrites(references: Setting, isStrict: boolean, once: CleanRun, twice = once): Remarks {
-  const { tables, columns } = findSharedData(references, once, twice);
-  const calls = references.listOwnCalls(once);
+export function listUncomparedWrites(service: Setting, isStrict: boolean, once: CleanRun, twice = once): Remarks {
+  const { tables, columns } = findSharedData(service, once, twice);
+  const calls = service.listOwnCalls(once);
   const isDirect = (table: string): boolean => calls.some((call) => writesTo(call, table));
   const remarks = createRemarks();
   const add = (blocksPass: boolean, reason: string) =>
@@ -79,7 +79,7 @@ export function listUncomparedWrites(references: Setting, isStrict: boolean, onc
     const reason = `it may write to ${column}, which also changes with no request, so it isn't compared. Disable that job, or add --ignore ${column} if a wrong value there is harmless.`;
     add(isDirect(table), reason);
   }
-  for (const key of listWorkerKeys(references, once)) {
+  for (const key of listWorkerKeys(service, once)) {
     const reason = `it writes to the Redis key ${key}, which isn't compared because queue workers use that name. Rename the key, or add --ignore ${tableOfKey(key)}.`;
     add(false, reason);
   }

@@ -6,7 +6,7 @@ import type { Race } from "../checks/races.ts";
 import { add, both, createNormalizer, createRun, createStep } from "../checks/runs.fixture.ts";
 import { weigh } from "../checks/weigh.ts";
 import { checkWithoutRival } from "./judge.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 
 const charge = (order: string) => add(["pay.example", { order }]);
 const pay = (order: string) => both(charge(order), add(["payments", { order }]));
@@ -38,7 +38,7 @@ it.each([
   const alarms = weigh((view, leeway) => checkRace(normalizer, race, run, view, leeway));
   expect(alarms).toHaveLength(1);
   const attempt = async () => ({ wasSprung: true, value: { response: { status: 500 }, effect: charge("a"), calls } });
-  const references = { normalizer, attempt } as unknown as References;
+  const service = { normalizer, attempt } as unknown as Service;
   const trap = { action, call };
-  expect(await checkWithoutRival(references, race, trap, alarms)).toEqual(isKept ? alarms : []);
+  expect(await checkWithoutRival(service, race, trap, alarms)).toEqual(isKept ? alarms : []);
 });

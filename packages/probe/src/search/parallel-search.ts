@@ -1,16 +1,16 @@
-// Runs one search on several lanes. A full survey is mostly waiting, so the extra lanes speculate:
+// Runs one search on several runners. A full first pass is mostly waiting, so the extra runners speculate:
 //
-// 1. The main lane makes the full survey, which watches for late and background work.
-// 2. Meanwhile, each extra lane makes a brief one, assumes that there's no such work, and starts on the cases.
+// 1. The main runner makes the full first pass, which watches for late and background work.
+// 2. Meanwhile, each extra runner makes a brief one, assumes that there's no such work, and starts on the cases.
 //    Nothing that they find is reported yet.
-// 3. If the full pass agrees with theirs, their results count. Otherwise, the results are discarded, and new lanes
+// 3. If the full pass agrees with theirs, their results count. Otherwise, the results are discarded, and new runners
 //    replace them.
-// 4. The main lane joins the search, and the clock starts on the sum of the requests' budgets.
+// 4. The main runner joins the search, and the clock starts on the sum of the requests' budgets.
 import { isDeepStrictEqual } from "node:util";
 import type { ProgressListener, Result, SearchPlan } from "../types.ts";
-import { Agenda } from "./agenda.ts";
-import { LanePool } from "./lane-pool.ts";
-import type { Failure, Recruit, SurveySummary } from "./lane-pool.ts";
+import { TaskList } from "./task-list.ts";
+import type { RunnerPool } from "./runner-pool.ts";
+import type { Failure, PooledRunner, FirstPassSummary } from "./runner-pool.ts";
 import { buildOverdueResult } from "./result.ts";
 import { Scheduler } from "./scheduler.ts";
 
@@ -19,20 +19,20 @@ const maxTimerMs = 2 ** 31 - 1;
 /** The time that steps 1 to 3 get on top of the budgets, so that a stuck service can't hang the run. */
 const startupAllowanceMs = 3_600_000;
 
-export class Crew {
+export class ParallelSearch {
   readonly #plan: SearchPlan;
-  readonly #pool: LanePool;
+  readonly #pool: RunnerPool;
   readonly #onProgress: ProgressListener;
-  /** The lanes from step 2, each with its brief pass once that's done. */
-  readonly #speculating = new Map<Recruit, SurveySummary | undefined>();
-  readonly #extraLaneError = Promise.withResolvers<never>();
+  /** The runners from step 2, each with its brief pass once that's done. */
+  readonly #speculating = new Map<PooledRunner, FirstPassSummary | undefined>();
+  readonly #extraRunnerError = Promise.withResolvers<never>();
   readonly #speculationOver = Promise.withResolvers<void>();
   readonly #notes = new Set<string>();
   #scheduler: Scheduler;
-  #fullPass: SurveySummary | undefined;
+  #fullPass: FirstPassSummary | undefined;
 
   /** Close the pool after the run, or at any time to stop it. */
-  constructor(plan: SearchPlan, pool: LanePool, onProgress: ProgressListener) {
+  constructor(plan: SearchPlan, pool: RunnerPool, onProgress: ProgressListener) {
     this.#plan = plan;
     this.#pool = pool;
     this.#onProgress = onProgress;
@@ -40,14 +40,14 @@ export class Crew {
   }
 
   async run(jobs: number): Promise<Result> {
-    const budgetMs = this.#plan.budgetMs * Math.max(1, this.#scheduler.agenda.requests.length);
+    const budgetMs = this.#plan.budgetMs * Math.max(1, this.#scheduler.taskList.requests.length);
     const startupMs = budgetMs + startupAllowanceMs;
-    const starting = this.#startMainLane();
-    this.#startExtraLanes(jobs - 1);
+    const starting = this.#startMainRunner();
+    this.#startExtraRunners(jobs - 1);
     const main = await this.#within(startupMs, starting);
     if (main === "timeout") {
       const reason = `startup and the first pass through the requests didn't finish in ${startupMs / 1000} s.`;
-      return buildOverdueResult(new Agenda(this.#plan, false), reason);
+      return buildOverdueResult(new TaskList(this.#plan, false), reason);
     }
     if ("failure" in main) return main.failure;
     this.#scheduler.add(main);
@@ -55,7 +55,7 @@ export class Crew {
     const result = await this.#within(budgetMs, this.#scheduler.finish());
     if (result !== "timeout") return { ...result, notes: [...result.notes, ...this.#notes] };
     const reason = `the budget ran out for the whole run after ${budgetMs / 1000} s.`;
-    return buildOverdueResult(this.#scheduler.agenda, reason);
+    return buildOverdueResult(this.#scheduler.taskList, reason);
   }
 
   /** With `--case`, there's no time limit. */
@@ -64,54 +64,54 @@ export class Crew {
     const timeout = new Promise<"timeout">((resolve) => {
       if (this.#plan.only === undefined) timer = setTimeout(resolve, Math.min(ms, maxTimerMs), "timeout").unref();
     });
-    return Promise.race([work, timeout, this.#extraLaneError.promise]).finally(() => clearTimeout(timer));
+    return Promise.race([work, timeout, this.#extraRunnerError.promise]).finally(() => clearTimeout(timer));
   }
 
   #createScheduler(): Scheduler {
-    const scheduler: Scheduler = new Scheduler(new Agenda(this.#plan, false), (text, partial) => {
+    const scheduler: Scheduler = new Scheduler(new TaskList(this.#plan, false), (text, partial) => {
       const isConfirmed = this.#fullPass !== undefined && this.#scheduler === scheduler;
       if (isConfirmed) this.#onProgress(text, partial);
     });
     return scheduler;
   }
 
-  #contradictsFullPass(brief: SurveySummary | undefined): boolean {
+  #contradictsFullPass(brief: FirstPassSummary | undefined): boolean {
     return (
       brief !== undefined && this.#fullPass !== undefined && !isDeepStrictEqual(brief.tables, this.#fullPass.tables)
     );
   }
 
   /** Steps 1 and 3. */
-  async #startMainLane(): Promise<Recruit | Failure> {
-    const [lane, failure] = await this.#pool.start(this.#onProgress);
-    const pass = failure ?? (await lane.survey(false));
+  async #startMainRunner(): Promise<PooledRunner | Failure> {
+    const [runner, failure] = await this.#pool.start(this.#onProgress);
+    const pass = failure ?? (await runner.runFirstPass(false));
     if ("failure" in pass) return pass;
     this.#fullPass = pass;
     if (!pass.isQuiet || this.#speculating.values().some((brief) => this.#contradictsFullPass(brief))) {
       this.#scheduler = this.#createScheduler();
       await Promise.all(this.#speculating.keys().map((other) => other.close()));
-      this.#startExtraLanes(this.#speculating.size);
+      this.#startExtraRunners(this.#speculating.size);
     }
-    return lane;
+    return runner;
   }
 
-  #startExtraLanes(count: number): void {
-    for (let left = count; left > 0; left--) this.#startExtraLane().catch(this.#extraLaneError.reject);
+  #startExtraRunners(count: number): void {
+    for (let left = count; left > 0; left--) this.#startExtraRunner().catch(this.#extraRunnerError.reject);
   }
 
-  /** Step 2. If the service is known to have background work, the lane makes a full pass and waits for step 4. */
-  async #startExtraLane(): Promise<void> {
-    const [lane, failure] = await this.#pool.start();
+  /** Step 2. If the service is known to have background work, the runner makes a full pass and waits for step 4. */
+  async #startExtraRunner(): Promise<void> {
+    const [runner, failure] = await this.#pool.start();
     const isBrief = this.#fullPass?.isQuiet ?? this.#plan.workers.length === 0;
-    if (isBrief) this.#speculating.set(lane, undefined);
-    const pass = failure ?? (await lane.survey(isBrief));
+    if (isBrief) this.#speculating.set(runner, undefined);
+    const pass = failure ?? (await runner.runFirstPass(isBrief));
     if ("failure" in pass || (isBrief && this.#contradictsFullPass(pass))) {
       const reason = "failure" in pass ? pass.failure.unknown[0]!.split("\n")[0] : "its requests changed other tables.";
       this.#notes.add(`Ran with fewer --jobs, because a copy of the service didn't work: ${reason}`);
-      return lane.close();
+      return runner.close();
     }
-    if (isBrief) this.#speculating.set(lane, pass);
+    if (isBrief) this.#speculating.set(runner, pass);
     else await this.#speculationOver.promise;
-    this.#scheduler.add(lane);
+    this.#scheduler.add(runner);
   }
 }

@@ -1,10 +1,10 @@
-// A lane is one copy of the service and its servers. It may be in another process, so only plain data goes in and out.
+// A runner is one copy of the service and its servers. It may be in another process, so only plain data goes in and out.
 import type { Backend } from "../backend.ts";
 import type { Finding } from "../types.ts";
-import type { References } from "./references.ts";
+import type { Service } from "./service.ts";
 import type { Remarks } from "./remarks.ts";
 
-export interface BatchOrder {
+export interface BatchJob {
   /** The request's position in the file. */
   readonly request: number;
   readonly batch: number;
@@ -12,7 +12,7 @@ export interface BatchOrder {
   readonly leftMs: number;
 }
 
-export interface CaseOrder extends BatchOrder {
+export interface CaseJob extends BatchJob {
   readonly position: number;
   readonly id: string;
   /** The findings that earlier cases have confirmed. */
@@ -20,12 +20,12 @@ export interface CaseOrder extends BatchOrder {
 }
 
 export interface ListedCase {
-  /** It's the same in every lane, whatever IDs and times the calls have there. */
+  /** It's the same in every runner, whatever IDs and times the calls have there. */
   readonly signature: string;
   readonly isLikely: boolean;
   readonly isWrite: boolean;
   readonly isRace: boolean;
-  readonly hasTwin: boolean;
+  readonly alsoRunsAcrossInstances: boolean;
 }
 
 export interface Listing extends Remarks {
@@ -40,11 +40,11 @@ export interface Outcome extends Remarks {
   readonly findings: readonly Finding[];
   /** The findings that it would have had if they'd been known, and so hadn't needed a fresh run. */
   readonly suspected?: readonly Finding[];
-  readonly obstacle?: References["obstacle"];
+  readonly obstacle?: Service["obstacle"];
 }
 
-/** The facts that a lane has gathered about a request. */
-export interface Debrief {
+/** The facts that a runner has gathered about a request. */
+export interface RequestSummary {
   readonly unknown: readonly string[];
   readonly notes: readonly string[];
   readonly maskedPaths: readonly string[];
@@ -59,11 +59,11 @@ export type Summary = ReturnType<Backend["summarize"]> & {
 };
 
 /** `list` and `run` return `undefined` if the budget runs out. */
-export interface Lane {
-  /** A lane has to list a request's first batch before the others, and any batch before it runs its cases. */
-  list(order: BatchOrder): Promise<Listing | undefined>;
-  run(order: CaseOrder): Promise<Outcome | undefined>;
+export interface Runner {
+  /** A runner has to list a request's first batch before the others, and any batch before it runs its cases. */
+  list(job: BatchJob): Promise<Listing | undefined>;
+  run(job: CaseJob): Promise<Outcome | undefined>;
   /** Ends its work on a request for now. It can come back without listing the batches again. */
-  leave(request: number): Promise<Debrief>;
+  leave(request: number): Promise<RequestSummary>;
   summarize(): Promise<Summary>;
 }

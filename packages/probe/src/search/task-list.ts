@@ -1,4 +1,4 @@
-// All the work of a run, done or not, in an order that doesn't depend on which lane does what.
+// All the work of a run, done or not, in an order that doesn't depend on which runner does what.
 //
 // A request has batches, and listing a batch adds its cases. Case 2.3005 is the fifth case in block 3 of the second
 // request. Blocks keep an ID stable when other batches grow, and let `--case` list only the batches that it needs.
@@ -7,7 +7,7 @@ import { listBatches } from "./batches.ts";
 import type { Batch } from "./batches.ts";
 import { Budget, chooseClock } from "./budget.ts";
 import { Findings } from "./findings.ts";
-import type { Debrief, ListedCase, Listing, Outcome } from "./lane.ts";
+import type { RequestSummary, ListedCase, Listing, Outcome } from "./runner.ts";
 
 const casesPerBlock = 1000;
 /** Every request finishes one tier before any starts the next. */
@@ -18,7 +18,7 @@ export interface RequestEntry {
   readonly route: string;
   readonly budget: Budget;
   readonly batches: BatchTask[];
-  readonly debriefs: Debrief[];
+  readonly summaries: RequestSummary[];
 }
 
 interface BaseTask {
@@ -50,7 +50,7 @@ export function compareRanks({ rank: one }: Pick<Task, "rank">, { rank: other }:
   return at < 0 ? 0 : one[at]! - other[at]!;
 }
 
-export class Agenda {
+export class TaskList {
   readonly plan: SearchPlan;
   readonly #hasVirtualTime: boolean;
   readonly requests: readonly RequestEntry[];
@@ -62,7 +62,7 @@ export class Agenda {
     this.requests = steps.flatMap(({ role, route }, index) => {
       if (role === "setup" || (only !== undefined && !only.startsWith(`${index + 1}.`))) return [];
       const budget = new Budget(only === undefined ? budgetMs : Infinity, chooseClock(hasVirtualTime));
-      const request: RequestEntry = { index, route, budget, batches: [], debriefs: [] };
+      const request: RequestEntry = { index, route, budget, batches: [], summaries: [] };
       for (const [position, batch] of listBatches(steps, index).entries()) {
         const { isLikely = false } = batch;
         const rank = this.#rank(isLikely ? tiers.likelyRace : tiers.other, [index, batch.block, 0, position, -1]);
@@ -101,7 +101,9 @@ export class Agenda {
     if (this.findBlocker(request)) return [];
     const cases = request.batches.flatMap((batch) => batch.cases).sort(compareRanks);
     const unread = cases.findIndex(({ outcome }) => outcome?.obstacle === "unread");
-    return cases.filter(({ hasTwin }, position) => !hasTwin || unread < 0 || position <= unread);
+    return cases.filter(
+      ({ alsoRunsAcrossInstances }, position) => !alsoRunsAcrossInstances || unread < 0 || position <= unread,
+    );
   }
 
   /** Lists the batches that may have cases, but haven't been listed. A pair of requests only appears once. */
@@ -136,7 +138,7 @@ export class Agenda {
       // A case that finished ahead of an earlier one counts as it would have after it.
       const found = suspected?.every((finding) => findings.has(finding)) ? suspected : confirmed;
       if (needed.has(task)) for (const finding of found) findings.merge(finding);
-      // A confirmed bug is real, even if a single lane would have skipped the run that showed it.
+      // A confirmed bug is real, even if a single runner would have skipped the run that showed it.
       for (const finding of confirmed) if (!findings.has(finding)) findings.merge(finding);
     }
     return findings.list();

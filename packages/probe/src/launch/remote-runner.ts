@@ -1,25 +1,25 @@
-// A lane in a child process, because a running process can't enter all the namespaces.
+// A runner in a child process, because a running process can't enter all the namespaces.
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import type { Watchdog } from "@fieldbook/harness";
 import { NoVerdict } from "../backend.ts";
 import { readNamespaceIds } from "../isolation/isolate.ts";
-import type { Recruit } from "../search/lane-pool.ts";
+import type { PooledRunner } from "../search/runner-pool.ts";
 import type { ProgressListener } from "../types.ts";
 import type { RunPlan } from "./settings.ts";
 
-export interface LaneCall {
+export interface RunnerCall {
   readonly id: number;
-  readonly method: keyof Recruit;
+  readonly method: keyof PooledRunner;
   readonly argument: unknown;
 }
 
-export type LaneMessage =
+export type RunnerMessage =
   | { readonly progress: string }
   | { readonly id: number; readonly value?: unknown; readonly problem?: string };
 
-export class RemoteLane implements Recruit {
+export class RemoteRunner implements PooledRunner {
   readonly #plan: RunPlan;
   readonly #child: ChildProcess;
   readonly #pending = new Map<number, (value: unknown, problem?: string) => void>();
@@ -44,7 +44,7 @@ export class RemoteLane implements Recruit {
     let errors = "";
     const addError = (text: unknown): void => void (errors = (errors + String(text)).slice(-4000));
     child.stderr!.setEncoding("utf8").on("data", addError);
-    child.on("error", addError).on("message", (message: LaneMessage) => {
+    child.on("error", addError).on("message", (message: RunnerMessage) => {
       if (this.#isClosed) return;
       if ("progress" in message) return onProgress?.(message.progress);
       this.#pending.get(message.id)!(message.value, message.problem);
@@ -58,12 +58,12 @@ export class RemoteLane implements Recruit {
     });
   }
 
-  start: Recruit["start"] = () => this.#call("start", this.#plan);
-  survey: Recruit["survey"] = (isBrief) => this.#call("survey", isBrief);
-  list: Recruit["list"] = (order) => this.#call("list", order);
-  run: Recruit["run"] = (order) => this.#call("run", order);
-  leave: Recruit["leave"] = (request) => this.#call("leave", request);
-  summarize: Recruit["summarize"] = () => this.#call("summarize");
+  start: PooledRunner["start"] = () => this.#call("start", this.#plan);
+  runFirstPass: PooledRunner["runFirstPass"] = (isBrief) => this.#call("runFirstPass", isBrief);
+  list: PooledRunner["list"] = (job) => this.#call("list", job);
+  run: PooledRunner["run"] = (job) => this.#call("run", job);
+  leave: PooledRunner["leave"] = (request) => this.#call("leave", request);
+  summarize: PooledRunner["summarize"] = () => this.#call("summarize");
 
   async close(): Promise<void> {
     if (this.#pending.size > 0) this.#child.kill("SIGKILL");
@@ -72,14 +72,14 @@ export class RemoteLane implements Recruit {
     await this.#exited;
   }
 
-  #call<Value>(method: keyof Recruit, argument?: unknown): Promise<Value> {
+  #call<Value>(method: keyof PooledRunner, argument?: unknown): Promise<Value> {
     return new Promise((resolve, reject) => {
       if (this.#isClosed) return;
       const id = this.#nextId++;
       this.#pending.set(id, (value, problem) =>
         problem === undefined ? resolve(value as Value) : reject(new NoVerdict(problem)),
       );
-      this.#child.send({ id, method, argument } satisfies LaneCall);
+      this.#child.send({ id, method, argument } satisfies RunnerCall);
       void this.#exited.then((exit) => this.#isClosed || reject(exit));
     });
   }

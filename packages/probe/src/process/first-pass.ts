@@ -27,7 +27,7 @@ export interface FirstRun extends Period {
   readonly changedUntilMs: number;
 }
 
-export interface Survey {
+export interface FirstPass {
   readonly client: Client;
   /** They end before the first request that failed. */
   readonly runs: readonly FirstRun[];
@@ -37,7 +37,7 @@ export interface Survey {
   readonly quietMs: ReadonlyMap<string, number>;
   /** The idle time that pollers need to see each route's writes. They may act on what a fault or an overlap leaves. */
   readonly pollMs: ReadonlyMap<string, number>;
-  /** Whether the service has no background work, and no pause that a brief survey would take for the end. */
+  /** Whether the service has no background work, and no pause that a brief first pass would take for the end. */
   readonly isQuiet: boolean;
 }
 
@@ -81,13 +81,13 @@ async function awaitLateWork(rig: Rig, normalizer: Normalizer, ms: number): Prom
   return normalizer.listTouchedTables(compare(early, await rig.snapshot())).length > 0 ? Infinity : readAtMs;
 }
 
-export async function survey(
+export async function runFirstPass(
   rig: Rig,
   plan: SearchPlan,
   normalizer: Normalizer,
   onProgress: (text: string) => void,
   isBrief: boolean,
-): Promise<Survey> {
+): Promise<FirstPass> {
   const { steps, schemaHint } = plan;
   const instance = rig.fleet.members[0]!;
   const client = new Client({ port: instance.port, secrets: rig.sandbox.secrets });

@@ -6,20 +6,20 @@ import { createAnnouncer } from "../report/live.ts";
 import { buildReport, formatText } from "../report/report.ts";
 import { parseRequests } from "../requests/requests-file.ts";
 import type { Finding, SearchPlan } from "../types.ts";
-import { Agenda } from "./agenda.ts";
+import { TaskList } from "./task-list.ts";
 import { listBatches } from "./batches.ts";
 import { Budget } from "./budget.ts";
-import { Crew } from "./crew.ts";
-import { LanePool } from "./lane-pool.ts";
-import type { Recruit } from "./lane-pool.ts";
-import type { ListedCase } from "./lane.ts";
+import { ParallelSearch } from "./parallel-search.ts";
+import { RunnerPool } from "./runner-pool.ts";
+import type { PooledRunner } from "./runner-pool.ts";
+import type { ListedCase } from "./runner.ts";
 
 const steps = parseRequests(
   ["a", "b", "c"].map((path) => `curl -X POST localhost/${path}`).join("\n"),
   "requests.http",
 );
-const plain = { signature: "", isLikely: false, isWrite: true, isRace: false, hasTwin: false };
-const twin = { ...plain, hasTwin: true };
+const plain = { signature: "", isLikely: false, isWrite: true, isRace: false, alsoRunsAcrossInstances: false };
+const twin = { ...plain, alsoRunsAcrossInstances: true };
 const ownCases: ListedCase[] = [
   plain,
   { ...plain, isLikely: true },
@@ -46,14 +46,14 @@ interface Scenario extends Partial<SearchPlan> {
   readonly jobs?: number;
   readonly seed?: number;
   readonly isQuiet?: boolean;
-  readonly change?: (lane: Recruit, index: number) => Partial<Recruit>;
+  readonly change?: (runner: PooledRunner, index: number) => Partial<PooledRunner>;
 }
 
-/** Runs a search on lanes that take random times. A lane that skipped a wait that it needed finds nonsense. */
+/** Runs a search on runners that take random times. A runner that skipped a wait that it needed finds nonsense. */
 async function search({ jobs = 1, seed = 0, isQuiet = true, change, ...given }: Scenario = {}) {
   const [random, ran, open] = [keyedRandom(seed), [] as string[], new Set<number>()];
   let [draws, count, live] = [0, 0, ""];
-  const recruit = (): Recruit => {
+  const createRunner = (): PooledRunner => {
     const [index, listed] = [count++, new Set<string>()];
     let isMisled = false;
     open.add(index);
@@ -61,9 +61,9 @@ async function search({ jobs = 1, seed = 0, isQuiet = true, change, ...given }: 
       for (let left = random.below(max, draws++, 0); left > 0; left--) await setImmediate();
       if (!open.has(index)) await new Promise(() => {});
     };
-    const lane: Recruit = {
+    const runner: PooledRunner = {
       start: () => delay(30),
-      async survey(isBrief) {
+      async runFirstPass(isBrief) {
         await delay(isBrief ? 8 : 150);
         isMisled = isBrief && !isQuiet;
         return { tables: [["seats"]], isQuiet: isQuiet || isBrief };
@@ -84,7 +84,8 @@ async function search({ jobs = 1, seed = 0, isQuiet = true, change, ...given }: 
         expect([...listed]).toEqual(expect.arrayContaining([`${request} 0`, `${request} ${batch}`]));
         ran.push(id);
         await delay();
-        if (batch === 0 && ownCases[position]!.hasTwin) return { ...noRemarks, findings: [], obstacle: "unread" };
+        if (batch === 0 && ownCases[position]!.alsoRunsAcrossInstances)
+          return { ...noRemarks, findings: [], obstacle: "unread" };
         const findings = [createFinding(isMisled ? "nonsense" : steps[request]!.route, id)];
         if (known.some(({ key }) => key === findings[0]!.key)) return { ...noRemarks, findings };
         // Only the race's alarm repeats on a fresh service.
@@ -94,12 +95,12 @@ async function search({ jobs = 1, seed = 0, isQuiet = true, change, ...given }: 
       summarize: async () => ({ notes: ["Private servers"], unknown: [] }),
       close: async () => void open.delete(index),
     };
-    return { ...lane, ...change?.(lane, index) };
+    return { ...runner, ...change?.(runner, index) };
   };
   const plan = { steps, ignore: [], workers: [], only: undefined, budgetMs: Infinity, schemaHint: "", ...given };
   const announce = createAnnouncer();
-  const pool = new LanePool(recruit, 2);
-  const result = await new Crew(plan, pool, (_text, partial) => {
+  const pool = new RunnerPool(createRunner, 2);
+  const result = await new ParallelSearch(plan, pool, (_text, partial) => {
     live += announce(buildReport(partial!, ["crash POST /c"], []));
   }).run(jobs);
   await pool.close();
@@ -128,29 +129,29 @@ it.each(["has another warm alarm", "turns out to be redundant", "follows a reque
   "keeps the confirmed finding of a case that finishes early and %s",
   (kind) => {
     const plan = { steps, ignore: [], workers: [], only: undefined, budgetMs: Infinity, schemaHint: "" };
-    const agenda = new Agenda(plan, false);
-    const [earlier, batch] = agenda.requests.map(({ batches }) => batches[0]!);
-    agenda.addListing(batch!, { ...noRemarks, cases: [twin, twin], wasAccepted: true });
+    const taskList = new TaskList(plan, false);
+    const [earlier, batch] = taskList.requests.map(({ batches }) => batches[0]!);
+    taskList.addListing(batch!, { ...noRemarks, cases: [twin, twin], wasAccepted: true });
     const [slow, fast] = batch!.cases;
     const [usual, rare] = [createFinding("usual", slow!.id), createFinding("rare", fast!.id)];
     fast!.outcome = { ...noRemarks, suspected: [usual], findings: [rare] };
-    expect(agenda.listFindings()).toEqual([rare]);
+    expect(taskList.listFindings()).toEqual([rare]);
     if (kind === "has another warm alarm") slow!.outcome = { ...noRemarks, findings: [usual] };
     else if (kind === "turns out to be redundant") slow!.outcome = { ...noRemarks, findings: [], obstacle: "unread" };
-    else agenda.addListing(earlier!, { ...noRemarks, cases: [], wasAccepted: false });
-    expect(agenda.listFindings()).toContainEqual(rare);
+    else taskList.addListing(earlier!, { ...noRemarks, cases: [], wasAccepted: false });
+    expect(taskList.listFindings()).toContainEqual(rare);
   },
 );
 
-it("gives no case to a lane that lists other cases", async () => {
+it("gives no case to a runner that lists other cases", async () => {
   const only = steps.slice(0, 1);
-  const change: Scenario["change"] = (lane, index) => ({
+  const change: Scenario["change"] = (runner, index) => ({
     async list(order) {
-      const listing = (await lane.list(order))!;
+      const listing = (await runner.list(order))!;
       return { ...listing, cases: listing.cases.map((item) => ({ ...item, signature: String(index) })) };
     },
     run: async (order) => ({
-      ...(await lane.run(order))!,
+      ...(await runner.run(order))!,
       findings: [createFinding(String(index), order.id)],
       suspected: undefined,
     }),
@@ -162,7 +163,7 @@ it("gives no case to a lane that lists other cases", async () => {
   }
 });
 
-it("does without a lane that can't start, but not one that dies", async () => {
+it("does without a runner that can't start, but not one that dies", async () => {
   const failure = { findings: [], coverage: [], notes: [], unknown: ["out of memory"] };
   const { result } = await search({
     jobs: 2,
@@ -175,24 +176,24 @@ it("does without a lane that can't start, but not one that dies", async () => {
   );
 });
 
-it("has no verdict if any lane has a reason for that", async () => {
+it("has no verdict if any runner has a reason for that", async () => {
   const change: Scenario["change"] = (_lane, index) => ({
-    summarize: async () => ({ notes: [], unknown: [`lane ${index}`] }),
+    summarize: async () => ({ notes: [], unknown: [`runner ${index}`] }),
   });
-  expect((await search({ jobs: 2, change })).result.unknown.toSorted()).toEqual(["lane 0", "lane 1"]);
+  expect((await search({ jobs: 2, change })).result.unknown.toSorted()).toEqual(["runner 0", "runner 1"]);
 });
 
 it("has no verdict for a request if the service changed during its cases", async () => {
-  const change: Scenario["change"] = (lane) => ({
-    leave: async (request) => ({ ...(await lane.leave(request)), unknown: request === 1 ? ["changed"] : [] }),
+  const change: Scenario["change"] = (runner) => ({
+    leave: async (request) => ({ ...(await runner.leave(request)), unknown: request === 1 ? ["changed"] : [] }),
   });
   const { result } = await search({ jobs: 3, change });
   expect(result.coverage.map(({ unknown }) => unknown)).toEqual([[], ["changed"], []]);
 });
 
-it("discards the work of a lane whose brief survey saw other tables", async () => {
-  const misled: Partial<Recruit> = {
-    survey: async () => ({ tables: [[]], isQuiet: true }),
+it("discards the work of a runner whose brief first pass saw other tables", async () => {
+  const misled: Partial<PooledRunner> = {
+    runFirstPass: async () => ({ tables: [[]], isQuiet: true }),
     run: async () => ({ ...noRemarks, findings: [] }),
   };
   const { findings } = (await search()).result;
@@ -213,9 +214,9 @@ it("says what --quick left out", async () => {
 });
 
 it("has no verdict if the budget cuts a case or a listing short", async () => {
-  const change: Scenario["change"] = (lane) => ({
-    list: async (order) => (order.request === 0 && order.batch === 1 ? undefined : lane.list(order)),
-    run: async (order) => (order.id === "2.1" ? undefined : lane.run(order)),
+  const change: Scenario["change"] = (runner) => ({
+    list: async (order) => (order.request === 0 && order.batch === 1 ? undefined : runner.list(order)),
+    run: async (order) => (order.id === "2.1" ? undefined : runner.run(order)),
   });
   const { result, text } = await search({ change });
   expect(result.coverage.map(({ unknown }) => unknown.join())).toEqual([
@@ -228,13 +229,13 @@ it("has no verdict if the budget cuts a case or a listing short", async () => {
 
 it.each([
   ["start", 3780, 0],
-  ["survey", 3780, 0],
+  ["runFirstPass", 3780, 0],
   ["summarize", 180, 3],
 ] as const)("ends a run that's stuck in %s after %i s", async (method, seconds, findings) => {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
   const block = async (): Promise<never> => {
-    // The other lane has time for some cases, which mustn't count without the full survey.
+    // The other runner has time for some cases, which mustn't count without the full first pass.
     for (let left = 500; left > 0; left--) await setImmediate();
     vi.advanceTimersByTime(seconds * 1000);
     return new Promise(() => {});
@@ -253,18 +254,18 @@ it.each([{}, { only: "1.1" }])("lets a slow start outlast the budgets with %j", 
   expect(result.unknown).toEqual([]);
 });
 
-it("has no verdict if every case ran, but a lane had no time to check the service afterward", async () => {
-  const change: Scenario["change"] = (lane) => ({
-    leave: async (request) => ({ ...(await lane.leave(request)), isUnchecked: request === 1 }),
+it("has no verdict if every case ran, but a runner had no time to check the service afterward", async () => {
+  const change: Scenario["change"] = (runner) => ({
+    leave: async (request) => ({ ...(await runner.leave(request)), isUnchecked: request === 1 }),
   });
   const { result } = await search({ jobs: 3, change });
   expect(result.coverage.map(({ unknown }) => unknown.length)).toEqual([0, 1, 0]);
 });
 
 it("keeps the other cases' IDs when a request gets a declaration, and checks it with --quick", async () => {
-  const change: Scenario["change"] = (lane) => ({
+  const change: Scenario["change"] = (runner) => ({
     async list(order) {
-      const listing = (await lane.list(order))!;
+      const listing = (await runner.list(order))!;
       const isDeclared = order.batch === listBatches(steps, 0).length;
       return isDeclared ? { ...listing, cases: [{ ...plain, isLikely: true }] } : listing;
     },
@@ -290,9 +291,9 @@ it.each([
   [["seats"], []],
   [[], [noChangeReason]],
 ])("only gives a no-op write a verdict if another request changes something: %j", async (tables, unknown) => {
-  const change: Scenario["change"] = (lane) => ({
+  const change: Scenario["change"] = (runner) => ({
     list: async (order) => ({
-      ...(await lane.list(order))!,
+      ...(await runner.list(order))!,
       skipped: order.request === 0 && order.batch === 0 ? [noChangeReason] : [],
       baseline: { tables: order.request === 0 ? [] : tables, canRace: false, hasCalls: true },
     }),

@@ -32,7 +32,7 @@ interface RequestScope {
 }
 
 /** The service in one starting state. */
-export class References {
+export class Service {
   /** The requests that build that state. */
   readonly earlier: readonly Step[];
   readonly scope: RequestScope;
@@ -55,8 +55,8 @@ export class References {
     this.normalizer = new Normalizer(scope.plan.ignore, scope.backend.hints);
   }
 
-  startingAfter(earlier: readonly Step[]): References {
-    return new References(earlier, this.scope);
+  startingAfter(earlier: readonly Step[]): Service {
+    return new Service(earlier, this.scope);
   }
 
   get hasVirtualTime(): boolean {

@@ -1,44 +1,44 @@
-// Starts and stops the lanes of one run.
+// Starts and stops the runners of one run.
 import type { ProgressListener, Result } from "../types.ts";
-import type { Lane } from "./lane.ts";
+import type { Runner } from "./runner.ts";
 
 export interface Failure {
   readonly failure: Result;
 }
 
-export interface SurveySummary {
+export interface FirstPassSummary {
   /** The tables that each request changed, up to the first that failed. */
   readonly tables: readonly (readonly string[])[];
-  /** Whether the service did nothing during any of the survey's waits. */
+  /** Whether the service did nothing during any of the first pass's waits. */
   readonly isQuiet: boolean;
 }
 
-/** A lane that has yet to be set up. */
-export interface Recruit extends Lane {
+/** A runner that has yet to be set up. */
+export interface PooledRunner extends Runner {
   /** Starts the servers and the service. */
   start(): Promise<Failure | undefined>;
-  /** A brief survey skips the waits for late and background work, so it's only valid for a quiet service. */
-  survey(isBrief: boolean): Promise<Failure | SurveySummary>;
+  /** A brief first pass skips the waits for late and background work, so it's only valid for a quiet service. */
+  runFirstPass(isBrief: boolean): Promise<Failure | FirstPassSummary>;
   /** Its pending calls never settle. */
   close(): Promise<void>;
 }
 
-export class LanePool {
-  readonly #create: (onProgress?: ProgressListener) => Recruit;
-  readonly #lanes: Recruit[] = [];
+export class RunnerPool {
+  readonly #create: (onProgress?: ProgressListener) => PooledRunner;
+  readonly #runners: PooledRunner[] = [];
   /** The starts that are waiting for a free slot. */
   readonly #queue: (() => void)[] = [];
   #freeSlots: number;
   #isClosed = false;
 
   /** @param maxStarting How many may be starting at once. Startup is CPU-bound, so more would only delay the first case. */
-  constructor(create: (onProgress?: ProgressListener) => Recruit, maxStarting: number) {
+  constructor(create: (onProgress?: ProgressListener) => PooledRunner, maxStarting: number) {
     this.#create = create;
     this.#freeSlots = maxStarting;
   }
 
-  /** Starts a lane once there's a free slot. After `close`, it never settles. */
-  start(onProgress?: ProgressListener): Promise<[Recruit, Failure | undefined]> {
+  /** Starts a runner once there's a free slot. After `close`, it never settles. */
+  start(onProgress?: ProgressListener): Promise<[PooledRunner, Failure | undefined]> {
     return new Promise((resolve) => {
       this.#queue.push(() => resolve(this.#startNow(onProgress)));
       this.#startQueued();
@@ -47,21 +47,21 @@ export class LanePool {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.all(this.#lanes.map((lane) => lane.close()));
+    await Promise.all(this.#runners.map((runner) => runner.close()));
   }
 
   #startQueued(): void {
     while (this.#queue.length > 0 && this.#freeSlots > 0 && !this.#isClosed) this.#queue.shift()!();
   }
 
-  async #startNow(onProgress?: ProgressListener): Promise<[Recruit, Failure | undefined]> {
-    const lane = this.#create(onProgress);
-    this.#lanes.push(lane);
+  async #startNow(onProgress?: ProgressListener): Promise<[PooledRunner, Failure | undefined]> {
+    const runner = this.#create(onProgress);
+    this.#runners.push(runner);
     this.#freeSlots--;
-    const failure = await lane.start();
+    const failure = await runner.start();
     this.#freeSlots++;
     // After a failure, the next start would probably fail too.
     if (failure === undefined) this.#startQueued();
-    return [lane, failure];
+    return [runner, failure];
   }
 }
