@@ -240,15 +240,24 @@ it("keeps a course and a drill that name things that are gone, and accepts links
 
 it("builds the leaders' page from an edition's briefs, swapped questions, and tracks", async () => {
   const brief = (ask: string): string =>
-    `:::brief[Why?]\nBecause.\n\n- The fix costs: Time.\n- Ask: ${ask}\n- A good answer: Yes.\n- [ ] done: Done. Evidence: the log.\n:::\n`;
-  const meeting = [
-    { replace: "backups", brief: "radios", check: "radios#testing" },
-    { replace: "access", brief: "robust/caching", check: "radios#history" },
-  ];
-  const tracks = { manager: [{ chapter: "robust/overload", ask: "Who sheds load?" }] };
-  const pages = [{ hide: "secure/tenants-personal-data-audit", why }];
-  const blocks = [{ replace: "operate/queues#the-brief", text: brief("What do our racks cost?"), why }];
-  const { book, warnings } = await build({ course: { why, meeting, tracks }, pages, blocks }, [
+    `:::brief[Why?]\nBecause.\n\n- The fix costs: Time.\n- Ask: ${ask}\n- A good answer: Yes.\n- [ ] was-done: Done. Evidence: the log.\n:::\n`;
+  const plan = `title: Ours
+owner: Us
+base: fieldbook
+course:
+  why: Ours.
+  meeting:
+    - { replace: backups, brief: radios, check: radios#testing }
+    - { replace: access, brief: robust/caching, check: radios#history }
+  tracks: { manager: [{ chapter: robust/overload, ask: "Who sheds load?" }] }
+pages: [{ hide: secure/tenants-personal-data-audit, why: Ours. }]
+blocks:
+  - replace: operate/queues#the-brief
+    why: Ours.
+    text: |
+${brief("What do our racks cost?").replaceAll(/^/gm, "      ")}`;
+  const { book, warnings } = await build({}, [
+    ["edition.yaml", plan],
     [
       "pages/radios.md",
       `# Radios\n\n${brief("Is loss < noise?")}\n## History\n\nOld.\n\n## Testing\n\n**Check:** It connects.\n`,
@@ -258,5 +267,6 @@ it("builds the leaders' page from an edition's briefs, swapped questions, and tr
   expect(html).toMatch(/"ask-backups">Is loss &lt; noise\?.*radios\/#b-\w+" aria-describedby="ask-backups">How to/s);
   expect(html).toMatch(/"ask-retries">Who can turn off.*"ask-bill">What do our racks cost\?.*Who sheds load\?/s);
   expect(html).not.toMatch(/ask-tenants|"ask-backups">Rehearse/);
-  expect(warnings.map(({ problem }) => problem)).toEqual(['"radios#history" has no check.']);
+  const problems = warnings.map(({ problem }) => problem).filter((problem) => !problem.includes("isn't pinned"));
+  expect(problems).toEqual(['"radios#history" has no check.']);
 });
