@@ -33,7 +33,7 @@ export const dependenciesScene: ClaimScene<TimelinePicture> = {
   captions: {
     start: "Each row is a dependency that’s up 99.9% of the time.",
     down: "**When any dependency is down, so is the service.**",
-    end: "**The service’s outages add up** over the 90 days.",
+    end: "The service had **#downtime of downtime** in these 90 days.",
   },
   liveCaptions: {
     down: "**A hard dependency goes down,** and so does the service.",

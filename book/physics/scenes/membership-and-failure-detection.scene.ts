@@ -32,7 +32,7 @@ export const failoverScene: ClaimScene<TimelinePicture> = {
   captions: {
     start: "Each line stands for ten writes. Solid ones are acknowledged, and dashed ones fail.",
     takeover: "**The other sites promote the west.** The east never hears about it and keeps acknowledging.",
-    heal: "**The partition heals, and the west’s data wins.** The east’s writes are erased.",
+    heal: "**The partition heals, and the west’s data wins.** The east’s {lost:0} writes are erased.",
   },
   liveCaptions: {
     start: "Each line stands for ten writes. Solid ones are acknowledged, and dashed ones fail.",

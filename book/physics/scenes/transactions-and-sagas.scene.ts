@@ -69,7 +69,7 @@ export const withdrawalScene: ClaimScene<TimelinePicture> = {
   why: {
     label: "Read, check, write",
     title: "They all checked before anyone wrote.",
-    text: "Every request that reads in the shaded gap sees 100 and pays.",
+    text: "Every request that reads in the shaded gap sees 100 and pays. In this run, the account pays out {paid:0}.",
   },
   fixes: [
     {
