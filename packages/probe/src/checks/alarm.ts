@@ -2,9 +2,11 @@ import type { Call } from "../calls.ts";
 import type { Comparison } from "../data/columns.ts";
 import { listTables } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
-import type { KeyParts } from "../released/former-keys.ts";
 import { hangMs } from "../responses.ts";
 import type { Check, State, Step } from "../types.ts";
+
+/** The parts of a former key that come before and after its route. */
+export type KeyParts = readonly [check: Check, detail: string];
 
 /** A failed check in one run. */
 export interface Alarm {

@@ -2,6 +2,9 @@
 import { listChangedColumns, listRows, readChange, subtract, toNumber } from "../data/effects.ts";
 import type { Change, Row } from "../data/effects.ts";
 
+/** Whether a row may have a higher count, or a value in place of a null, as a record of attempts does. */
+export type Leeway = "none" | "counts";
+
 /** A row that's right, except for columns that counted further or are no longer null. */
 export interface Recount {
   readonly actual: Change;

@@ -6,11 +6,10 @@ import type { Response, Step } from "../types.ts";
 import { nameTables } from "./alarm.ts";
 import { overshoots } from "./bookkeeping.ts";
 import { forgive, listRecounts } from "./counts.ts";
-import type { Recount } from "./counts.ts";
+import type { Leeway, Recount } from "./counts.ts";
 import { dropOrphanedKeys } from "./harmless.ts";
 import { succeedsLike } from "./runs.ts";
 import type { Baseline, FaultRun } from "./runs.ts";
-import type { Leeway } from "./weigh.ts";
 
 export interface FaultFacts {
   /** The changes without the fault, and with it. */

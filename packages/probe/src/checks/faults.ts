@@ -14,13 +14,13 @@ import { drained, hang, leak, raise } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 import { listDataTables, sharesKey } from "./bookkeeping.ts";
 import { reviewIfResponseChanged } from "./changed-response.ts";
+import type { Leeway } from "./counts.ts";
 import { findMissingTtl } from "./expiry.ts";
 import { gatherFacts } from "./fault-facts.ts";
 import type { FaultFacts } from "./fault-facts.ts";
 import { formatStatuses, succeedsLike } from "./runs.ts";
 import type { Baseline, FaultRun } from "./runs.ts";
 import { weigh } from "./weigh.ts";
-import type { Leeway } from "./weigh.ts";
 
 type Evidence = FaultFacts & Baseline & { readonly normalizer: Normalizer };
 

@@ -14,11 +14,11 @@ import type { Step } from "../types.ts";
 import { hang, leak, nameTables } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 import { forgive, listRecounts } from "./counts.ts";
+import type { Leeway } from "./counts.ts";
 import { onlySkipsNumber, skippedNumber } from "./harmless.ts";
 import { formatStatuses } from "./runs.ts";
 import type { CleanRun, Run } from "./runs.ts";
 import { weigh } from "./weigh.ts";
-import type { Leeway } from "./weigh.ts";
 
 export interface Race {
   readonly pair: readonly [Step, Step];

@@ -5,9 +5,7 @@ import type { View } from "../data/normalizer.ts";
 import { inheritKeys } from "../released/former-keys.ts";
 import { isFailure } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
-
-/** Whether a row may have a higher count, or a value in place of a null, as a record of attempts does. */
-export type Leeway = "none" | "counts";
+import type { Leeway } from "./counts.ts";
 
 function adviseOnCounts({ changes = [], compared }: Alarm): string {
   const columns = listTables(changes).flatMap((table) => (compared ? listWrongColumns(compared, table) : table));

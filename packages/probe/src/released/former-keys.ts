@@ -1,15 +1,12 @@
 // The keys of 0.4.0 and 0.5.0, such as "lost POST /orders (audit)". Users still have them in their accepted files, so a
 // finding lists every key that those releases could have given it. Nothing here decides whether there's a finding.
 import { nameTables } from "../checks/alarm.ts";
-import type { Alarm } from "../checks/alarm.ts";
+import type { Alarm, KeyParts } from "../checks/alarm.ts";
 import type { FaultFacts } from "../checks/fault-facts.ts";
 import { differ } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import { isResponse, parseKey } from "../report/keys.ts";
 import type { Check, Finding, Step } from "../types.ts";
-
-/** The parts of a former key that come before and after its route. */
-export type KeyParts = readonly [check: Check, detail: string];
 
 const listParts = ({ check, detail, formerKeys = [] }: Alarm): KeyParts[] => [[check, detail], ...formerKeys];
 

@@ -14,8 +14,6 @@ import { moveCredentials, removeDotSegments, stripOrigin } from "./url.ts";
 import { definition, Scope } from "./variables.ts";
 import type { Step } from "../types.ts";
 
-export { listReferences } from "./references.ts";
-
 /** The time at which a simulated service's clock starts. */
 const simulatedStartMs = 2_000_000_000_000;
 const maxChars = 10_000_000;
