@@ -16,7 +16,7 @@ pages:
     why: We run two regions, and each has to be able to handle the full load.
   - hide: physics/consistency-models
     why: We use an off-the-shelf database, and our engineers can read this chapter in the original handbook.
-    pin: 7eae129d70c9
+    pin: d903e480cadb
 
 course:
   why: New engineers join the on-call rotation in their second week.

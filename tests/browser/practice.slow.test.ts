@@ -64,6 +64,7 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
       await question.locator("summary").click();
       await question.locator('.question-results[data-state="done"]').waitFor();
       expect(await question.locator(".question-results b").allTextContents()).toEqual(["7", "2", "1", "4"]);
+      expect(await question.locator(".question-results .claim-scale").first().textContent()).toBe("0 9");
       await question.locator(".claim-number").nth(2).click();
       await question.locator('.question-live[data-state="done"]').waitFor();
       expect(await question.getByRole("switch", { checked: true }).count()).toBe(3);

@@ -5,7 +5,8 @@ import { renderTitle } from "../../features/claim/claim-text.ts";
 import { buildRows } from "../../features/claim/comparison.ts";
 import { renderFrame } from "../../features/claim/figure-card.ts";
 import { measureFrames } from "../../features/claim/measure-frames.ts";
-import { expectLabeledScales } from "../../features/claim/scales.fixture.ts";
+import { expectLabeledScales, listScales } from "../../features/claim/scales.fixture.ts";
+import { renderComparison } from "../sections/leaders-section.ts";
 import { getFigureData } from "./figure-data.ts";
 import { readSiteBook } from "./site-book.ts";
 
@@ -85,3 +86,21 @@ describe.each(figures.filter(({ view }) => view.controls.length > 0))("$id", (da
     if (typeof value === "number" && value !== 1) expect(words).not.toContain(numberWords[value]);
   });
 });
+
+const briefs = book.parts
+  .flatMap(({ chapters }) => chapters)
+  .flatMap((chapter) =>
+    chapter.blocks.flatMap((block) =>
+      block.kind === "lens" && block.comparison ? { chapter, comparison: block.comparison } : [],
+    ),
+  );
+
+it.each(briefs)(
+  "labels each scale in the brief of $chapter.id, and ends it at the stated total",
+  ({ chapter, comparison }) => {
+    const totals = comparison.measures.map(
+      ({ label }): unknown => /out of ([\d,]+)/.exec(label)?.[1] ?? expect.any(String),
+    );
+    expect(listScales(renderComparison(comparison, chapter, book))).toEqual(totals);
+  },
+);

@@ -4,6 +4,7 @@ import type { Chapter, LensBlock } from "@fieldbook/content";
 import type { Comparison, Decision, RunSpec } from "@fieldbook/content/internal";
 import { capitalize } from "@fieldbook/kernel/internal";
 import { metricText, writeValue } from "@fieldbook/lab";
+import { fitScale, renderScale } from "../../features/claim/bar-scale.ts";
 import { calculateDecision, fillPlain } from "../../features/decision/calculate.ts";
 import type { DecisionData } from "../../features/decision/decision-data.ts";
 import { renderArithmetic, renderDecisionForm, renderDecisionTable } from "../../features/decision/decision-view.ts";
@@ -118,13 +119,18 @@ const measureRuns = ({ runs, measures }: Comparison, source: RunSource) =>
 export function renderComparison(comparison: Comparison, chapter: Chapter, source: RunSource): string {
   const { measures } = comparison;
   const measured = measureRuns(comparison, source);
-  const rows = measured.map(({ run, name, results }) => {
+  const scales = measures.map(({ outOf }, column) => {
+    const longest = Math.max(...measured.map(({ results }) => results[column]!.value));
+    return outOf !== undefined && longest <= outOf ? outOf : fitScale(longest);
+  });
+  const rows = measured.map(({ run, name, results }, row) => {
     const url = getRunUrl(run, chapter, source);
     const cells = results.map(({ value, text }, column) => {
-      const max = Math.max(measures[column]!.outOf ?? 0, ...measured.map((row) => row.results[column]!.value));
+      const max = scales[column]!;
+      const scale = row === measured.length - 1 ? renderScale(max) : "";
       const number = url === undefined ? escapeHtml(text) : `<a href="${escapeHtml(url)}">${escapeHtml(text)}</a>`;
       const width = value === 0 ? 0 : (100 * value) / max;
-      return `<td><b>${number}</b><span class="impact-bar"><i style="width: ${width.toFixed(1)}%"></i></span></td>`;
+      return `<td><b>${number}</b><span class="impact-bar"><i style="width: ${width.toFixed(1)}%"></i></span>${scale}</td>`;
     });
     return `<tr><th scope="row">${escapeHtml(name)}</th>${cells.join("")}</tr>`;
   });

@@ -1,5 +1,6 @@
 /** Chooses the scale of a claim's bars. Every scale starts at zero, and both sides share it. */
 import type { ClaimPart } from "@fieldbook/content/internal";
+import { escapeHtml } from "@fieldbook/kernel/internal";
 import type { MetricSpec } from "@fieldbook/lab";
 import type { ClaimData } from "./claim-data.ts";
 import type { Row } from "./claim-text.ts";
@@ -64,6 +65,22 @@ function roundUp(value: number): number {
   return Math.ceil(value / power) * power;
 }
 
+/** Returns the value of a full bar when there's no total: 100 for a percentage, and otherwise a round number. */
+export function fitScale(longest: number, unit = ""): number {
+  const isOutOf100 = unit === "%" && (longest >= smallPercent || longest === 0);
+  return Math.max(roundUp(longest), isOutOf100 ? 100 : 0);
+}
+
+/** Renders the labels at both ends of a scale. */
+export function renderScale(max: number, unit = ""): string {
+  const number = max.toLocaleString(
+    "en-US",
+    max < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 },
+  );
+  const end = /^\p{L}/u.test(unit) ? `${number} ${unit}` : number + unit;
+  return `<span class="claim-scale" aria-hidden="true" data-search-ignore><span>0</span> <span>${escapeHtml(end)}</span></span>`;
+}
+
 /** Returns the value of a full bar: its total, or else a round number that fits every bar with the same unit. */
 export function findScale(bar: Bar, rows: Pair<Row>, data: ClaimData): number {
   const results = rows.map(({ result }) => result);
@@ -73,6 +90,6 @@ export function findScale(bar: Bar, rows: Pair<Row>, data: ClaimData): number {
   const peers = listBars(data).filter((other) => getUnit(other, data) === unit && findTotal(other, rows) === 0);
   // The evidence sets the smallest scale, so a number that falls gets a shorter bar.
   const longest = findLongest([bar, ...peers], [...results, ...(data.results ?? [])]);
-  const isOutOf100 = unit === "%" && (longest >= smallPercent || longest === 0 || listBars(data).some(countsRuns));
-  return Math.max(roundUp(longest), data.view.pass ?? 0, isOutOf100 ? 100 : 0);
+  const isBesideRuns = unit === "%" && listBars(data).some(countsRuns);
+  return Math.max(fitScale(longest, unit), data.view.pass ?? 0, isBesideRuns ? 100 : 0);
 }

@@ -5,7 +5,7 @@ const findAll = (html: string, pattern: RegExp): readonly string[] =>
 
 /** Returns the label at the end of each bar's scale. */
 export const listScales = (html: string): readonly string[] =>
-  findAll(html, /class="claim-scale"><span>0<\/span> <span>([^<]+)/g).map((text) => text.replace(/\s/, " "));
+  findAll(html, /class="claim-scale"[^>]*><span>0<\/span> <span>([^<]+)/g).map((text) => text.replace(/\s/, " "));
 
 const listTimeTicks = (svg: string): readonly string[] => findAll(svg, />([+−]?[\d.]+ (?:s|min|h|d))</g);
 

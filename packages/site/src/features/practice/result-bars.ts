@@ -2,6 +2,7 @@
 import { capitalize } from "@fieldbook/kernel/internal";
 import { make } from "../../shared/dom.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { fitScale, renderScale } from "../claim/bar-scale.ts";
 import { getPropertyName } from "../claim/claim-data.ts";
 import type { ClaimData } from "../claim/claim-data.ts";
 import { matchesSide } from "../claim/comparison.ts";
@@ -46,17 +47,27 @@ function formatAmount({ text }: Quoted, value: number, unit = ""): string {
   return `${number}${/^[%/]/.test(unit) ? "" : " "}${unit}`.trim();
 }
 
+/** Returns the value of a full bar: the total that the claim's figure declares, or else a scale that fits them all. */
+function findGroupScale({ view, metrics }: ClaimData, of: string, group: readonly Quoted[]): number {
+  const longest = Math.max(...group.map(({ text }) => Number(text.replaceAll(/[^\d.]/g, "")) || 0));
+  const declared = view.parts.find((part) => part.of === of)?.total;
+  const total =
+    declared === undefined ? 0 : Math.max(...group.map(({ values }) => Number(values[declared] ?? declared)));
+  return total > 0 && longest <= total ? total : fitScale(longest, metrics[of]!.unit);
+}
+
 function drawGroup(board: HTMLElement, data: ClaimData, of: string, group: readonly Quoted[]): Promise<void>[] {
   const metric = data.metrics[of];
-  const numbers = group.map(({ text }) => Number(text.replaceAll(/[^\d.]/g, "")) || 0);
-  const highest = Math.max(...numbers, 1);
-  const max = metric?.unit === "%" && (highest > 20 || group.length === 1) ? Math.max(100, highest) : highest;
+  // Without a metric, the bars show the percentage of runs that failed.
+  const max = metric === undefined ? 100 : findGroupScale(data, of, group);
+  // A lone number has no scale to draw it on.
+  const hasBars = group.length > 1 || metric === undefined || metric.unit === "%";
   board.append(make("p", { class: "predict-metric" }, capitalize(metric?.label ?? uiText.practice.failedRuns)));
   return group.map((quoted) => {
     const amount = make("b", {}, "…");
     const row = make("div", { class: "predict-row" }, make("span", {}, quoted.label ?? ""), amount);
-    // A lone number has no scale to draw it on.
-    if (group.length > 1 || metric === undefined || metric.unit === "%") row.append(make("i"));
+    if (hasBars) row.append(make("i"));
+    if (hasBars && quoted === group.at(-1)) row.insertAdjacentHTML("beforeend", renderScale(max, metric?.unit ?? "%"));
     board.append(row);
     return measure(data, quoted, ({ means, violations, runs }) => {
       const value = of === "violations" ? violations : means[of];
