@@ -7,6 +7,7 @@ import type { FactKind } from "./item.ts";
 import type { ItemResult, Result } from "./item-result.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { startOfDay, formatDate } from "../input/timestamp.ts";
+import { groupByWorkload } from "./workloads.ts";
 
 export type CheckResult = Omit<ItemResult, "item">;
 
@@ -179,7 +180,7 @@ function checkUnmet(unmet: readonly Fact[], patches: readonly Fact[]): CheckResu
   return toResult("unknown", `${first.value}, but ${findCaveat(first)!}`, { place: first.location });
 }
 
-/** Checks a deployment setting. If several manifests describe the service, they have to agree, except on replicas. */
+/** Checks a deployment setting. If several manifests describe a workload, they have to agree, except on replicas. */
 function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: ServiceFiles): CheckResult {
   const candidates = facts.filter(
     ({ calledAs, isPatch }) =>
@@ -205,7 +206,7 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
   if (met !== undefined && unmet !== undefined) {
     return toResult(
       "unknown",
-      `its manifests differ: ${met.value} (${formatLocation(met.location)}), ${unmet.value} (${formatLocation(unmet.location)}); list only the production one, or list each workload as a service`,
+      `its manifests differ: ${met.value} (${formatLocation(met.location)}), ${unmet.value} (${formatLocation(unmet.location)}); list only the production one`,
     );
   }
   if (unmet !== undefined) return checkUnmet(allUnmet, patches);
@@ -220,6 +221,17 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
   });
 }
 
+/** Checks a setting in each of a service's workloads, and returns the worst result. */
+function checkWorkloads(kind: FactKind, facts: readonly Fact[], files: ServiceFiles): CheckResult {
+  const checks = groupByWorkload(facts).map(([workload, own]) => ({ workload, check: checkSetting(kind, own, files) }));
+  const [first] = checks;
+  if (first === undefined) return checkSetting(kind, facts, files);
+  if (checks.length === 1) return first.check;
+  const byResult = Map.groupBy(checks, ({ check }) => check.result);
+  const worst = byResult.get("failed") ?? byResult.get("unknown") ?? checks;
+  return { ...worst[0]!.check, says: worst.map(({ workload, check }) => `${workload}: ${check.says}`).join("; ") };
+}
+
 /** Checks an item using only the files. */
 export function checkFiles(kind: FactKind, service: Service, files: ServiceFiles, now: Timestamp): CheckResult {
   const matching = files.facts.filter((fact) => fact.kind === kind);
@@ -228,5 +240,5 @@ export function checkFiles(kind: FactKind, service: Service, files: ServiceFiles
   if (kind === "runbook") return checkRunbook(matching, files);
   return kind === "alert" || kind === "objective"
     ? checkRules(kind, matching, files)
-    : checkSetting(kind, matching, files);
+    : checkWorkloads(kind, matching, files);
 }

@@ -7,7 +7,7 @@ import type { FactKind, Item } from "./item.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { msPerDay, startOfDay, formatDate } from "../input/timestamp.ts";
 import type { ReadinessRecord, SignOffRecord, WaiverRecord } from "./records.ts";
-import { applyOverrides } from "./workload-overrides.ts";
+import { collectServiceFacts } from "./workloads.ts";
 
 export interface ServiceReport {
   readonly service: string;
@@ -76,6 +76,7 @@ export function checkServices(
   const facts = groupByService(evidence.facts);
   const records = groupByService(evidence.records);
   const names = declaration.services.map(({ name }) => name);
+  const declared = new Set(names.map((name) => name.toLowerCase()));
   const shared = evidence.facts
     .filter(({ appliesTo }) => appliesTo !== undefined)
     .map((fact) => (isStrict ? trustNames(fact) : fact));
@@ -87,7 +88,7 @@ export function checkServices(
       .filter((record) => record.kind === "expiry")
       .map(({ what: subject, ...fact }): Fact => ({ ...fact, value: subject }));
     const applicable = shared.filter(({ appliesTo }) => appliesTo!(service.name, names));
-    const own = (facts.get(key) ?? []).flatMap((fact) => applyOverrides(fact, facts));
+    const own = collectServiceFacts(key, facts, declared);
     const serviceFacts = [...own, ...applicable, ...keepLatestExpiries(expiries)];
     const applicableItems = declaration.items.filter(
       (item) => item.for === undefined || service.has === undefined || service.has.includes(item.for),

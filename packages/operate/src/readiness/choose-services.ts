@@ -1,8 +1,9 @@
-import type { Account } from "@fieldbook/schema/internal";
-import { holdsData, identifyContainer, Ledger, omitted, used } from "@fieldbook/schema/internal";
+import type { Account, Disposition } from "@fieldbook/schema/internal";
+import { accountFor, holdsData, identifyContainer, omitted, used } from "@fieldbook/schema/internal";
 import { posix } from "node:path";
 import { namePattern } from "./declaration.ts";
 import type { Fact } from "./fact.ts";
+import { formatWorkload } from "./workloads.ts";
 
 interface ChosenServices {
   readonly services: readonly string[];
@@ -13,6 +14,10 @@ interface ChosenServices {
   readonly dataOwners: ReadonlySet<string>;
   readonly account: Account;
 }
+
+/** Counts a service's Kubernetes workloads. A service from any other source counts as one. */
+const countWorkloads = (components: readonly Fact[]): number =>
+  Math.max(1, new Set(components.filter(({ names }) => names !== undefined).map(formatWorkload)).size);
 
 const dropTag = (image: string): string => image.replace(/[:@][^/]*$/, "");
 
@@ -37,17 +42,19 @@ function findOwners(store: Fact, listed: readonly Fact[]): readonly string[] {
  */
 export function chooseServices(preferred: readonly string[], facts: readonly Fact[]): ChosenServices {
   const components = facts.filter(({ kind }) => kind === "component");
-  const byName = Map.groupBy(components, ({ service }) => service);
+  const byName = Map.groupBy(
+    components,
+    ({ service, names }) => names?.find((name) => preferred.includes(name)) ?? service,
+  );
   const all = [...new Set([...preferred, ...byName.keys()])].toSorted();
-  const ledger = new Ledger("workload", all);
   const getImage = (name: string): string => byName.get(name)?.find(({ image = "" }) => image !== "")?.image ?? "";
   const isTool = (name: string): boolean =>
     identifyContainer(name, getImage(name)) === "tool" &&
-    byName.get(name)?.some(({ value }) => value === "catalog") !== true;
-  const valid = ledger.keep(all, (name) => namePattern.test(name), omitted("with an invalid name"));
+    byName.get(name)?.some(({ value }) => value !== "Compose") !== true;
+  const valid = all.filter((name) => namePattern.test(name));
   // In a repository with nothing but tools, the tools are the services.
   const tools = preferred.every(isTool) ? [] : valid.filter(isTool);
-  const others = ledger.keep(valid, (name) => !tools.includes(name), omitted("for monitoring or development"));
+  const others = valid.filter((name) => !tools.includes(name));
   const mentioned = new Set(
     components.flatMap(({ service, mentions = [] }) => mentions.filter((name) => name !== service)),
   );
@@ -60,21 +67,32 @@ export function chooseServices(preferred: readonly string[], facts: readonly Fac
   const isTask = (fact: Fact): boolean =>
     isStore(fact.service) ? isStoreScript(fact) : fact.mayBeTask === true && preferred.includes(fact.service);
   const unconfirmed = others.filter((name) => !mentioned.has(name) && byName.get(name)?.every(isTask) === true);
-  const candidates = ledger.keep(
-    others,
-    (name) => !unconfirmed.includes(name),
-    omitted("with no sign of being a service"),
-  );
+  const candidates = others.filter((name) => !unconfirmed.includes(name));
   const services = new Set(candidates.filter((name) => preferred.includes(name)));
   const listed = components.filter(({ service }) => services.has(service));
   const dataOwners = new Set<string>();
   for (const name of candidates.filter((candidate) => !services.has(candidate))) {
     const owners = isStore(name) ? byName.get(name)!.flatMap((store) => findOwners(store, listed)) : [];
     for (const owner of owners) dataOwners.add(owner);
-    if (!isStore(name)) ledger.record(name, omitted("missing from the catalog, charts, or manifests"));
-    else if (owners.length > 0) ledger.record(name, omitted("counted as another service's data"));
-    else services.add(name);
+    if (isStore(name) && owners.length === 0) services.add(name);
   }
-  for (const name of services) ledger.record(name, used("listed"));
-  return { services: [...services].toSorted(), tools, unconfirmed, dataOwners, account: ledger.close((name) => name) };
+  const classify = (name: string): Disposition => {
+    if (services.has(name)) return used("listed");
+    if (!valid.includes(name)) return omitted("with an invalid name");
+    if (tools.includes(name)) return omitted("for monitoring or development");
+    if (unconfirmed.includes(name)) return omitted("with no sign of being a service");
+    return omitted(
+      isStore(name) ? "counted as another service's data" : "missing from the catalog, charts, or manifests",
+    );
+  };
+  const workloads = all.flatMap((name) =>
+    Array.from({ length: countWorkloads(byName.get(name) ?? []) }, () => ({ name })),
+  );
+  const account = accountFor(
+    "workload",
+    workloads,
+    ({ name }) => classify(name),
+    ({ name }) => name,
+  );
+  return { services: [...services].toSorted(), tools, unconfirmed, dataOwners, account };
 }

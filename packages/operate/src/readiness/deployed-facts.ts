@@ -1,10 +1,11 @@
 /** Decides which facts are known to be deployed. The others can only make a result unknown. */
 import { dirname, join, resolve } from "node:path";
 import type { Fact } from "./fact.ts";
-import { isSetting, mayShareNamespace, precedences } from "./fact.ts";
+import { isOverride, isSetting, precedences } from "./fact.ts";
 import type { Build } from "./kustomize/builds.ts";
-import { createBuildReader, findKustomization, isOverride, listTopBuilds } from "./kustomize/builds.ts";
-import { kustomizeHint, toPatchFacts } from "./patch-facts.ts";
+import { createBuildReader, findKustomization, listTopBuilds } from "./kustomize/builds.ts";
+import { kustomizeHint } from "./patch-facts.ts";
+import { formatWorkload, isFromManifest, mayShareWorkload, toPossibleOverride } from "./workloads.ts";
 
 interface ListedFile {
   readonly file: string;
@@ -30,30 +31,28 @@ const unusedReason = `no listed Kustomization uses its component; ${kustomizeHin
 
 function toUncertain(fact: Fact): readonly Fact[] {
   if (fact.isMet === undefined) return [fact];
-  const hint = "list only the production output of kustomize build or helm template";
-  return isOverride(fact)
-    ? toPatchFacts(
-        [{ kind: fact.kind, mayRemove: !fact.isMet }],
-        fact.service,
-        fact.location,
-        `an override that may not be deployed changes that; ${hint}`,
-      )
-    : [{ ...fact, isMet: undefined, value: unusedReason }];
+  return [isOverride(fact) ? toPossibleOverride(fact) : { ...fact, isMet: undefined, value: unusedReason }];
 }
 
 const toUnused = (fact: Fact): readonly Fact[] =>
   fact.kind === "backup" ? toUncertain(fact) : [{ ...fact, caveat: unusedReason }];
 
+/** An override has to identify its target: one that only names "web" can't count for both eu/web and us/web. */
+function isTarget(manifest: Fact, override: Fact, candidates: readonly Fact[]): boolean {
+  const workload = formatWorkload(manifest);
+  const matches = new Set(candidates.filter((fact) => mayShareWorkload(fact, override)).map(formatWorkload));
+  return formatWorkload(override) === workload || (matches.size === 1 && matches.has(workload));
+}
+
 /** Checks that every way of deploying a workload overrides its replica count to the same effect. */
 function isAlwaysApplied(override: Fact, units: readonly Unit[]): boolean {
   const related = units.map(({ facts, isBuild }) => {
     const counts = facts.filter(
-      ({ kind, service, workload, isMet }) =>
-        kind === "copies" && service === override.service && workload === undefined && isMet !== undefined,
+      (fact) => fact.kind === "copies" && fact.workload === undefined && mayShareWorkload(fact, override),
     );
     return {
       isBuild,
-      manifests: counts.filter((fact) => !isOverride(fact)),
+      manifests: counts.filter(isFromManifest),
       // Only a Kustomization applies a patch.
       overrides: counts.filter(
         (fact) =>
@@ -64,11 +63,14 @@ function isAlwaysApplied(override: Fact, units: readonly Unit[]): boolean {
   const standalone = related.flatMap(({ isBuild, manifests, overrides }) =>
     isBuild || manifests.length > 0 ? [] : overrides,
   );
+  const allManifests = related.flatMap(({ manifests }) => manifests);
   return (
     related.some(({ overrides }) => overrides.includes(override)) &&
     related.every(({ isBuild, manifests, overrides }) =>
-      manifests.every((manifest) =>
-        [...overrides, ...(isBuild ? [] : standalone)].some((fact) => mayShareNamespace(fact, manifest)),
+      manifests.every(
+        (manifest) =>
+          overrides.some((fact) => isTarget(manifest, fact, manifests)) ||
+          (!isBuild && standalone.some((fact) => isTarget(manifest, fact, allManifests))),
       ),
     )
   );

@@ -36,7 +36,7 @@ export interface Fact {
   readonly containers?: readonly string[];
   /** The Kubernetes namespace, if the object names one. */
   readonly namespace?: string;
-  /** The closest manifest wins. The others are only used if it doesn't have the setting. */
+  /** If no workload's manifest has the setting, the closest other source wins. */
   readonly distance?: Distance;
   /**
    * The owner, alert name, SLO name, or expiring item. For a component, its source: "catalog", "cluster", or "Compose".
@@ -45,6 +45,15 @@ export interface Fact {
   readonly location: FileLocation;
   /** The workload's own name, if `service` comes from one of its labels. */
   readonly workload?: string;
+  /** The Kubernetes kind of the workload that it describes or targets, if the file names one. */
+  readonly workloadKind?: string;
+  /** The text that Kustomizations add before and after the workload's name. */
+  readonly namePrefix?: string;
+  readonly nameSuffix?: string;
+  /** The services that a Kubernetes component can belong to: its own name and those in its labels. */
+  readonly names?: readonly string[];
+  /** Whether `service` names a Helm chart, so that a change can affect any of its workloads. */
+  readonly isForChart?: boolean;
   /** A component's container image. */
   readonly image?: string;
   /** The names in a Compose service's dependencies and settings, some of which are other services. */
@@ -79,6 +88,8 @@ export interface Fact {
 export const settingKinds = ["probe", "limit", "copies"] as const;
 
 export const isSetting = (fact: Fact): boolean => settingKinds.some((kind) => kind === fact.kind);
+
+export const isOverride = ({ isPatch, precedence }: Fact): boolean => isPatch === true || precedence !== undefined;
 
 export const mayShareNamespace = (a: Fact, b: Fact): boolean =>
   a.namespace === undefined || b.namespace === undefined || a.namespace === b.namespace;

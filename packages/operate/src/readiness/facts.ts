@@ -35,6 +35,12 @@ export function listKnownServices(facts: readonly Fact[]): readonly Fact[] {
   return source === undefined ? components : components.filter(({ value }) => value === source);
 }
 
+/** Lists the Kubernetes workloads that don't belong to any of these services, by name or by label. */
+export function listUncoveredWorkloads(facts: readonly Fact[], services: readonly string[]): readonly Fact[] {
+  const covered = new Set(services.map((name) => name.toLowerCase()));
+  return facts.filter(({ names }) => names?.every((name) => !covered.has(name.toLowerCase())) === true);
+}
+
 /** Backstage component types that aren't deployed. */
 const undeployedTypes = new Set(["library", "documentation", "template"]);
 

@@ -6,7 +6,7 @@ import { readChart } from "./charts/read-chart.ts";
 import { readFacts } from "./facts.ts";
 import { findServices } from "./find-services.ts";
 
-it("uses a catalog's services, with or without owners, instead of all workloads", () => {
+it("uses a catalog's services, with or without owners, and the workloads that it lacks", () => {
   const root = mkdtempSync(join(tmpdir(), "fieldbook-find-"));
   const component = (name: string, spec: string): string =>
     `apiVersion: backstage.io/v1alpha1\nkind: Component\nmetadata: { name: ${name} }\nspec: ${spec}\n`;
@@ -15,8 +15,9 @@ it("uses a catalog's services, with or without owners, instead of all workloads"
   mkdirSync(join(root, ".github"));
   writeFileSync(join(root, ".github", "CODEOWNERS"), "* @example/one @example/two\n");
   const { services, text } = findServices(root, join(root, "fieldbook"));
-  expect(services).toEqual(["pay", "shop"]);
-  expect(text).toContain("  pay:\n    # owner: CODEOWNERS names one, two; pick one\n  shop:\n");
+  expect(services).toEqual(["pay", "proxy", "shop"]);
+  expect(text).toContain("  pay:\n    # owner: CODEOWNERS names one, two; pick one\n");
+  expect(text).toContain("  shop:\n\n");
   expect(text).toContain("files:\n  - ../catalog.yaml\n");
 });
 
@@ -103,7 +104,7 @@ spec:
           resources: {{- toYaml $.Values.resources | nindent 12 }}
 {{- end }}
 `,
-    "chart/templates/odd.yaml": "{{ unknownFunction }}",
+    "chart/templates/odd.yaml": "kind: Secret\n{{ unknownFunction }}",
   });
   const { services, files, skipped, text } = findServices(root, join(root, "fieldbook"));
   expect([services, files, skipped.flatMap(({ paths }) => paths)]).toEqual([

@@ -8,10 +8,11 @@ import { stringify } from "yaml";
 import { readCodeOwners } from "./code-owners.ts";
 import { chooseServices } from "./choose-services.ts";
 import type { Fact } from "./fact.ts";
-import { listKnownServices } from "./facts.ts";
+import { listKnownServices, listUncoveredWorkloads } from "./facts.ts";
 import type { Trait } from "./item.ts";
 import { traits } from "./item.ts";
 import { readRepository, readTree } from "./repository-files.ts";
+import { formatWorkload } from "./workloads.ts";
 import { normalizeService } from "../input/service-names.ts";
 import type { Data } from "../input/yaml-documents.ts";
 import { asText, readDocuments } from "../input/yaml-documents.ts";
@@ -59,7 +60,7 @@ export interface DiscoveredServices {
   readonly files: readonly string[];
   /** The files that were ignored in whole or in part, grouped by reason. */
   readonly skipped: readonly { readonly reason: string; readonly paths: readonly string[] }[];
-  /** Workloads that look like monitoring or test tools, and aren't listed as services. */
+  /** Compose entries that look like monitoring or test tools, and aren't listed as services. */
   readonly tools: readonly string[];
   /** How each YAML file and workload was handled. */
   readonly input: readonly Account[];
@@ -89,7 +90,8 @@ function describeService(
 ): string {
   const serviceFacts = facts.filter(({ service }) => service === name);
   const dir = findSourceDir(name, serviceFacts, dirs);
-  const lines: string[] = [];
+  const workloads = new Set(serviceFacts.filter(({ names }) => names !== undefined).map(formatWorkload));
+  const lines = workloads.size > 1 ? [`    # workloads: ${[...workloads].join(", ")}`] : [];
   if (!serviceFacts.some(({ kind }) => kind === "owner")) {
     const owners = [...new Set(readCodeOwners(root, dir))];
     const authors = listRecentAuthors(root, dir);
@@ -146,7 +148,8 @@ export function findServices(repository: string, dir: string): DiscoveredService
   // Compose services for local development often have different names than their charts.
   const charts = components.length === 0 || components[0]!.value === "Compose" ? readChartNames(root, files) : [];
   const names = charts.length > 0 ? charts : serviceSources.map(({ service }) => service);
-  const { tools, unconfirmed, dataOwners, account, ...chosen } = chooseServices(names, facts);
+  const uncovered = listUncoveredWorkloads(facts, names).map(({ service }) => service);
+  const { tools, unconfirmed, dataOwners, account, ...chosen } = chooseServices([...names, ...uncovered], facts);
   // A pipeline or an alert shows that the repository has something to check, even though nothing names it.
   const isUnnamed = chosen.services.length === 0 && facts.some(({ kind }) => kind === "tests" || kind === "alert");
   const repositoryName =

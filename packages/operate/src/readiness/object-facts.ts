@@ -35,15 +35,17 @@ function listDeployerFacts(data: Data, location: Fact["location"]): readonly Fac
     )
     .flatMap((fact) =>
       fact.isPatch === true
-        ? fact
+        ? // The deployer may move its workloads to another namespace.
+          { ...fact, namespace: undefined }
         : toPatchFacts([{ kind: "copies", mayRemove: fact.isMet === false }], fact.service, location),
     );
   const hasValues = maps.some((map) => Object.keys(map).some((key) => /^(?:helm|values|values?[A-Z]\w+)$/.test(key)));
   const charts = maps.map(({ chart, path, helm }) => posix.basename(asText(chart ?? (helm === undefined ? "" : path))));
+  const changes = anyChange.map((change) => ({ ...change, isForChart: true }));
   const reason = "its release's values may change that; list the output of helm template instead";
   return [
     ...patches,
-    ...charts.flatMap((chart) => (hasValues && chart !== "" ? toPatchFacts(anyChange, chart, location, reason) : [])),
+    ...charts.flatMap((chart) => (hasValues && chart !== "" ? toPatchFacts(changes, chart, location, reason) : [])),
   ];
 }
 
@@ -78,7 +80,13 @@ function listIndirectFacts(data: Data, location: Fact["location"]): readonly Fac
     return [...toPatchFacts(listAdmissionChanges(data), "", location, reason), ...listDeployerFacts(data, location)];
   const mayRemove = !(Number(idleReplicaCount ?? minReplicaCount ?? minReplicas) > 1);
   const scales = `the ${asText(data["kind"])} scales it; check its minimum, and record a sign-off`;
-  return toPatchFacts([{ kind: "copies", mayRemove }], asText(asData(scaleTargetRef)["name"]), location, scales);
+  const { kind, name } = asData(scaleTargetRef);
+  return toPatchFacts(
+    [{ kind: "copies", mayRemove, workloadKind: asText(kind) || undefined }],
+    asText(name),
+    location,
+    scales,
+  );
 }
 
 /** @param isResource Whether a Kustomization lists it as a resource, so that it isn't a patch. */
@@ -89,9 +97,10 @@ export function extractObjectFacts(data: Data, locate: Locate, isResource = fals
     direct.skipped !== undefined || (data["kind"] === "HorizontalPodAutoscaler" && direct.facts.length === 0);
   const indirect = isUnread ? listIndirectFacts(data, locate(["kind"])) : [];
   // A deployer can be in another namespace than its workloads.
-  const namespace = isUnread && data["kind"] !== "LimitRange" ? "" : asText(asData(data["metadata"])["namespace"]);
+  const mayDeploy = isUnread && data["kind"] !== "LimitRange" && asData(data["spec"])["scaleTargetRef"] === undefined;
+  const namespace = mayDeploy ? "" : asText(asData(data["metadata"])["namespace"]);
   const facts = [...direct.facts, ...indirect].map((fact) =>
-    isSetting(fact) && namespace !== "" ? { ...fact, namespace } : fact,
+    (isSetting(fact) || fact.kind === "component") && namespace !== "" ? { ...fact, namespace } : fact,
   );
   return { ...direct, facts };
 }

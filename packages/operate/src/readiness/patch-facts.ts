@@ -7,7 +7,10 @@ import { precedences, settingKinds } from "./fact.ts";
 export const kustomizeHint = "list the output of kustomize build instead";
 
 /** A possible change to a setting. */
-export type Change = Pick<Fact, "kind" | "mayRemove" | "containers" | "precedence">;
+export type Change = Pick<
+  Fact,
+  "kind" | "mayRemove" | "containers" | "precedence" | "workloadKind" | "namespace" | "isForChart"
+>;
 
 export const anyChange: readonly Change[] = settingKinds.map((kind) => ({ kind, mayRemove: true }));
 

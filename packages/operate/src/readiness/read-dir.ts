@@ -13,7 +13,7 @@ import { findBuilds, listDeployedFacts } from "./deployed-facts.ts";
 import type { Build } from "./kustomize/builds.ts";
 import { isKustomization } from "./kustomize/builds.ts";
 import type { Fact, SkippedPath } from "./fact.ts";
-import { listKnownServices, readCertificates, readFacts } from "./facts.ts";
+import { listKnownServices, listUncoveredWorkloads, readCertificates, readFacts } from "./facts.ts";
 import type { Item } from "./item.ts";
 import type { Handbook } from "./item-list.ts";
 import type { Evidence } from "./check-services.ts";
@@ -133,7 +133,12 @@ export function readReadinessDir(
   const builds = findBuilds(files);
   const facts = [...listDeployedFacts(files, builds), ...certificates];
   const listed = new Set(services.map((name) => name.toLowerCase()));
-  const unlisted = listKnownServices(facts).filter(({ service }) => !listed.has(service.toLowerCase()));
+  const unlisted = [
+    ...listUncoveredWorkloads(facts, services),
+    ...listKnownServices(facts).filter(
+      ({ service, names }) => names === undefined && !listed.has(service.toLowerCase()),
+    ),
+  ];
   // A patch or values file has no facts by itself.
   const cited = new Set(facts.map(({ location }) => location.path));
   const isReferenced = (file: string): boolean => isKustomization(file) || cited.has(file);

@@ -16,6 +16,7 @@ import { isKustomization } from "./kustomize/builds.ts";
 import type { FileFacts } from "./facts.ts";
 import { readFacts } from "./facts.ts";
 import { isPipeline } from "./pipeline-facts.ts";
+import { formatWorkload, mayShareWorkload } from "./workloads.ts";
 
 const generatedDirs = new Set(["vendor", "dist", "build", "target", "testdata"]);
 const irrelevantDirs = new Set(["node_modules", ".git"]);
@@ -173,9 +174,10 @@ const listServiceNames = (facts: readonly Fact[]): readonly string[] => [
 
 /** Identifies facts across files. A workload that comes with an autoscaler doesn't duplicate one that doesn't. */
 const listKeys = (facts: readonly Fact[], services: readonly string[]): readonly string[] =>
-  facts.map(({ kind, service, value, location, precedence, isMet, caveat, mayRemove, namespace, appliesTo }) => {
+  facts.map((fact) => {
+    const { kind, service, value, location, precedence, isMet, caveat, mayRemove, appliesTo } = fact;
     const isScaled =
-      kind === "copies" && facts.some((other) => other.service === service && other.precedence !== undefined);
+      kind === "copies" && facts.some((other) => mayShareWorkload(other, fact) && other.precedence !== undefined);
     return JSON.stringify([
       kind,
       service,
@@ -186,7 +188,7 @@ const listKeys = (facts: readonly Fact[], services: readonly string[]): readonly
       kind === "alert" && [caveat, services.filter((name) => appliesTo?.(name, services) === true)],
       isScaled,
       mayRemove,
-      namespace,
+      formatWorkload(fact),
     ]);
   });
 
@@ -199,24 +201,26 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
     root,
     yamlFiles.filter((path) => !isInChart(path)),
   );
+  const ownBuilds = chooseBuilds(
+    root,
+    yamlFiles,
+    (path, facts) => isExample(path) || mayBeOutsideProduction(path, facts),
+  );
+  const isUnusedExample = (path: string): boolean => isExample(path) && !ownBuilds.isDeployed(path);
   const hasServices = parsed.some(
     ({ path, facts }) =>
-      !isExample(path) && !isDevEnvironment({ path, facts }) && facts.some(({ kind }) => kind === "component"),
+      !isUnusedExample(path) && !isDevEnvironment({ path, facts }) && facts.some(({ kind }) => kind === "component"),
   );
   const result = { facts: [] as Fact[], files: [] as string[], skipped: [] as SkippedPath[] };
   const services = listServiceNames(parsed.flatMap(({ facts }) => facts));
   const seen = new Set<string>();
-  const builds = chooseBuilds(
-    root,
-    yamlFiles,
-    (path, facts) => (hasServices && isExample(path)) || mayBeOutsideProduction(path, facts),
-  );
+  const builds = hasServices ? ownBuilds : chooseBuilds(root, yamlFiles, mayBeOutsideProduction);
   for (const { path, facts, coveredKinds, skipped, hasValues } of parsed) {
     if (isDevEnvironment({ path, facts })) {
       result.skipped.push({ path, reason: "is a Compose file in a hidden directory, such as a dev container's" });
       continue;
     }
-    if (hasServices && isExample(path)) {
+    if (hasServices && isUnusedExample(path)) {
       if (facts.length + skipped.length > 0)
         result.skipped.push({ path, reason: `has ${describeContents(coveredKinds)}, but looks like an example` });
       continue;

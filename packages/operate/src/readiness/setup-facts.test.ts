@@ -81,7 +81,7 @@ spec: { minReplicas: 2, scaleTargetRef: { name: shop } }`;
     expect(check("probe", "orders", files)).toBe("unknown: it has no health check and exposes no port");
   });
 
-  it("comes from the service's own manifest first, then from one with its label, and only then from Compose", () => {
+  it("comes from every workload with the service's name or label, rather than from Compose", () => {
     const buildManifest = (name: string, extra: string): string =>
       `kind: Deployment\nmetadata: { name: ${name}, labels: { app: shop } }\nspec: { selector: {}, ${extra} template: { spec: { containers: [{ ports: [80] }] } } }`;
     const files = {
@@ -89,8 +89,10 @@ spec: { minReplicas: 2, scaleTargetRef: { name: shop } }`;
       "b.yaml": buildManifest("shop-mail", "replicas: 2,"),
       "compose.yaml": "services: { shop: { image: shop, healthcheck: { test: 'true' } } }",
     };
-    expect(check("copies", "shop", files)).toBe("failed: it runs a single replica");
-    expect(check("probe", "shop", files)).toBe("failed: no container has a readiness probe");
+    expect(check("copies", "shop", files)).toBe("failed: Deployment shop: it runs a single replica");
+    expect(check("probe", "shop", files)).toBe(
+      "failed: Deployment shop: no container has a readiness probe; Deployment shop-mail: no container has a readiness probe",
+    );
   });
 
   it("counts a pipeline's tests for the services that the step names", () => {

@@ -20,7 +20,16 @@ function listNames(metadata: Data, selector: Data = {}): readonly string[] {
 
 type FactSubject = Pick<
   Fact,
-  "kind" | "isMet" | "value" | "image" | "mentions" | "mayBeTask" | "mayBeUnmet" | "isScript" | "containers"
+  | "kind"
+  | "isMet"
+  | "value"
+  | "image"
+  | "mentions"
+  | "mayBeTask"
+  | "mayBeUnmet"
+  | "isScript"
+  | "containers"
+  | "precedence"
 >;
 
 const describeReplicas = (count: number): string => `it runs ${count === 1 ? "a single replica" : `${count} replicas`}`;
@@ -76,6 +85,15 @@ function extractPodFacts(spec: Data): readonly FactSubject[] {
   ];
 }
 
+function extractReplicaFacts({ replicas }: Data, isComplete: boolean): readonly FactSubject[] {
+  if (typeof replicas === "number" && replicas !== 0)
+    return [{ ...createReplicasFact(replicas), precedence: isComplete ? undefined : precedences.patch }];
+  if (!isComplete) return [];
+  if (replicas === undefined) return [createReplicasFact(1)];
+  const unrendered = "its replica count isn't a number; list rendered manifests, such as the output of helm template";
+  return [{ kind: "copies", value: replicas === 0 ? "it's scaled to zero" : unrendered }];
+}
+
 /** Reads workloads, autoscalers, disruption budgets, ingresses, and backup jobs. */
 function extractClusterFacts(kind: string, data: Data, locate: Locate, isResource: boolean): readonly Fact[] {
   const metadata = asData(data["metadata"]);
@@ -107,6 +125,7 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
             location,
             distance: distances.name,
             precedence: precedences.autoscaler,
+            workloadKind: asText(asData(spec["scaleTargetRef"])["kind"]) || undefined,
           },
         ]
       : [];
@@ -123,24 +142,19 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
     );
   }
   if (!workloads.has(kind)) return [];
-  const names = listNames(metadata);
+  const podLabels = asData(asData(spec["template"])["metadata"])["labels"];
+  const names = [...new Set([...listNames(metadata), ...listNames({ labels: podLabels })])];
   const service = names[0] ?? "";
-  const component: Fact = { kind: "component", service, value: "cluster", location };
-  const { replicas } = spec;
+  const component: Fact = { kind: "component", service, value: "cluster", location, names, workload: resourceName };
   const isComplete = isResource || isFullManifest(data);
-  const replicaCount = typeof replicas === "number" ? replicas : isComplete && replicas === undefined ? 1 : undefined;
-  const precedence = isComplete ? undefined : precedences.patch;
-  const replicaFacts =
-    kind === "DaemonSet" || replicaCount === undefined || replicaCount === 0
-      ? []
-      : [{ ...createReplicasFact(replicaCount), precedence }];
+  const replicaFacts = kind === "DaemonSet" ? [] : extractReplicaFacts(spec, isComplete);
   const allFacts = buildServiceFacts(names, [...(isComplete ? extractPodFacts(spec) : []), ...replicaFacts]);
   return [
     component,
     ...(storesData(kind, service, spec) ? [createTraitFact(service, "data", location)] : []),
     ...allFacts,
     ...(isComplete ? [] : toPatchFacts(listChanges(data), resourceName, location)),
-  ];
+  ].map((fact) => ({ ...fact, workloadKind: kind }));
 }
 
 const createTraitFact = (service: string, value: Trait, location: Fact["location"]): Fact => ({

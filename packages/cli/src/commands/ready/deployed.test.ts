@@ -92,10 +92,10 @@ describe("a workload with none of the settings", () => {
   });
 
   it.each([
-    ["in another namespace", { "a.yaml": inNamespace("a", bare), "b.yaml": inNamespace("b", autoscaler) }],
-    ["in one of two variants", { "a.yaml": `${bare}---\n${autoscaler}`, "b.yaml": bare }],
-  ])("doesn't pass on an autoscaler %s", async (_, files) => {
-    expect(await check(files)).toBe("failed failed unknown");
+    ["in another namespace", { "a.yaml": inNamespace("a", bare), "b.yaml": inNamespace("b", autoscaler) }, "failed"],
+    ["in one of two variants", { "a.yaml": `${bare}---\n${autoscaler}`, "b.yaml": bare }, "unknown"],
+  ])("doesn't pass on an autoscaler %s", async (_, files, replicas) => {
+    expect(await check(files)).toBe(`failed failed ${replicas}`);
   });
 
   it("is checked on rendered output alone, even next to a Kustomization", async () => {
@@ -189,6 +189,69 @@ describe("a workload with all the settings", () => {
       "chart/templates/web.yaml": good.replace("replicas: 2", "replicas: {{ .Values.count }}"),
     };
     expect(await check({ ...chart, [path]: text })).toBe(results);
+  });
+});
+
+describe("a service with several workloads", () => {
+  const toWorker = (text: string, label = "app.kubernetes.io/name"): string =>
+    text.replace("name: web", `name: worker, labels: { ${label}: web }`);
+  const toFile = (...objects: string[]): string => objects.join("---\n");
+  const toChart = (text: string): Files => ({
+    "Chart.yaml": "apiVersion: v2\nname: web",
+    "values-production.yaml": "a: 1",
+    "templates/all.yaml": text,
+  });
+  const scaler = autoscaler.replace("{ name: web", "{ kind: Deployment, name: web");
+  const statefulSet = bare.replace("Deployment", "StatefulSet");
+
+  describe.each([
+    ["a name label", inNamespace("a", toWorker(bare))],
+    ["an app label", inNamespace("a", toWorker(bare, "app"))],
+    [
+      "a pod label",
+      bare.replace("web", "worker").replace("template: {", "template: { metadata: { labels: { app: web } },"),
+    ],
+    ["a name across kinds", inNamespace("a", statefulSet)],
+    ["a name across namespaces", inNamespace("b", bare)],
+  ])("that share %s", (_shared, weak) => {
+    const both = toFile(inNamespace("a", good), weak);
+    const scaled = toFile(both, inNamespace("a", scaler));
+
+    it.each([
+      ["a.yaml", { "a.yaml": scaled }],
+      ["Chart.yaml", toChart(scaled)],
+      ["base/kustomization.yaml", base(scaled)],
+      ["eu/kustomization.yaml", { ...base(both), ...patched("eu", inNamespace("a", three)) }],
+    ])("fails on the weak one in %s, despite the other's override", async (listed, files) => {
+      expect(await check(files, listed)).toBe("failed failed failed");
+    });
+  });
+
+  it.each(["namespace", "namePrefix", "nameSuffix"])("tells two copies of a base apart by their %s", async (key) => {
+    const count = "replicas: [{ name: web, count: 3 }]";
+    const files = {
+      ...base(bare),
+      ...overlay("eu", `${key}: eu\n${count}`),
+      "kustomization.yaml": "resources: [eu, us]",
+    };
+    expect(await check({ ...files, ...overlay("us", `${key}: us`) })).toBe("failed failed failed");
+    expect(await check({ ...files, ...overlay("us", `${key}: us\n${count}`) })).toBe("failed failed passed");
+  });
+
+  it.each([
+    ["a healthy worker", [good, toWorker(good)], "passed passed passed"],
+    ["a worker that's listed separately", [good, toWorker(bare, "app")], "passed passed passed"],
+    ["a worker's autoscaler", [good, toWorker(bare), scaler.replace("web", "worker")], "failed failed passed"],
+    ["a worker with no port", [good, toWorker(bare.replace(", ports: [{}]", ""))], "unknown failed failed"],
+    ["a placeholder count", [good, toWorker(good.replace("replicas: 2", "replicas: $N"))], "passed passed unknown"],
+    ["an autoscaler with no kind", [bare, statefulSet, autoscaler], "failed failed unknown"],
+    [
+      "an autoscaler with no namespace",
+      [inNamespace("a", bare), inNamespace("b", bare), scaler],
+      "failed failed unknown",
+    ],
+  ])("and %s", async (_, objects, results) => {
+    expect(await check({ "a.yaml": toFile(...objects) })).toBe(results);
   });
 });
 

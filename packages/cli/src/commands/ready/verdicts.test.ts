@@ -138,7 +138,7 @@ describe("a service that's named by a label", () => {
     ["shop-search", "kind: {{ .Values.kind }}", "unknown"],
     ["shop-search", "", "unknown"],
     ["shop-search", "kind: Secret", "passed"],
-    ["shop", "kind: Deployment", "passed"],
+    ["shop", "kind: Deployment", "unknown"],
   ])("with the workload %s and an unrendered '%s' is %s", async (name, template, result) => {
     const { results } = await check({
       "chart/Chart.yaml": "apiVersion: v2\nname: shop\n",
@@ -163,7 +163,7 @@ describe("a service that's named by a label", () => {
   it.each([
     ["alone", {}, "passed"],
     ["named like another", { "b.yaml": labeled("shop-api", complete, 1).replace("shop }", "store }") }, "unknown"],
-    ["next to a single replica", { "search.yaml": labeled("shop-search", complete, 1) }, "unknown"],
+    ["next to a single replica", { "search.yaml": labeled("shop-search", complete, 1) }, "failed"],
   ])("uses the autoscaler of a workload that's %s", async (_, others, result) => {
     const { results } = await check({
       "api.yaml": labeled("shop-api", complete, 1),
@@ -212,9 +212,21 @@ describe("ready init", () => {
     expect((await check({ "app.yaml": deployment(name, 1, container) })).results).toHaveProperty("backup-was-restored");
   });
 
-  it("lists the monitoring tools that it excludes", async () => {
-    const { services, out } = await check({ ...web, "grafana.yaml": deployment("grafana") });
-    expect([services, out]).toEqual([["web"], expect.stringContaining("development (grafana)")]);
+  it("lists a workload that's named like a tool, and skips examples unless they're deployed", async () => {
+    const { services } = await check({
+      "kustomization.yaml": "resources: [examples/all.yaml]",
+      "examples/all.yaml": `${deployment("node-exporter")}---\n${deployment("web")}`,
+      "tests/fixture.yaml": deployment("fixture"),
+    });
+    expect(services).toEqual(["node-exporter", "web"]);
+  });
+
+  it("counts and names the workloads that share a label", async () => {
+    const worker = deployment("worker, labels: { app.kubernetes.io/name: web }", 1);
+    const { out, declaration, json } = await check({ ...web, "worker.yaml": worker });
+    expect(out).toContain("2 workloads: 2 listed");
+    expect(declaration).toContain("# workloads: Deployment web, Deployment worker");
+    expect(json).toContain("Deployment worker: it runs a single replica");
   });
 });
 

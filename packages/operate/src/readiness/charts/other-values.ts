@@ -10,6 +10,7 @@ import { otherEnvironment } from "../environments.ts";
 import type { Fact } from "../fact.ts";
 import { isSetting } from "../fact.ts";
 import { toPatchFacts } from "../patch-facts.ts";
+import { mayShareWorkload } from "../workloads.ts";
 
 /** A file that may hold a chart's values. */
 export interface ValuesFile {
@@ -61,8 +62,10 @@ function readOverrides({ path, label }: ValuesFile, { name, defaults }: Chart): 
   return asData(Object.hasOwn(defaults, name) ? data : (asData(data)[name] ?? data));
 }
 
-function isKept({ kind, service }: Fact, facts: readonly Fact[]): boolean {
-  const same = facts.filter((fact) => fact.kind === kind && fact.service === service && fact.workload === undefined);
+function isKept(setting: Fact, facts: readonly Fact[]): boolean {
+  const same = facts.filter(
+    (fact) => fact.kind === setting.kind && mayShareWorkload(fact, setting) && fact.workload === undefined,
+  );
   if (same.some(({ mayRemove }) => mayRemove === true)) return false;
   const decided = same.filter(({ isMet }) => isMet !== undefined);
   const top = Math.max(...decided.map(({ precedence = 0 }) => precedence));
@@ -79,8 +82,8 @@ export function compareValues(chart: Chart, outside: readonly ValuesFile[]): rea
     const facts = overrides === undefined ? [] : chart.render(overrides);
     return met
       .filter((fact) => !isKept(fact, facts))
-      .flatMap(({ kind, service }) =>
-        toPatchFacts([{ kind, mayRemove: true }], service, { path: file.label, line: 1 }, reason),
+      .flatMap(({ kind, service, workloadKind }) =>
+        toPatchFacts([{ kind, workloadKind, mayRemove: true }], service, { path: file.label, line: 1 }, reason),
       );
   });
 }

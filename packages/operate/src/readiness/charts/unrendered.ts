@@ -71,9 +71,9 @@ export function withUnrendered(rendered: readonly Fact[], chart: PartialChart): 
         ? { ...fact, isMet: undefined, value: "its autoscaler couldn't be rendered" }
         : fact,
     );
-    // A chart's workloads often share a label, so the missing one may belong to any service that's named by a label.
-    const labels = new Set(rendered.filter(({ workload }) => workload !== undefined).map(({ service }) => service));
-    const affected = unrenderedTemplates.some(mayDefineWorkload) ? [...labels] : [];
+    // A chart's workloads often share a label, so the missing one may belong to any of its services.
+    const names = new Set(rendered.flatMap((fact) => fact.names ?? []));
+    const affected = unrenderedTemplates.some(mayDefineWorkload) ? [...names] : [];
     const reason = "a workload in its Helm chart couldn't be rendered here; list the output of helm template instead";
     const doubts = affected
       .flatMap((service) => listUnknownSettings(service, reason, location))

@@ -3,13 +3,14 @@ import { UserError } from "@fieldbook/kernel";
 import { decodeInput } from "@fieldbook/schema/internal";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import type { YamlDocument } from "../../input/yaml-documents.ts";
+import type { Data, YamlDocument } from "../../input/yaml-documents.ts";
 import { asList, asText, readDocuments } from "../../input/yaml-documents.ts";
 import type { Fact } from "../fact.ts";
-import { isSetting, precedences } from "../fact.ts";
+import { isOverride, isSetting, precedences } from "../fact.ts";
 import { extractObjectFacts } from "../object-facts.ts";
 import type { Change } from "../patch-facts.ts";
 import { anyChange, kustomizeHint, toPatchFacts } from "../patch-facts.ts";
+import { mayShareWorkload } from "../workloads.ts";
 import { readPatches } from "./read-patches.ts";
 
 /** A Kustomization and everything that it includes. Paths are absolute. */
@@ -37,8 +38,6 @@ export const listTopBuilds = (builds: readonly Build[]): readonly Build[] =>
     (build) => !builds.some((other) => other.files.has(build.path) && !build.files.has(other.path)),
   );
 
-export const isOverride = ({ isPatch, precedence }: Fact): boolean => isPatch === true || precedence !== undefined;
-
 /** Returns undefined for a remote, missing, or invalid file, which makes the settings that it could change unknown. */
 function loadFile(path: string): readonly YamlDocument[] | undefined {
   if (!existsSync(path) || !statSync(path).isFile() || statSync(path).size > maxBytes) return undefined;
@@ -57,16 +56,18 @@ function narrowPatches(patches: readonly Fact[], resources: readonly Fact[]): re
   const names = new Set(
     (manifests.length > 0 ? manifests : patches).map(({ workload, service }) => workload ?? service).filter(Boolean),
   );
-  const isScaled = ({ service }: Fact): boolean =>
-    resources.some((fact) => fact.service === service && fact.precedence === precedences.autoscaler);
+  const autoscalers = resources.filter(({ precedence }) => precedence === precedences.autoscaler);
+  const listTargets = (patch: Fact): readonly Fact[] => manifests.filter((fact) => mayShareWorkload(fact, patch));
+  const isScaled = (patch: Fact): boolean =>
+    [patch, ...listTargets(patch)].every((target) => autoscalers.some((fact) => mayShareWorkload(fact, target)));
   return patches
     .flatMap((patch) => {
-      if (names.has(patch.service)) return [patch];
+      if (manifests.length > 0 ? listTargets(patch).length > 0 : names.has(patch.service)) return [patch];
       const candidates = [...names].filter((name) => patch.service === "" || patch.service.includes(name));
-      const { kind, containers, precedence, mayRemove = patch.isMet === false } = patch;
+      const { kind, containers, precedence, workloadKind, mayRemove = patch.isMet === false } = patch;
       const value = patch.isPatch === true ? patch.value : undefined;
       const guesses = candidates.flatMap((name) =>
-        toPatchFacts([{ kind, containers, precedence, mayRemove }], name, patch.location, value),
+        toPatchFacts([{ kind, containers, precedence, workloadKind, mayRemove }], name, patch.location, value),
       );
       return patch.service === "" ? guesses : [patch, ...guesses];
     })
@@ -75,6 +76,17 @@ function narrowPatches(patches: readonly Fact[], resources: readonly Fact[]): re
 
 /** An unread resource may be a `LimitRange` or an autoscaler. */
 const resourceChanges: readonly Change[] = [{ kind: "limit" }, { kind: "copies", mayRemove: true }];
+
+/** Applies a Kustomization's name prefix and suffix, and its namespace, which replaces its objects' own. */
+function rename(facts: readonly Fact[], { namespace, namePrefix, nameSuffix }: Data): readonly Fact[] {
+  if ((namespace ?? namePrefix ?? nameSuffix) === undefined) return facts;
+  return facts.map((fact) => ({
+    ...fact,
+    namespace: asText(namespace) || fact.namespace,
+    namePrefix: asText(namePrefix) + (fact.namePrefix ?? ""),
+    nameSuffix: (fact.nameSuffix ?? "") + asText(nameSuffix),
+  }));
+}
 
 function readBuild(path: string, readIncluded: (path: string) => Build): Build {
   const [document] = loadFile(path) ?? [];
@@ -120,9 +132,7 @@ function readBuild(path: string, readIncluded: (path: string) => Build): Build {
   const facts = [
     ...new Set([...resources, ...(isComponent || files.size === 1 ? patches : narrowPatches(patches, resources))]),
   ];
-  // The Kustomization's namespace replaces its objects' own.
-  const moved =
-    data["namespace"] === undefined ? facts : facts.map((fact) => ({ ...fact, namespace: asText(data["namespace"]) }));
+  const moved = rename(facts, data);
   return { path: resolve(path), isComponent, files: new Set([...files, ...patchFiles]), patchFiles, facts: moved };
 }
 

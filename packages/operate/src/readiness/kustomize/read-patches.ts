@@ -20,10 +20,16 @@ function readInline(text: string, location: Location): readonly YamlDocument[] |
   }
 }
 
-/** Assigns changes to their target, whose kind and name can be regular expressions. */
+/** Returns undefined for a regular expression, which a patch target can have in any field. */
+const asLiteral = (value: unknown): string | undefined => /^[\w-]+$/.exec(asText(value))?.[0];
+
+const restrictTo = ({ kind, namespace }: Data, facts: readonly Fact[]): readonly Fact[] =>
+  facts.map((fact) => ({ ...fact, workloadKind: asLiteral(kind), namespace: asLiteral(namespace) }));
+
+/** Assigns changes to their target. */
 function assignChanges(changes: readonly Change[], target: Data, location: Location): readonly Fact[] {
-  const [kind = "", name = ""] = [target["kind"], target["name"]].map((text) => /^[\w-]+$/.exec(asText(text))?.[0]);
-  if (kind === "" || workloads.has(kind)) return toPatchFacts(changes, name, location);
+  const [kind = "", name = ""] = [target["kind"], target["name"]].map(asLiteral);
+  if (kind === "" || workloads.has(kind)) return restrictTo(target, toPatchFacts(changes, name, location));
   const scales = kind === "HorizontalPodAutoscaler";
   return toPatchFacts(
     changes.filter((change) => scales && change.kind === "copies"),
@@ -42,12 +48,15 @@ function readCount(count: unknown, service: string, location: Location): readonl
 function readPatch({ data, locate }: YamlDocument, target: unknown): readonly Fact[] {
   const location = locate(["metadata", "name"]);
   const name = asText(asData(data["metadata"])["name"]);
-  const selector = asData(target ?? { kind: data["kind"], name });
+  const selector = asData(target ?? { kind: data["kind"], name, namespace: asData(data["metadata"])["namespace"] });
   const facts = assignChanges(listChanges(data), selector, location);
   const { replicas } = asData(data["spec"]);
   const isExact = selector["name"] === name && !Object.keys(selector).some((key) => key.endsWith("Selector"));
   if (!isExact || !workloads.has(asText(data["kind"])) || typeof replicas !== "number") return facts;
-  return [...facts.filter(({ kind }) => kind !== "copies"), ...readCount(replicas, name, location)];
+  return [
+    ...facts.filter(({ kind }) => kind !== "copies"),
+    ...restrictTo(selector, readCount(replicas, name, location)),
+  ];
 }
 
 const readReplacement = ({ data, locate }: YamlDocument): readonly Fact[] =>
