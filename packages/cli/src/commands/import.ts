@@ -47,7 +47,7 @@ export function addImport(program: Command, terminal: Terminal): void {
           (imported.unknown ?? []).length > 0
             ? 'The graph is incomplete. Resolve the items under "Unknown" and replace'
             : "Replace";
-        const next = `Wrote ${output}. ${start} the values marked "# guessed", then run: fieldbook simulate ${output} --weak-spots`;
+        const next = `Wrote ${output}, a draft of the call graph. ${start} the values marked "# guessed", then run: fieldbook simulate ${output}`;
         terminal.out(`${formatImportNotes(imported).join("\n")}\n\n${next}\n`);
       }
     });

@@ -226,3 +226,32 @@ describe("the model's fidelity", () => {
     ]);
   });
 });
+
+describe.each([
+  ["OTLP", toOtlp],
+  ["Jaeger", toJaeger],
+])("a trace in %s is one request", (_format, serialize) => {
+  const asTrace = (...roots: Tree[]): Flat[] => flatten(roots).map((item) => ({ ...item, trace: "a" }));
+  const web = span("web", 2, 14);
+  const prices = span("prices", 4, 5);
+  const caller: Tree = { ...span("app", 0, 20), kind: "client" };
+
+  it.each([
+    ["parentless callees", asTrace(prices, web, span("prices", 6, 7)), "prices"],
+    ["a callee whose clock is behind", asTrace(span("prices", 1, 3), web), "prices"],
+    ["a long job afterward", asTrace(web, span("mail", 20, 90)), "mail"],
+    ["two roots in one service", asTrace(web, span("web", 4, 5)), "web"],
+    ["a disconnected caller", asTrace(caller, web), "app"],
+    ["an unexported parent", [...asTrace(prices), { ...web, trace: "a", id: "b", parent: "c" }], "prices"],
+  ])("with %s", (_, spans, extra) => {
+    const { text, latency, unknown } = importGraph(serialize(spans), "traces.json");
+    expect(Object.keys(readServiceGraph(text, "graph.yaml").services)).toEqual(["web"]);
+    expect(latency).toMatchObject([{ requests: 1, tracesMs: 12 }]);
+    expect(unknown).toEqual([expect.stringMatching(`extra root spans.*: ${extra}`)]);
+  });
+
+  it("with a client that makes several calls", () => {
+    const { latency } = importGraph(serialize(asTrace({ ...caller, children: [web, prices] })), "traces.json");
+    expect(latency).toMatchObject([{ requests: 1, tracesMs: 20 }]);
+  });
+});

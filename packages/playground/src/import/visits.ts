@@ -2,6 +2,7 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import type { Account, Disposition } from "@fieldbook/schema/internal";
 import { Ledger, omitted, unresolved, used } from "@fieldbook/schema/internal";
 import { groupBy } from "@fieldbook/kernel";
+import { rankBy } from "../numbers.ts";
 import type { CallTiming } from "./call-timing.ts";
 import { mayBeSkewed, timeCall } from "./call-timing.ts";
 import { AcyclicCalls, assertSize, ImportError, formatNote } from "./draft.ts";
@@ -39,6 +40,7 @@ const connectionSetup =
 interface Findings {
   readonly ledger: Ledger<Span>;
   readonly detached: Span[];
+  readonly extraRoots: Span[];
   readonly asynchronous: Span[];
   readonly unnamed: Span[];
   /** Calls that either weren't awaited or have clock skew, such as "shop → mailer". */
@@ -53,8 +55,25 @@ interface Scope {
   readonly own: Span[];
 }
 
-/** Turns one trace's spans into visits, and records how each span was handled. */
-function readTrace(spans: readonly Span[], { ledger, detached, asynchronous, unnamed, ambiguous }: Findings): Visit[] {
+/**
+ * Chooses the span that starts a trace's request: the earliest root or, since clocks differ between hosts, the longest
+ * one that overlaps it. If a load balancer started the trace without exporting its span, an orphan takes its place.
+ *
+ * @param tops The spans whose parents aren't in the trace.
+ */
+function chooseRoot(tops: readonly Span[]): Span | undefined {
+  const roots = tops.filter(({ parent }) => parent === "");
+  const enclosesRoots = ({ start, end }: Span): boolean => roots.every((root) => start < root.start && end > root.end);
+  const candidates = tops
+    .filter((span) => span.parent === "" || enclosesRoots(span))
+    .toSorted((a, b) => a.start - b.start);
+  const overlapping = candidates.filter(({ start }) => start <= candidates[0]!.end);
+  return rankBy(overlapping, ({ start, end }) => end - start)[0];
+}
+
+/** Turns one trace's spans into at most one request, and records how each span was handled. */
+function readTrace(spans: readonly Span[], findings: Findings): readonly Visit[] {
+  const { ledger, detached, extraRoots, asynchronous, unnamed, ambiguous } = findings;
   const children = groupBy(spans, ({ parent }) => parent);
   const listTree = (tops: readonly Span[]): ReadonlySet<Span> => {
     const tree = new Set(tops);
@@ -98,28 +117,30 @@ function readTrace(spans: readonly Span[], { ledger, detached, asynchronous, unn
     }
     return [];
   };
-  // If a load balancer started the trace without exporting its span, the earliest span takes the root's place.
+  // Startup code and background polling are traced too, but no service is handling a request in them.
+  const isRequest = (top: Span): boolean =>
+    [...listTree([top])].some(({ kind, service }) => service !== top.service || !["client", "internal"].includes(kind));
   const ids = new Set(spans.map(({ id }) => id));
-  const orphans = spans.filter(({ parent }) => !ids.has(parent)).toSorted((a, b) => a.start - b.start);
-  const roots = children.get("") ?? orphans.slice(0, 1);
+  const tops = spans.filter(({ parent }) => !ids.has(parent));
+  const root = chooseRoot(tops.filter(isRequest)) ?? chooseRoot(tops);
+  const roots = tops.filter((span) => span === root || span.parent === "");
   const connected = listTree(roots);
   for (const span of spans.filter((item) => !connected.has(item))) {
     detached.push(span);
     ledger.record(span, unresolved("under a missing parent"));
   }
-  return roots.flatMap((root) => {
-    // Startup code and background polling are traced too, but no service is handling a request in them.
-    const isRequest = [...listTree([root])].some(
-      ({ kind, service }) => service !== root.service || !["client", "internal"].includes(kind),
-    );
-    if (!isRequest) return skipTree(root, omitted("outside any request"));
-    const isCaller =
-      root.kind === "client" &&
-      children.get(root.id)?.some(({ kind, service }) => kind === "server" && service === root.service) !== true;
-    const route = `${root.service} ${root.operation}`;
-    if (isCaller) return collectCalls(root, { request: root, route, own: [] }, 0);
-    return [toVisit(root, { offset: 0, isAwaited: true }, route, 0)];
-  });
+  if (root === undefined || !isRequest(root))
+    return roots.flatMap((span) => skipTree(span, omitted("outside any request")));
+  for (const extra of roots.filter((span) => span !== root)) {
+    extraRoots.push(extra);
+    skipTree(extra, unresolved("under an extra root"));
+  }
+  const visit = toVisit(root, { offset: 0, isAwaited: true }, `${root.service} ${root.operation}`, 0);
+  const isCaller =
+    root.kind === "client" &&
+    children.get(root.id)?.some(({ kind, service }) => kind === "server" && service === root.service) !== true;
+  // A client that makes one call is the user. With several, it stays in the graph so that they're still one request.
+  return isCaller && visit.calls.length <= 1 ? visit.calls : [visit];
 }
 
 /** Lists visits breadth first. A callback can remove a visit's calls before they're listed. */
@@ -149,7 +170,7 @@ export function readVisits(unlinked: readonly Span[]): Visits {
     .map(getKey)
     .toSorted()
     .map((key) => unique.get(key)!);
-  const findings: Findings = { ledger, detached: [], asynchronous: [], unnamed: [], ambiguous: [] };
+  const findings: Findings = { ledger, detached: [], extraRoots: [], asynchronous: [], unnamed: [], ambiguous: [] };
   const traces = [...groupBy(sorted, ({ trace }) => trace).values()]
     .map((trace) => readTrace(trace, findings))
     .filter((visits) => visits.length > 0);
@@ -184,6 +205,10 @@ export function readVisits(unlinked: readonly Span[]): Visits {
       ...formatNote(
         "Some parent spans weren't exported, so calls to or from these services may be missing",
         listServices(findings.detached),
+      ),
+      ...formatNote(
+        "Some traces have extra root spans, so calls to or from these services may be missing",
+        listServices(findings.extraRoots),
       ),
       ...formatNote(
         "These calls end after their caller and have no client span. They're written as async, which is wrong if the hosts' clocks differ",
