@@ -23,6 +23,18 @@ export function detectKind({ values, isRate = false }: RawSeries): NumberKind {
   return values.every((value) => Number.isInteger(value)) ? "counts" : "rates";
 }
 
+const hasDrop = ({ values }: TimeSeries): boolean =>
+  values.some((value, index) => index > 0 && value < values[index - 1]!);
+
+/**
+ * Whether a table that looks like counters may hold counts of steadily rising traffic. A restart resets every counter,
+ * so errors of 1, 300, 1 next to totals of 1000, 1010, 1020 are unlikely to be one.
+ */
+export function mayBeRisingCounts(series: readonly TimeSeries[]): boolean {
+  const busiest = series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
+  return !hasDrop(busiest) && series.some((item) => hasDrop(item) && detectKind(item) !== "counters");
+}
+
 /** Returns the median interval between samples, in ms. */
 export function computeTypicalStep({ times }: TimeSeries): number {
   const gaps = Array.from({ length: Math.max(0, times.length - 1) }, (_, index) => times[index + 1]! - times[index]!);

@@ -16,6 +16,7 @@ import { completeLabels } from "./complete-labels.ts";
 import { partitionIncidents } from "./known-incidents.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import type { NumberKind } from "./number-kinds.ts";
+import { mayBeRisingCounts } from "./number-kinds.ts";
 import { namedSeries, nameSeries } from "./named-series.ts";
 import { toTimeSlices } from "./time-slices.ts";
 
@@ -83,11 +84,30 @@ function measureObjective(
     return createUnknownResult(message, "Remove or rename all but one of them.");
   }
   const adapted = { ...objective, indicator: toTimeSlices(namedHistory.indicator, objective.slices, true) };
-  const { missing } = canJudge(adapted, namedHistory.series, options.release);
-  if (missing !== undefined)
-    return { measured: [], numbers: namedHistory.numbers, emptySelectors: [], unknownReason: missing };
-  const checked = measureChecked(adapted, namedHistory.series, options.release);
-  return checkEvaluable({ ...checked, numbers: namedHistory.numbers, emptySelectors: [] });
+  return measureTable(namedHistory, options, () => {
+    const { missing } = canJudge(adapted, namedHistory.series, options.release);
+    const common = { numbers: namedHistory.numbers, emptySelectors: [] };
+    if (missing !== undefined) return { ...common, measured: [], unknownReason: missing };
+    return checkEvaluable({ ...common, ...measureChecked(adapted, namedHistory.series, options.release) });
+  });
+}
+
+/** Measures a table. If its kind of numbers was guessed, an unknown verdict says so, since that may be the cause. */
+function measureTable(
+  { series, numbers }: { readonly series: readonly TimeSeries[]; readonly numbers: NumberKind },
+  options: ReplayOptions,
+  run: () => Measurement,
+): Measurement {
+  const isGuessed = options.numbers === undefined;
+  if (isGuessed && numbers === "counters" && mayBeRisingCounts(series)) {
+    const message = "One column only rises, like a counter, but another also falls, like counts per row.";
+    return { ...createUnknownResult(message, "Add --numbers counts, rates, or counters."), numbers };
+  }
+  const measurement = { ...measureOrUnknown(run), numbers };
+  const { unknownReason } = measurement;
+  if (!isGuessed || unknownReason === undefined) return measurement;
+  const hint = `${unknownReason.mend} Values were read as ${numbers}. Use --numbers to override this.`.trim();
+  return { ...measurement, unknownReason: { ...unknownReason, mend: hint } };
 }
 
 /** Measures an SLI, unless its counts contradict each other. */
@@ -126,7 +146,12 @@ function queryHistory(
   options: ReplayOptions,
 ): Measurement {
   const completed = completeLabels(objective, history, options.numbers);
-  const series = completed?.series ?? history;
+  return completed === undefined
+    ? querySeries(objective, history, options)
+    : measureTable(completed, options, () => querySeries(objective, completed.series, options));
+}
+
+function querySeries(objective: ServiceObjective, series: readonly TimeSeries[], options: ReplayOptions): Measurement {
   const { missing, quiet: emptySelectors } = canJudge(
     objective,
     series,
@@ -134,7 +159,7 @@ function queryHistory(
     options.skipped,
     options.goodValues,
   );
-  const common = { numbers: completed?.numbers, emptySelectors, unknownReason: missing };
+  const common = { numbers: undefined, emptySelectors, unknownReason: missing };
   if (missing !== undefined) return { ...common, measured: [] };
   // A missing error series means no errors, even if the query returns nothing for it.
   const silenceIsGood = objective.indicator.silenceIsGood || emptySelectors.length > 0;
@@ -143,13 +168,9 @@ function queryHistory(
 }
 
 /** Turns a query error into an unknown verdict, so that the other SLOs are still evaluated. */
-function measureOrUnknown(
-  objective: ServiceObjective,
-  history: readonly TimeSeries[],
-  options: ReplayOptions,
-): Measurement {
+function measureOrUnknown(run: () => Measurement): Measurement {
   try {
-    return measureObjective(objective, history, options);
+    return run();
   } catch (error) {
     if (!(error instanceof QueryError)) throw error;
     return createUnknownResult(error.message, "");
@@ -182,7 +203,7 @@ export function replay(
   return objectives.flatMap((targets): readonly Replay[] => {
     const [objective] = targets;
     if (objective === undefined) return [];
-    const { measured, ...measurement } = measureOrUnknown(objective, history, options);
+    const { measured, ...measurement } = measureOrUnknown(() => measureObjective(objective, history, options));
     const partitioned = partitionIncidents(options.incidents ?? [], objective.service, services, names);
     const common = {
       name: objective.name,

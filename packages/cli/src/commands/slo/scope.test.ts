@@ -87,3 +87,28 @@ it.each([
   expect(result.code).toBe(code);
   expect(result.out).toContain(code === 0 ? "measured: 100%" : 'add --not-failure "default"');
 });
+
+it.each([
+  ["total,errors", 300, "1525 of 34350"],
+  ["total,errors", 20, "125 of 34350"],
+  ['"{code=""200""}","{code=""500""}"', 20, "125 of 34475"],
+])("asks whether steadily rising %s with a spike of %i are counts", async (header, spike, counted) => {
+  const rows = Array.from({ length: 30 }, (_, minute) => [
+    toIsoTime(minute),
+    1_000 + 10 * minute,
+    minute >= 20 && minute < 25 ? spike : 1,
+  ]);
+  const history = writeTempFile("rising.csv", [`time,${header}`, ...rows].join("\n"));
+  const args = ["slo", "backtest", writeSloth('code="500"'), "--history", history];
+  const { code, out } = await runFieldbook(...args);
+  expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
+  expect(out).not.toContain("No query uses");
+  expect((await runFieldbook(...args, "--numbers", "counts")).out).toContain(counted);
+});
+
+it("names --numbers if a guess leads to impossible counts", async () => {
+  const rows = Array.from({ length: 30 }, (_, minute) => [toIsoTime(minute), 1_000 + minute, 5 * minute]);
+  const history = writeTempFile("rising.csv", ["time,total,errors", ...rows].join("\n"));
+  const { code, out } = await runFieldbook("slo", "backtest", writeSloth('code="500"'), "--history", history);
+  expect([code, out]).toEqual([2, expect.stringContaining("read as counters. Use --numbers")]);
+});
