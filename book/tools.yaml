@@ -109,7 +109,7 @@
   url: /docs/guides/slo/
   command: fieldbook slo
   outputLines: 10
-  says: See whether your alerts would have caught past incidents
+  says: Lint your alerts, and replay them against past incidents
   chapters: [operate/error-budgets, operate/measuring]
 - title: Measure delivery
   url: /docs/guides/delivery/

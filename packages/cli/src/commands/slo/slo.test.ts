@@ -18,7 +18,7 @@ describe("the commands in docs/guides/slo.md", () => {
       ),
   );
   // Skip the commands that need the reader's own files.
-  const [incidents, targets, rules, simulated, backtest] = commands.filter(
+  const [incidents, targets, lint, rules, simulated, backtest] = commands.filter(
     (args) => !args.includes("payments.yaml") && !args.includes("alerts.yaml"),
   );
 
@@ -32,6 +32,13 @@ describe("the commands in docs/guides/slo.md", () => {
     expect(out).toContain("above 1.44% bad in 1h/5m or 0.6% bad in 6h/30m");
     const several = await runFieldbook(...targets!);
     expect(several.out.match(/^99(\.\d)?% /gm)).toEqual(["99% ", "99.5% ", "99.9% "]);
+  });
+
+  it("lint rules without their metrics", async () => {
+    const { code, out } = await runFieldbook(...lint!);
+    expect([code, out]).toEqual([1, expect.stringContaining("InstancesDown can never fire")]);
+    const fixed = writeTempFile("fixed.yaml", readFileSync(lint![2]!, "utf8").replace("sum(", "count("));
+    expect((await runFieldbook(...lint!.with(2, fixed))).code).toBe(2);
   });
 
   it("write rules, and backtest a simulated service like a real one", async () => {
