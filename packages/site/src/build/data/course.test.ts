@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { listCountedSteps } from "../../features/course/resume-data.ts";
+import type { PathStep } from "../../features/course/resume-data.ts";
 import { buildCoursePage } from "../pages/course-page.ts";
 import { buildUnitPages } from "../pages/unit-pages.ts";
 import { groupChaptersByUnit } from "./course.ts";
@@ -8,10 +9,11 @@ import type { Step } from "./course.ts";
 import { buildToolsPage, renderChapterTools } from "../pages/docs-pages.ts";
 import { listManuals, repositoryRoot } from "./manuals.ts";
 import { readSiteBook } from "./site-book.ts";
-import { renderStepEnd, renderUnitEnd } from "../sections/step-html.ts";
+import { renderResumePanel, renderStepEnd, renderUnitEnd } from "../sections/step-html.ts";
 
 const book = await readSiteBook("");
 const { course } = book;
+const unitPages = buildUnitPages(book);
 const chapters = groupChaptersByUnit(book).flatMap((group) => group.chapters);
 
 it("lists every step on the course page", () => {
@@ -44,6 +46,10 @@ it("keeps every unit finished for a reader who did all of 0.5.0", () => {
   expect(counted.filter(({ key }) => added.has(key))).toEqual([]);
 });
 
+/** Returns the steps that a page passes to its script. */
+const readEmbeddedSteps = (html: string): readonly PathStep[] =>
+  JSON.parse(/\[\{"key":.*?\}\]/.exec(html.replaceAll("&quot;", '"'))![0]) as PathStep[];
+
 it.each([
   ["security", "secure/how-a-breach-spreads secure/people-and-agents"],
   ["production", "robust/regions-and-recovery a-zone-is-gone change/designing-a-service"],
@@ -57,12 +63,15 @@ it.each([
   ],
 ])("keeps %s finished for a reader who did its core in 0.6.0, and not for one who did less", (id, former) => {
   const unit = course.units.find((candidate) => candidate.id === id)!;
-  const steps = unit.steps.map((step) => ({ ...step, unit: unit.number }));
-  const isFinished = (done: readonly string[]): boolean => {
-    const isDone = (key: string): boolean => steps.some((step) => step.key === key && done.includes(step.id));
+  const isFinished = (steps: readonly PathStep[], done: readonly string[]): boolean => {
+    const isDone = (key: string): boolean => unit.steps.some((step) => step.key === key && done.includes(step.id));
     return listCountedSteps(steps, unit.number, isDone).every(({ key }) => isDone(key));
   };
-  expect([isFinished(former.split(" ")), isFinished(former.split(" ").slice(1))]).toEqual([true, false]);
+  const done = former.split(" ");
+  for (const html of [renderResumePanel(course, false), unitPages[unit.number - 1]!.html]) {
+    const steps = readEmbeddedSteps(html);
+    expect([isFinished(steps, done), isFinished(steps, done.slice(1))]).toEqual([true, false]);
+  }
 });
 
 it.each(course.units)("has at most three chapters in a row before practice or the review in $id", ({ steps }) => {
@@ -70,11 +79,10 @@ it.each(course.units)("has at most three chapters in a row before practice or th
 });
 
 it("ends each unit with a guess, its summaries, and a link to the next unit", () => {
-  const pages = buildUnitPages(book);
   for (const [index, group] of groupChaptersByUnit(book)
     .filter(({ unit }) => unit !== undefined)
     .entries()) {
-    const { html } = pages[index]!;
+    const { html } = unitPages[index]!;
     expect(html).toContain("<fieldbook-guess");
     const findAll = (pattern: RegExp) => [...html.matchAll(pattern)].map(([, value]) => value);
     expect(findAll(/<h3><a href="\/([^"]+)\/">.*\n<ul/g)).toEqual(group.chapters.map(({ id }) => id));

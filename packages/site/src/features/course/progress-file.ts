@@ -7,6 +7,7 @@ import { getGuessKey } from "../guess/guess-key.ts";
 import { getQuestionKey } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
 import { answerPrefixes, lastChapterKey, getMarkKey, recordPrefixes } from "./progress.ts";
+import { getCurrentCoreKey } from "./resume-data.ts";
 
 const format = "fieldbook-progress";
 
@@ -73,6 +74,13 @@ function describeSkipped(key: string, value: string, stored: string | null): rea
     .map((id) => (id === undefined ? "some numbers" : `the decision “${id}”`));
 }
 
+/** Lists the chapters that were finished before the core changed. */
+const listEarlierCompletions = (entries: ReadonlyMap<string, string | null>): readonly string[] =>
+  [...entries]
+    .filter(([key, value]) => key.startsWith(getMarkKey("chapter:")) && value === "done")
+    .map(([key]) => key.slice(getMarkKey("").length))
+    .filter((step) => !entries.has(getMarkKey(getCurrentCoreKey(step))));
+
 /**
  * Merges an exported file into this browser's progress. A step that's done on either side ends up done. Otherwise,
  * existing entries win, so importing never overwrites code or a decision.
@@ -91,6 +99,8 @@ export function importProgress(storage: Storage, text: string): readonly string[
   const solvedMarks = [...listKeys(storage), ...imported.keys()].filter(
     (key) => isSolved((name) => storage.getItem(name), key) || isSolved((name) => imported.get(name), key),
   );
+  const stored = new Map(listKeys(storage).map((key) => [key, storage.getItem(key)]));
+  const finishedEarlier = [stored, imported].flatMap(listEarlierCompletions);
   for (const [key, value] of entries) {
     if (key === decisionsKey)
       storage.setItem(key, JSON.stringify(mergeEntries(parseDecisions(value), parseDecisions(storage.getItem(key)))));
@@ -98,6 +108,8 @@ export function importProgress(storage: Storage, text: string): readonly string[
       storage.setItem(key, value);
   }
   for (const key of solvedMarks) storage.setItem(key, "done");
+  // Rereading a chapter in the other browser mustn't reopen a unit that was finished with the former core.
+  for (const step of finishedEarlier) storage.removeItem(getMarkKey(getCurrentCoreKey(step)));
   return [...new Set(entries.flatMap(([key, value]) => describeSkipped(key, value, storage.getItem(key))))];
 }
 

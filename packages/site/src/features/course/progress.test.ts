@@ -101,6 +101,17 @@ describe("a unit whose core grew", () => {
     expect(findNextStep(path)).toBeUndefined();
   });
 
+  it.each(["earlier", "later"])("stays finished after a reread elsewhere, in the %s browser", (target) => {
+    const earlier = createMemoryStorage({ "fieldbook-step:chapter:old": "done" });
+    const later = useStorage(createMemoryStorage());
+    setDone("chapter:old", true);
+    setDone("chapter:other", true);
+    const [to, from] = target === "earlier" ? [earlier, later] : [later, earlier];
+    importProgress(useStorage(to), exportProgress(from));
+    expect(findNextStep(path)).toBeUndefined();
+    expect(to.getItem("fieldbook-step:core-2:chapter:other")).toBe("done");
+  });
+
   it("needs the whole core from a new reader, in another browser too", () => {
     const storage = useStorage(createMemoryStorage());
     setDone("chapter:old", true);
