@@ -44,6 +44,16 @@ it.skipIf(whyNoChromium !== undefined)("a decision is priced, recorded, rolled u
   });
 });
 
+it.skipIf(whyNoChromium !== undefined)("the standby is priced with the numbers from a colleague's link", async () => {
+  await site.visit("/robust/regions-and-recovery/#numbers:hourLow=777", {}, async (page) => {
+    await page.getByRole("radio", { name: "No", exact: true }).check();
+    await page.getByRole("link", { name: "Price it" }).click();
+    await page.waitForURL(/standby-or-restore/);
+    await expect.poll(() => page.locator('[data-key="hourLow"]').inputValue()).toBe("777");
+    expect(await page.evaluate('localStorage.getItem("fieldbook-decisions")')).toBeNull();
+  });
+});
+
 it.skipIf(whyNoChromium !== undefined)("a company with no standby prices one, and prints one page", async () => {
   const permissions = ["clipboard-read", "clipboard-write"];
   await site.visit("/robust/regions-and-recovery/#the-decision", { permissions }, async (page) => {

@@ -167,6 +167,7 @@ describe.skipIf(whyNoChromium !== undefined)(`a reader's work on a team server $
 
     await switchUser(page, "bob", "/summary/");
     await page.getByText("Accepted by Ada").waitFor();
+    await page.locator(".meeting").getByText("Decided: Always on two of three").waitFor();
     await page.locator('[data-opens="what-saved-means"]').click();
     await page.locator("fieldbook-decisions").getByText("Accepted by Ada").waitFor();
     await page.locator("fieldbook-decisions").getByRole("radio").first().check();

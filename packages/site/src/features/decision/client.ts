@@ -189,6 +189,9 @@ class DecisionsElement extends HTMLElement {
     this.querySelector('[data-action="reopen"]')?.toggleAttribute("hidden", status === "Open");
     const date = this.querySelector<HTMLInputElement>(`[data-key="${getRecordKey(decision.id, "revisit-by")}"]`);
     if (date !== null && date !== document.activeElement) date.value = revisit;
+    // A colleague's numbers aren't stored, so the follow-up's page can only get them from its link.
+    const followUp = this.querySelector<HTMLAnchorElement>(".decision-follow-up a");
+    if (followUp !== null) followUp.hash = this.#linked === undefined ? "" : formatFragment([decision], this.#linked);
   }
 
   #showRollUp(): void {
