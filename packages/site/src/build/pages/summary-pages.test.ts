@@ -25,15 +25,15 @@ it("links each question to a check that says what has to happen", () => {
   const pages = [...chapters, ...listAnswerPages(book).map(({ id, body }) => ({ id, blocks: body }))];
   const texts = new Map(pages.flatMap((page) => page.blocks.map(({ id, text }) => [chapterUrl(page.id, id), text])));
   const outcomes = [
-    "within your RTO",
-    "gate stops only the first",
+    "Within your RTO.*records",
+    "gate stops only the first.*config",
     "switch stops all retries",
     "is denied",
-    "nothing works",
+    "export or delete.*locked out",
     "Nothing .* is returned",
     "outlasts its time to fix",
-    "rolls back without help",
-    "still meet your SLO",
+    "rolls back without approval",
+    "load test.*meets your SLO",
   ];
   const checks = findLinks("How to check").map((url) => texts.get(url));
   expect(checks).toHaveLength(outcomes.length);
@@ -62,6 +62,8 @@ it.each<[Partial<PlannedQuestion>, RegExp]>([
   [{ check: "answers/breaking-a-retry-strom" }, /Unknown answer.*retry-storm/],
   [{ check: "operate/queues#limit" }, /Unknown heading.*limits/],
   [{ check: "operate/queues#limits" }, /has no check/],
+  // A later section has a check, but this one doesn't.
+  [{ check: "operate/ducks-in-a-row#summary" }, /has no check/],
   [{ rehearsal: "fail-over" }, /Unknown rehearsal.*failover/],
   [{ decision: "blast-radios" }, /Unknown decision.*blast-radius/],
 ])("rejects a question with %j", (change, message) => {
