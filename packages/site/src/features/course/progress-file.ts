@@ -6,8 +6,8 @@ import { getDraftKey, otherVersionsPrefix } from "../exercise/exercise-data.ts";
 import { getGuessKey } from "../guess/guess-key.ts";
 import { getQuestionKey } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
+import { keepEarlierCompletions, listEarlierCompletions } from "./earlier-completions.ts";
 import { answerPrefixes, lastChapterKey, getMarkKey, recordPrefixes } from "./progress.ts";
-import { getCurrentCoreKey } from "./resume-data.ts";
 
 const format = "fieldbook-progress";
 
@@ -74,13 +74,6 @@ function describeSkipped(key: string, value: string, stored: string | null): rea
     .map((id) => (id === undefined ? "some numbers" : `the decision “${id}”`));
 }
 
-/** Lists the chapters that were finished before the core changed. */
-const listEarlierCompletions = (entries: ReadonlyMap<string, string | null>): readonly string[] =>
-  [...entries]
-    .filter(([key, value]) => key.startsWith(getMarkKey("chapter:")) && value === "done")
-    .map(([key]) => key.slice(getMarkKey("").length))
-    .filter((step) => !entries.has(getMarkKey(getCurrentCoreKey(step))));
-
 /**
  * Merges an exported file into this browser's progress. A step that's done on either side ends up done. Otherwise,
  * existing entries win, so importing never overwrites code or a decision.
@@ -108,8 +101,7 @@ export function importProgress(storage: Storage, text: string): readonly string[
       storage.setItem(key, value);
   }
   for (const key of solvedMarks) storage.setItem(key, "done");
-  // Rereading a chapter in the other browser mustn't reopen a unit that was finished with the former core.
-  for (const step of finishedEarlier) storage.removeItem(getMarkKey(getCurrentCoreKey(step)));
+  keepEarlierCompletions(storage, finishedEarlier);
   return [...new Set(entries.flatMap(([key, value]) => describeSkipped(key, value, storage.getItem(key))))];
 }
 
