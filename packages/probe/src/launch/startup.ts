@@ -64,7 +64,7 @@ const advice: readonly (readonly [RegExp, string])[] = [
   [/not a valid port|invalid port|port.*(requires|missing) (an )?argument/i, usePort],
   [
     /does not support SSL|SSL is not enabled|SSL is required/i,
-    "The private database has no TLS. BatchContext it off with --env.",
+    "The private database has no TLS. Turn it off with --env.",
   ],
   [/relation .* does not exist|Table .* doesn't exist/, "Create the tables with --migrate COMMAND or --schema FILE."],
   [

@@ -240,7 +240,7 @@ export class ProcessTools implements Tools {
     await clock.until(({ idleMs }) => hasFinished() || idleMs >= settleMs / 2);
     if (hasFinished())
       wire.disturbance =
-        "a poller sends the same call, and got its fault. BatchContext the poller off, or run it with --worker.";
+        "a poller sends the same call, and got its fault. Turn the poller off, or run it with --worker.";
   }
 
   #onSpring(snare: Snare): void {

@@ -89,7 +89,7 @@ export class Relay {
 
   #enqueue(work: () => Promise<void>): void {
     this.#queue = this.#queue.then(work).catch((error: unknown) => {
-      this.#wire.disturbance = `a message to ${this.#link.to} couldn't be read (${String(error)}). BatchContext off TLS for it.`;
+      this.#wire.disturbance = `a message to ${this.#link.to} couldn't be read (${String(error)}). Turn off TLS for it.`;
       this.#link.cut();
     });
   }
