@@ -1,11 +1,14 @@
 // Decides whether a successful response told the client that something went differently.
-import { differ } from "../data/effects.ts";
+import { differ, listTables } from "../data/effects.ts";
 import { uuid } from "../data/normalizer.ts";
-import type { DataHints } from "../data/normalizer.ts";
+import type { DataHints, Normalizer } from "../data/normalizer.ts";
 import { time } from "../data/times.ts";
 import type { Response } from "../types.ts";
 import type { Alarm } from "./alarm.ts";
-import type { CleanRun } from "./runs.ts";
+import { succeedsLike } from "./runs.ts";
+import type { Baseline } from "./runs.ts";
+
+type CleanRuns = Pick<Baseline, "once" | "twice">;
 
 /** Two clean runs can share a date, a minute, or a duration, and a fault can still change it. */
 const coarseTime = /\d{4}-\d\d-\d\d|\d\d?:\d\d(:\d\d)?|\b\d{10}(\d{3})?\b|\b[\d.]+ ?m?s\b/g;
@@ -22,18 +25,35 @@ const maskGenerated = (value: unknown, { issuedIds }: DataHints): string =>
     .replaceAll(coarseTime, "*")
     .replaceAll(/[\w-]+/g, (word) => (issuedIds.has(word) ? "*" : word));
 
-/** Whether a value differs from a clean run's in a part that's the same in a second clean run. */
-function differsFromBoth(actual: unknown, clean: unknown, again: unknown, hints: DataHints): boolean {
-  if (typeof clean !== typeof again) return false;
-  if (typeof actual !== typeof clean) return true;
-  if (isObject(actual) && isObject(clean) && isObject(again)) {
-    if (haveSameKeys(clean, again) && !haveSameKeys(actual, clean)) return true;
-    return Object.keys(clean)
-      .filter((key) => !durationField.test(key))
-      .some((key) => differsFromBoth(actual[key], clean[key], again[key], hints));
+/** Whether a value differs in a part that's the same in all the clean responses. */
+function differsFromAll(actual: unknown, clean: readonly unknown[], hints: DataHints): boolean {
+  if (clean.every(isObject)) {
+    if (!isObject(actual)) return true;
+    const first = clean[0]!;
+    const hasFixedKeys = clean.every((other) => haveSameKeys(first, other));
+    if (Array.isArray(first) && !hasFixedKeys) return false;
+    if (Array.isArray(first) && !haveSameKeys(first, actual)) return true;
+    return Object.keys(hasFixedKeys ? { ...first, ...actual } : first).some((key) => {
+      const values = clean.map((other) => other[key]);
+      return !durationField.test(key) && differsFromAll(actual[key], values, hints);
+    });
   }
-  const usual = maskGenerated(clean, hints);
-  return maskGenerated(again, hints) === usual && maskGenerated(actual, hints) !== usual;
+  const usual = new Set(clean.map((value) => maskGenerated(value, hints)));
+  const isGenerated = usual.size > 1 || usual.has("*") || usual.has('"*"');
+  // `{"id":null}` may be deliberate, but an absent ID is what a swallowed error leaves behind.
+  if (isGenerated && actual === undefined) return false;
+  if (usual.size === 1) return !usual.has(maskGenerated(actual, hints));
+  return clean.every((value) => typeof value !== typeof actual);
+}
+
+/** If a second copy does the work again, its response shows which fields are running totals or growing lists. */
+function listCleanResponses({ once, twice }: CleanRuns, normalizer: Normalizer): Response[] {
+  const responses = [once.responses[0]!, (once.varied ?? once).responses[0]!];
+  if (twice === undefined || !succeedsLike(twice.responses[1]!, once)) return responses;
+  const [afterOne, afterTwo] = [normalizer.apply(once.effect), normalizer.apply(twice.effect)];
+  const changedAgain = listTables(differ(afterOne, afterTwo));
+  const repeatsWork = listTables(afterOne).every((table) => changedAgain.includes(table));
+  return repeatsWork ? [...responses, twice.responses[1]!] : responses;
 }
 
 /**
@@ -42,10 +62,15 @@ function differsFromBoth(actual: unknown, clean: unknown, again: unknown, hints:
  * Example: clean runs return `{"id":1,"deleted":1}` and `{"id":508,"deleted":1}`. After a fault, `{"id":2,"deleted":0}`
  * is for review, and `{"id":2,"deleted":1}` still fails.
  */
-export function reviewIfResponseChanged(alarm: Alarm, response: Response, clean: CleanRun, hints: DataHints): Alarm {
-  const responses = [response, clean.responses[0]!, (clean.varied ?? clean).responses[0]!];
-  const [actual, first, second] = responses.map(({ status, body }) => ({ status, body }));
-  if (!differsFromBoth(actual, first, second, hints)) return alarm;
+export function reviewIfResponseChanged(
+  alarm: Alarm,
+  response: Response,
+  runs: CleanRuns,
+  normalizer: Normalizer,
+): Alarm {
+  const responses = [response, ...listCleanResponses(runs, normalizer)];
+  const [actual, ...clean] = responses.map(({ status, body }) => ({ status, body }));
+  if (!differsFromAll(actual, clean, normalizer.hints)) return alarm;
   const fix = "The response differs from the usual one. Unless it tells the client what wasn't done, fail the request.";
   return { ...alarm, needsReview: true, fix };
 }

@@ -50,7 +50,7 @@ function findSwallowedError(evidence: Evidence, response: Response): Alarm | und
   const isOnlyCalls = evidence.extra.length === 0 && listTables(lost).every((table) => isOutside(evidence, table));
   const toPass = isOnlyCalls ? formatBestEffort(listTables(lost)) : undefined;
   const alarm = { ...raise("lost", "succeeds, but its work isn't done", lost), toPass };
-  return reviewIfResponseChanged(alarm, response, evidence.once, evidence.normalizer.hints);
+  return reviewIfResponseChanged(alarm, response, evidence, evidence.normalizer);
 }
 
 /** A retry succeeded without doing the work. Example: the failed attempt marked its event as seen in memory. */

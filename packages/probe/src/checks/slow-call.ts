@@ -83,5 +83,6 @@ export function reclassifyIfNoRivalNeeded(normalizer: Normalizer, race: Race, ru
     solo: { step: race.pair[0], call: run.trap.call, diagram: run.drawDiagram() },
   };
   const keyed = inheritAllKeys(replacement, [alarm]);
-  return [check === "lost" ? reviewIfResponseChanged(keyed, run.response, clean, normalizer.hints) : keyed];
+  const runs = { once: clean, twice: race.kind === "copy" ? race.orders[0] : undefined };
+  return [check === "lost" ? reviewIfResponseChanged(keyed, run.response, runs, normalizer) : keyed];
 }
