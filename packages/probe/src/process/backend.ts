@@ -6,14 +6,14 @@ import type { Failure, PooledRunner, FirstPassSummary } from "../search/runner-p
 import type { CaseJob, Outcome, Summary } from "../search/runner.ts";
 import { LocalRunner } from "../search/local-runner.ts";
 import type { ProgressListener, SearchPlan } from "../types.ts";
-import { Crash } from "./fleet.ts";
-import { Rig } from "./rig.ts";
-import type { ProcessOptions } from "./rig.ts";
+import { Crash } from "./service-processes.ts";
+import { Testbed } from "./testbed.ts";
+import type { ProcessOptions } from "./testbed.ts";
 import type { Sandbox } from "./sandbox.ts";
 import { ProcessSession } from "./session.ts";
 import { runFirstPass } from "./first-pass.ts";
 
-function summarize({ sandbox, stubs, lateMs, hangMs }: Rig): ReturnType<Backend["summarize"]> {
+function summarize({ sandbox, stubs, lateMs, hangMs }: Testbed): ReturnType<Backend["summarize"]> {
   const [{ notes, unknown }, { stubbed }] = [sandbox.summarize(), stubs.services];
   return {
     unknown,
@@ -31,38 +31,38 @@ function summarize({ sandbox, stubs, lateMs, hangMs }: Rig): ReturnType<Backend[
 /** Probes the service in a sandbox. */
 export class ProcessRunner implements PooledRunner {
   readonly #plan: SearchPlan;
-  readonly #rig: Rig;
+  readonly #testbed: Testbed;
   readonly #onProgress: ProgressListener;
   /** The first pass sets it. */
   #runner!: LocalRunner;
 
   constructor(plan: SearchPlan, sandbox: Sandbox, options: ProcessOptions, onProgress: ProgressListener) {
     this.#plan = plan;
-    this.#rig = new Rig(sandbox, options);
+    this.#testbed = new Testbed(sandbox, options);
     this.#onProgress = onProgress;
   }
 
   start(): Promise<Failure | undefined> {
     this.#onProgress("Starting the service");
-    return this.#setUp(() => this.#rig.startAll().then(() => undefined));
+    return this.#setUp(() => this.#testbed.startAll().then(() => undefined));
   }
 
   runFirstPass(isBrief: boolean): Promise<Failure | FirstPassSummary> {
-    const [rig, plan] = [this.#rig, this.#plan];
-    const { issuedIds, hosts } = rig.stubs.services;
+    const [testbed, plan] = [this.#testbed, this.#plan];
+    const { issuedIds, hosts } = testbed.stubs.services;
     const hints = { issuedIds, outsideHosts: hosts, keyColumns: new Map<string, string[]>() };
     const normalizer = new Normalizer(plan.ignore, hints);
     return this.#setUp(async () => {
-      if (rig.lastFailure !== undefined) throw rig.lastFailure;
-      const firstPass = await runFirstPass(rig, plan, normalizer, this.#onProgress, isBrief);
-      for (const store of rig.sandbox.stores)
+      if (testbed.lastFailure !== undefined) throw testbed.lastFailure;
+      const firstPass = await runFirstPass(testbed, plan, normalizer, this.#onProgress, isBrief);
+      for (const store of testbed.sandbox.stores)
         for (const [table, columns] of await store.readKeyColumns()) hints.keyColumns.set(table, columns);
-      const catalog = await rig.sandbox.stores.find(({ kind }) => kind !== "redis")?.readCatalog?.();
+      const catalog = await testbed.sandbox.stores.find(({ kind }) => kind !== "redis")?.readCatalog?.();
       this.#runner = new LocalRunner(plan, {
         hints: { ...hints, catalog },
         hasVirtualTime: false,
-        open: (earlier) => new ProcessSession(rig, firstPass, plan.steps, earlier),
-        summarize: () => summarize(rig),
+        open: (earlier) => new ProcessSession(testbed, firstPass, plan.steps, earlier),
+        summarize: () => summarize(testbed),
       });
       const tables = firstPass.runs.map(({ effect }) => normalizer.listTouchedTables(effect).sort());
       return { tables, isQuiet: firstPass.isQuiet };
@@ -75,7 +75,7 @@ export class ProcessRunner implements PooledRunner {
   async run(job: CaseJob): Promise<Outcome | undefined> {
     const outcome = await this.#runner.run(job);
     if (outcome === undefined) return undefined;
-    const summary = `gets no response while the service is idle for ${this.#rig.hangMs / 1000} s`;
+    const summary = `gets no response while the service is idle for ${this.#testbed.hangMs / 1000} s`;
     return {
       ...outcome,
       findings: outcome.findings.map((item) => (item.check === "hang" ? { ...item, summary } : item)),
@@ -83,19 +83,19 @@ export class ProcessRunner implements PooledRunner {
   }
 
   async summarize(): Promise<Summary> {
-    return { ...(await this.#runner.summarize()), logs: this.#rig.sandbox.quoteLogs() };
+    return { ...(await this.#runner.summarize()), logs: this.#testbed.sandbox.quoteLogs() };
   }
 
   /** Stops the service, but not the sandbox's servers. */
   async close(): Promise<void> {
-    await this.#rig.fleet.close();
-    this.#rig.wire.release();
+    await this.#testbed.processes.close();
+    this.#testbed.wire.release();
   }
 
   async #setUp<Value>(work: () => Promise<Value>): Promise<Value | Failure> {
-    const { sandbox } = this.#rig;
+    const { sandbox } = this.#testbed;
     try {
-      return await this.#rig.supervise(work);
+      return await this.#testbed.supervise(work);
     } catch (error) {
       if (!(error instanceof NoVerdict || error instanceof Crash)) throw error;
       const { notes, unknown } = sandbox.summarize();

@@ -8,8 +8,8 @@ import { describeRejection } from "../responses.ts";
 import type { SearchPlan } from "../types.ts";
 import { findPauses } from "./pauses.ts";
 import type { TimedCall } from "./pauses.ts";
-import { briefMs, compare } from "./rig.ts";
-import type { Rig } from "./rig.ts";
+import { briefMs, compare } from "./testbed.ts";
+import type { Testbed } from "./testbed.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
 
 /** The calls and changes in some period. */
@@ -41,80 +41,84 @@ export interface FirstPass {
   readonly isQuiet: boolean;
 }
 
-async function observe(rig: Rig, work: () => Promise<unknown>): Promise<Period & { start: StoreSnapshot }> {
-  rig.wire.timeline = [];
-  rig.wire.disturbance = undefined;
-  const [start, startedAtMs] = [await rig.snapshot(), Date.now()];
+async function observe(testbed: Testbed, work: () => Promise<unknown>): Promise<Period & { start: StoreSnapshot }> {
+  testbed.wire.timeline = [];
+  testbed.wire.disturbance = undefined;
+  const [start, startedAtMs] = [await testbed.snapshot(), Date.now()];
   await work();
-  const effect = { ...compare(start, await rig.snapshot()), startedAtMs };
-  return { start, effect, entries: rig.wire.timeline.flatMap(({ call, ...rest }) => (call ? { ...rest, call } : [])) };
+  const effect = { ...compare(start, await testbed.snapshot()), startedAtMs };
+  return {
+    start,
+    effect,
+    entries: testbed.wire.timeline.flatMap(({ call, ...rest }) => (call ? { ...rest, call } : [])),
+  };
 }
 
-async function observeIdle(rig: Rig, ms: number): Promise<Period> {
-  const period = await observe(rig, () => rig.clock.until(({ idleMs }) => idleMs >= ms));
-  for (const { call } of period.entries) rig.wire.background.add(call.label);
+async function observeIdle(testbed: Testbed, ms: number): Promise<Period> {
+  const period = await observe(testbed, () => testbed.clock.until(({ idleMs }) => idleMs >= ms));
+  for (const { call } of period.entries) testbed.wire.background.add(call.label);
   return period;
 }
 
 /** Watches for rare jobs. A table that changes once and never again was changed by a request's late work instead. */
-async function observeLongIdle(rig: Rig, normalizer: Normalizer, first: Period): Promise<Period[]> {
+async function observeLongIdle(testbed: Testbed, normalizer: Normalizer, first: Period): Promise<Period[]> {
   // The last request has already had the first part of this wait.
-  const long = await observeIdle(rig, rig.lateMs - rig.settleMs);
+  const long = await observeIdle(testbed, testbed.lateMs - testbed.settleMs);
   // Without a write, the only possible change is that a key expired.
   if (!long.entries.some(({ call }) => call.isWrite)) return [{ ...long, effect: { added: [], removed: [] } }];
   const listTables = ({ effect }: Period) => new Set(normalizer.listTouchedTables(effect));
   const unexplained = listTables(long).difference(listTables(first));
   if (unexplained.size === 0) return [long];
-  const again = await observeIdle(rig, 2 * rig.lateMs);
+  const again = await observeIdle(testbed, 2 * testbed.lateMs);
   const late = [...unexplained.difference(listTables(again))];
   if (late.length === 0) return [long, again];
   throw new NoVerdict(
-    `${late.join(", ")} changed after the service had been idle for ${rig.settleMs / 1000} s. If that's a request's late work, raise --settle. If it's a scheduled job, add --ignore ${late[0]}.`,
+    `${late.join(", ")} changed after the service had been idle for ${testbed.settleMs / 1000} s. If that's a request's late work, raise --settle. If it's a scheduled job, add --ignore ${late[0]}.`,
   );
 }
 
 /** Returns a time soon after the response if the data was final by then, or else `Infinity`. */
-async function awaitLateWork(rig: Rig, normalizer: Normalizer, ms: number): Promise<number> {
-  await rig.settle(briefMs);
-  const [early, readAtMs] = [await rig.snapshot(), performance.now()];
-  await rig.settle(ms);
-  return normalizer.listTouchedTables(compare(early, await rig.snapshot())).length > 0 ? Infinity : readAtMs;
+async function awaitLateWork(testbed: Testbed, normalizer: Normalizer, ms: number): Promise<number> {
+  await testbed.settle(briefMs);
+  const [early, readAtMs] = [await testbed.snapshot(), performance.now()];
+  await testbed.settle(ms);
+  return normalizer.listTouchedTables(compare(early, await testbed.snapshot())).length > 0 ? Infinity : readAtMs;
 }
 
 export async function runFirstPass(
-  rig: Rig,
+  testbed: Testbed,
   plan: SearchPlan,
   normalizer: Normalizer,
   onProgress: (text: string) => void,
   isBrief: boolean,
 ): Promise<FirstPass> {
   const { steps, schemaHint } = plan;
-  const instance = rig.fleet.members[0]!;
-  const client = new Client({ port: instance.port, secrets: rig.sandbox.secrets });
-  const first = await observeIdle(rig, isBrief ? 0 : rig.settleMs);
+  const instance = testbed.processes.members[0]!;
+  const client = new Client({ port: instance.port, secrets: testbed.sandbox.secrets });
+  const first = await observeIdle(testbed, isBrief ? 0 : testbed.settleMs);
   const runs: FirstRun[] = [];
   let rejection: string | undefined;
   for (const step of steps) {
     onProgress(`${step.route}: sending it for the first time`);
     const restoreClient = client.save();
     let [respondedAtMs, changedUntilMs] = [0, Infinity];
-    const period = await observe(rig, async () => {
-      const { response, isAccepted } = await rig.deliver(instance, (how) => client.sendEarlier(step, steps, how));
+    const period = await observe(testbed, async () => {
+      const { response, isAccepted } = await testbed.deliver(instance, (how) => client.sendEarlier(step, steps, how));
       respondedAtMs = performance.now();
-      changedUntilMs = await awaitLateWork(rig, normalizer, isBrief ? 3 * briefMs : rig.settleMs);
-      if (!isAccepted) rejection = describeRejection(step, response, rig.fleet.log, schemaHint);
+      changedUntilMs = await awaitLateWork(testbed, normalizer, isBrief ? 3 * briefMs : testbed.settleMs);
+      if (!isAccepted) rejection = describeRejection(step, response, testbed.processes.log, schemaHint);
     });
     if (rejection !== undefined) break;
     runs.push({ ...period, restoreClient, respondedAtMs, changedUntilMs });
   }
   onProgress("watching for background work");
   const hasSubject = steps.slice(0, runs.length).some(({ role }) => role !== "setup");
-  const periods = [first, ...(hasSubject && !isBrief ? await observeLongIdle(rig, normalizer, first) : [])];
+  const periods = [first, ...(hasSubject && !isBrief ? await observeLongIdle(testbed, normalizer, first) : [])];
   const [quietMs, pollMs] = [new Map<string, number>(), new Map<string, number>()];
-  const outlast = (pauseMs: number): number => Math.min(rig.settleMs, briefMs + 2 * pauseMs);
+  const outlast = (pauseMs: number): number => Math.min(testbed.settleMs, briefMs + 2 * pauseMs);
   for (const [index, run] of runs.entries()) {
     const { route } = steps[index]!;
-    const pauses = findPauses(run, periods.at(-1)!.entries, rig.wire.background);
+    const pauses = findPauses(run, periods.at(-1)!.entries, testbed.wire.background);
     pollMs.set(route, Math.max(outlast(pauses.pollMs), pollMs.get(route) ?? briefMs));
     quietMs.set(route, Math.max(outlast(pauses.workMs), quietMs.get(route) ?? briefMs));
   }

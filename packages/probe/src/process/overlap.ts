@@ -6,13 +6,13 @@ import type { Call } from "../calls.ts";
 import { isSuccess } from "../responses.ts";
 import type { Response } from "../types.ts";
 import type { Link } from "./proxy/link.ts";
-import type { Snare } from "./proxy/wire.ts";
-import { briefMs } from "./rig.ts";
-import type { Rig } from "./rig.ts";
+import type { ArmedTrap } from "./proxy/wire.ts";
+import { briefMs } from "./testbed.ts";
+import type { Testbed } from "./testbed.ts";
 import { isUnread } from "./threads.ts";
 
-export interface Stage {
-  readonly rig: Rig;
+export interface OverlapContext {
+  readonly testbed: Testbed;
   readonly calls: readonly Call[];
   /** The idle time after which the two requests' work is over. */
   readonly quietMs: number;
@@ -43,13 +43,16 @@ const deadlockCheckMs = 120;
 /** A loop that never ends shouldn't be stepped through forever. */
 const maxSteps = 2000;
 
-function begin({ send }: Stage, target: Target): Sent {
+function begin({ send }: OverlapContext, target: Target): Sent {
   const sent: Sent = { done: send(target).then((response) => (sent.response = response)) };
   return sent;
 }
 
 /** Delivers one reply at a time, oldest call first, so that the order doesn't depend on the machine. */
-async function finishInLockstep({ rig: { clock, wire }, quietMs }: Stage, pair: readonly Sent[]): Promise<void> {
+async function finishInLockstep(
+  { testbed: { clock, wire }, quietMs }: OverlapContext,
+  pair: readonly Sent[],
+): Promise<void> {
   for (let steps = 0; steps < maxSteps; steps++) {
     await clock.until((idle) => wire.isHolding || (pair.every(({ response }) => response) && idle.quietMs >= quietMs));
     if (!wire.isHolding) break;
@@ -61,13 +64,13 @@ async function finishInLockstep({ rig: { clock, wire }, quietMs }: Stage, pair: 
 
 /** Sends the rival while `held` is held, and reports how far it gets. */
 async function runRival(
-  stage: Stage,
+  context: OverlapContext,
   first: Target,
   { target, alone }: Contender,
   held: Link,
 ): Promise<[Sent, Outcome]> {
-  const { rig, calls } = stage;
-  const { wire, clock } = rig;
+  const { testbed, calls } = context;
+  const { wire, clock } = testbed;
   const [from, { received }] = [calls.length, held];
   // The held request may have taken its lock on another of its process's connections.
   const isHolder = (id: number) =>
@@ -86,17 +89,17 @@ async function runRival(
     Map.groupBy(calls.slice(from).filter(isOwn), ({ label }) => label)
       .entries()
       .some(([label, { length }]) => length >= (usual.get(label)?.length ?? 20 * minPolls) + min);
-  const alsoRunsAcrossInstances = rig.sandbox.instanceCount > 1 && (first.instance ?? 0) === (target.instance ?? 0);
-  const silenceMs = (alsoRunsAcrossInstances ? 4 * briefMs : rig.settleMs) + 2 * (alone.durationMs ?? 0);
-  const sent = begin(stage, target);
-  const flight = [...rig.flights].at(-1);
+  const alsoRunsAcrossInstances = testbed.sandbox.instanceCount > 1 && (first.instance ?? 0) === (target.instance ?? 0);
+  const silenceMs = (alsoRunsAcrossInstances ? 4 * briefMs : testbed.settleMs) + 2 * (alone.durationMs ?? 0);
+  const sent = begin(context, target);
+  const flight = [...testbed.pendingRequests].at(-1);
   const classify = (quietMs: number, idleMs: number): Outcome | undefined => {
     if (isPolling(minPolls)) return "polling";
     if (wire.links.values().some(isLocked)) return quietMs >= deadlockCheckMs ? "locked" : undefined;
     // It has kept making calls, with pauses, for far longer than it needs on its own.
-    if (idleMs - quietMs > silenceMs + stage.quietMs + rig.settleMs) return "polling";
+    if (idleMs - quietMs > silenceMs + context.quietMs + testbed.settleMs) return "polling";
     if (quietMs < briefMs) return undefined;
-    if (sent.response) return quietMs < stage.quietMs ? undefined : held.received > received ? "queued" : "finished";
+    if (sent.response) return quietMs < context.quietMs ? undefined : held.received > received ? "queued" : "finished";
     if (isUnread(flight?.socket?.localPort ?? 0)) return "unread";
     if (quietMs < silenceMs) return undefined;
     return held.received > received ? "queued" : "silent";
@@ -106,45 +109,50 @@ async function runRival(
   return [sent, outcome!];
 }
 
-export async function startTogether(stage: Stage, targets: readonly Target[]): Promise<Overlapped> {
-  const { rig, calls } = stage;
+export async function startTogether(context: OverlapContext, targets: readonly Target[]): Promise<Overlapped> {
+  const { testbed, calls } = context;
   const pair: Sent[] = [];
-  rig.wire.startLockstep();
+  testbed.wire.startLockstep();
   for (const target of targets) {
-    pair.push(begin(stage, target));
-    await rig.clock.untilStill();
+    pair.push(begin(context, target));
+    await testbed.clock.untilStill();
   }
-  await finishInLockstep(stage, pair);
+  await finishInLockstep(context, pair);
   return { calls, hasTimedOut: false, responses: await Promise.all(pair.map(({ done }) => done)) };
 }
 
-export async function overtake(stage: Stage, first: Target, rival: Contender, snare: Snare): Promise<Overlapped> {
-  const { rig, calls } = stage;
-  const { wire, clock } = rig;
-  const held = begin(stage, first);
+export async function overtake(
+  context: OverlapContext,
+  first: Target,
+  rival: Contender,
+  armed: ArmedTrap,
+): Promise<Overlapped> {
+  const { testbed, calls } = context;
+  const { wire, clock } = testbed;
+  const held = begin(context, first);
   await clock.until(
-    ({ quietMs }) => snare.link !== undefined || (held.response !== undefined && quietMs >= stage.quietMs),
+    ({ quietMs }) => armed.link !== undefined || (held.response !== undefined && quietMs >= context.quietMs),
   );
-  if (snare.link === undefined) throw new NoVerdict("the call didn't happen again, so it got no fault.");
+  if (armed.link === undefined) throw new NoVerdict("the call didn't happen again, so it got no fault.");
   await clock.untilStill();
   if (rival.isAbsent) {
-    await rig.settle(stage.quietMs + (rival.alone.durationMs ?? 0));
-    snare.released.resolve();
+    await testbed.settle(context.quietMs + (rival.alone.durationMs ?? 0));
+    armed.released.resolve();
     return { calls, hasTimedOut: false, responses: [await held.done] };
   }
   const isHalfDone = calls.some(
-    (call) => call !== snare.link!.pending?.call && isDurable(call) && !wire.background.has(call.label),
+    (call) => call !== armed.link!.pending?.call && isDurable(call) && !wire.background.has(call.label),
   );
-  const [second, outcome] = await runRival(stage, first, rival, snare.link);
+  const [second, outcome] = await runRival(context, first, rival, armed.link);
   // A poller that ignores a finished request may still act on half of one.
-  if (isHalfDone && outcome === "finished" && stage.pollMs > stage.quietMs) await rig.settle(stage.pollMs);
+  if (isHalfDone && outcome === "finished" && context.pollMs > context.quietMs) await testbed.settle(context.pollMs);
   // If the held request gave up and rolled back, the data would look serial.
   if (held.response && !isSuccess(held.response)) wire.reportTimeout();
-  wire.record({ from: snare.link.sender, text: `is released, because the other request ${outcomes[outcome]}` });
+  wire.record({ from: armed.link.sender, text: `is released, because the other request ${outcomes[outcome]}` });
   const isContested = outcome !== "finished" && outcome !== "unread";
   if (isContested) wire.startLockstep();
-  snare.released.resolve();
-  if (isContested) await finishInLockstep(stage, [held, second]);
+  armed.released.resolve();
+  if (isContested) await finishInLockstep(context, [held, second]);
   const obstacle = outcome === "unread" || outcome === "silent" ? outcome : undefined;
   return { calls, obstacle, hasTimedOut: false, responses: await Promise.all([held.done, second.done]) };
 }

@@ -5,8 +5,8 @@ import type { Effect } from "../data/effects.ts";
 import { OutOfBudget } from "../search/budget.ts";
 import type { Step } from "../types.ts";
 import { drawDiagram } from "./diagram.ts";
-import { Crash } from "./fleet.ts";
-import type { Rig } from "./rig.ts";
+import { Crash } from "./service-processes.ts";
+import type { Testbed } from "./testbed.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
 import type { FirstRun, FirstPass } from "./first-pass.ts";
 import { NeedsRestart, ProcessTools } from "./tools.ts";
@@ -15,7 +15,7 @@ const maxRuns = 3;
 
 export class ProcessSession implements Session {
   readonly firstEffect: Effect | undefined;
-  readonly #rig: Rig;
+  readonly #testbed: Testbed;
   readonly #firstPass: FirstPass;
   /** The state that every script starts from, once `#unsent` is empty. */
   #saved: Pick<FirstRun, "start" | "restoreClient"> | undefined;
@@ -25,9 +25,9 @@ export class ProcessSession implements Session {
   #start: StoreSnapshot | undefined;
   #hasConfirmedHang = false;
 
-  constructor(rig: Rig, firstPass: FirstPass, steps: readonly Step[], earlier: readonly Step[]) {
+  constructor(testbed: Testbed, firstPass: FirstPass, steps: readonly Step[], earlier: readonly Step[]) {
     const index = steps.findIndex((step, position) => step !== earlier[position]);
-    this.#rig = rig;
+    this.#testbed = testbed;
     this.#firstPass = firstPass;
     this.#saved = firstPass.runs[index];
     this.#unsent = earlier.slice(index);
@@ -37,10 +37,10 @@ export class ProcessSession implements Session {
   /** A run that didn't go as planned is discarded. */
   async attempt<Value>(script: Script<Value>, isFresh = false, maxMs = Infinity): Promise<Attempt<Value>> {
     const deadlineMs = performance.now() + maxMs;
-    if (this.#rig.owner !== this) {
-      this.#rig.owner = this;
+    if (this.#testbed.owner !== this) {
+      this.#testbed.owner = this;
       // A process may have loaded the data when it started, and this request starts from other data.
-      for (const member of this.#rig.fleet.members) member.isUsed = true;
+      for (const member of this.#testbed.processes.members) member.isUsed = true;
       await this.close();
     }
     for (let runs = 1; ; runs++) {
@@ -48,7 +48,7 @@ export class ProcessSession implements Session {
         if (!(error instanceof NeedsRestart)) throw error;
         return this.#run(script, true, deadlineMs);
       });
-      const problem = this.#rig.wire.disturbance;
+      const problem = this.#testbed.wire.disturbance;
       if (problem === undefined) return attempt;
       if (runs === maxRuns) return { ...attempt, value: undefined, problem };
     }
@@ -60,24 +60,24 @@ export class ProcessSession implements Session {
   }
 
   async #run<Value>(script: Script<Value>, isFresh: boolean, deadlineMs: number): Promise<Attempt<Value>> {
-    const [rig, firstPass] = [this.#rig, this.#firstPass];
-    const { wire, fleet } = rig;
-    const isWarm = !isFresh && this.#start !== undefined && fleet.members.every(({ process }) => process);
+    const [testbed, firstPass] = [this.#testbed, this.#firstPass];
+    const { wire, processes } = testbed;
+    const isWarm = !isFresh && this.#start !== undefined && processes.members.every(({ process }) => process);
     // Once a hang is a finding, the full wait would only add more of its causes.
-    const hangMs = isWarm && this.#hasConfirmedHang ? Math.min(rig.hangMs, rig.lateMs) : rig.hangMs;
+    const hangMs = isWarm && this.#hasConfirmedHang ? Math.min(testbed.hangMs, testbed.lateMs) : testbed.hangMs;
     let tools: ProcessTools | undefined;
     let timer: NodeJS.Timeout | undefined;
     let [value, crash, problem]: [Value?, string?, string?] = [];
     try {
-      value = await rig.supervise(async () => {
+      value = await testbed.supervise(async () => {
         if (this.#unsent.length > 0) await this.#sendUnsent();
         const start = await this.#reset(isWarm);
         wire.timeline = [];
         wire.disturbance = undefined;
-        tools = new ProcessTools({ rig, firstPass, start, isWarm, hangMs });
+        tools = new ProcessTools({ testbed, firstPass, start, isWarm, hangMs });
         // Only the script is cut short, because half a reset would still be running during the next one.
         if (deadlineMs < Infinity)
-          timer = setTimeout(() => rig.fail(new OutOfBudget()), Math.max(0, deadlineMs - performance.now()));
+          timer = setTimeout(() => testbed.fail(new OutOfBudget()), Math.max(0, deadlineMs - performance.now()));
         return script(tools);
       });
     } catch (error) {
@@ -90,40 +90,51 @@ export class ProcessSession implements Session {
     }
     if (tools?.hasHung && !isWarm) this.#hasConfirmedHang = true;
     const own = wire.timeline.filter(({ call, action }) => action ?? !wire.background.has(call?.label ?? ""));
-    for (const member of fleet.members) member.isUsed ||= own.some(({ from }) => from === member.name);
+    for (const member of processes.members) member.isUsed ||= own.some(({ from }) => from === member.name);
     // An open transaction's locks would block the restore.
-    const hasLeftovers = rig.flights.size > 0 || wire.links.values().some(({ hasOpenWrites }) => hasOpenWrites);
+    const hasLeftovers =
+      testbed.pendingRequests.size > 0 || wire.links.values().some(({ hasOpenWrites }) => hasOpenWrites);
     if ((crash ?? problem) !== undefined || tools?.isRestless || tools?.hasHung || hasLeftovers) await this.close();
     const endMs = (crash === undefined && wire.timeline[tools?.diagramEnd ?? -1]?.timeMs) || Infinity;
     const draw = (): string => drawDiagram(own.filter(({ timeMs }) => timeMs < endMs));
-    return { value, crash, problem, isWarm, wasSprung: tools?.wasSprung ?? false, log: fleet.log, drawDiagram: draw };
+    return {
+      value,
+      crash,
+      problem,
+      isWarm,
+      wasSprung: tools?.wasSprung ?? false,
+      log: processes.log,
+      drawDiagram: draw,
+    };
   }
 
   /** Saves the state that they leave, so that their IDs are the same in every script. */
   async #sendUnsent(): Promise<void> {
-    const rig = this.#rig;
+    const testbed = this.#testbed;
     const { client, quietMs } = this.#firstPass;
     await this.#reset(false);
-    for (const member of rig.fleet.members) member.isUsed = true;
+    for (const member of testbed.processes.members) member.isUsed = true;
     for (const step of this.#unsent) {
-      const sent = await rig.deliver(rig.fleet.members[0]!, (how) => client.sendEarlier(step, this.#unsent, how));
+      const sent = await testbed.deliver(testbed.processes.members[0]!, (how) =>
+        client.sendEarlier(step, this.#unsent, how),
+      );
       if (!sent.isAccepted) throw new NoVerdict(`${step.route} got ${sent.response.status} when it was sent early.`);
-      await rig.settle(quietMs.get(step.route) ?? rig.settleMs);
+      await testbed.settle(quietMs.get(step.route) ?? testbed.settleMs);
     }
-    this.#saved = { start: await rig.snapshot(), restoreClient: client.save() };
+    this.#saved = { start: await testbed.snapshot(), restoreClient: client.save() };
     this.#unsent = [];
   }
 
   /** Puts the data back, and returns it. */
   async #reset(isWarm: boolean): Promise<StoreSnapshot> {
-    const [rig, saved] = [this.#rig, this.#saved];
+    const [testbed, saved] = [this.#testbed, this.#saved];
     if (saved === undefined) throw new NoVerdict(this.#firstPass.rejection);
     saved.restoreClient();
-    if (!isWarm) await rig.stop(rig.fleet.members.filter(({ isUsed, process }) => isUsed || !process));
-    rig.wire.watch();
+    if (!isWarm) await testbed.stop(testbed.processes.members.filter(({ isUsed, process }) => isUsed || !process));
+    testbed.wire.watch();
     await (isWarm ? this.#start! : saved.start).restore();
-    await rig.startAll();
-    const start = await rig.snapshot();
+    await testbed.startAll();
+    const start = await testbed.snapshot();
     if (!isWarm) this.#start = start;
     return start;
   }

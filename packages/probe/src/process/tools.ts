@@ -5,12 +5,12 @@ import { mayTouch } from "../calls.ts";
 import { subtractRows } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Response, Step } from "../types.ts";
-import { Crash } from "./fleet.ts";
-import type { Member } from "./fleet.ts";
+import { Crash } from "./service-processes.ts";
+import type { Member } from "./service-processes.ts";
 import { overtake, startTogether } from "./overlap.ts";
-import { Snare } from "./proxy/wire.ts";
-import { briefMs, compare } from "./rig.ts";
-import type { Delivery, Rig } from "./rig.ts";
+import { ArmedTrap } from "./proxy/wire.ts";
+import { briefMs, compare } from "./testbed.ts";
+import type { Delivery, Testbed } from "./testbed.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
 import type { FirstPass } from "./first-pass.ts";
 import { isAlive } from "./threads.ts";
@@ -25,8 +25,8 @@ const never = new Promise<never>(() => {});
 /** Ends a run on a warm service, so that it starts over on a fresh one. */
 export class NeedsRestart extends Error {}
 
-interface Setting {
-  readonly rig: Rig;
+interface RunOptions {
+  readonly testbed: Testbed;
   readonly firstPass: FirstPass;
   readonly start: StoreSnapshot;
   /** A new finding only counts on a fresh service, so a warm one gets shorter waits where they can only add alarms. */
@@ -43,41 +43,41 @@ export class ProcessTools implements Tools {
   /** Once it's set, a script that a crash interrupted can't affect the next one. */
   isOver = false;
   diagramEnd: number | undefined;
-  readonly #setting: Setting;
-  readonly #rig: Rig;
+  readonly #options: RunOptions;
+  readonly #testbed: Testbed;
   readonly #startedAtMs = Date.now();
   #baseline: StoreSnapshot["rows"];
   #quietMs = briefMs;
   #pollMs = briefMs;
   /** Whether a fault or an overlap may have left data that the first pass never showed to the pollers. */
   #isUnusual = false;
-  #snare: Snare | undefined;
+  #armed: ArmedTrap | undefined;
   /** The part of a fault that happens outside the proxy, while it's under way. */
   #fault: Promise<void> | undefined;
   #wasKilled = false;
 
-  constructor(setting: Setting) {
-    this.#setting = setting;
-    this.#rig = setting.rig;
-    this.#baseline = setting.start.rows;
-    this.instances = setting.rig.sandbox.instanceCount;
+  constructor(options: RunOptions) {
+    this.#options = options;
+    this.#testbed = options.testbed;
+    this.#baseline = options.start.rows;
+    this.instances = options.testbed.sandbox.instanceCount;
   }
 
   async send(target: Target, isCutOff = false): Promise<Response> {
     if (this.isOver) return never;
-    const { rig, firstPass, hangMs } = this.#setting;
-    const member = rig.fleet.members[target.instance ?? 0]!;
+    const { testbed, firstPass, hangMs } = this.#options;
+    const member = testbed.processes.members[target.instance ?? 0]!;
     const children = member.pids.filter(isAlive);
     this.#expect(target);
-    rig.wire.record({ from: "client", to: member.name, text: target.route });
+    testbed.wire.record({ from: "client", to: member.name, text: target.route });
     const talk = async (how: Delivery): Promise<Response> => {
       const port = target.method === "WEBSOCKET" ? await openTunnel(how.port, how.onSocket) : how.port;
       return firstPass.client.send(target, { ...how, port, isCutOff });
     };
     // A script may not be awaiting this request yet, so an error has to end the run directly.
-    const response = await rig.deliver(member, talk, hangMs).catch((error: unknown) => rig.fail(error));
+    const response = await testbed.deliver(member, talk, hangMs).catch((error: unknown) => testbed.fail(error));
     if (response === undefined || this.isOver) return never;
-    rig.wire.record({ from: member.name, to: "client", text: String(response.status) });
+    testbed.wire.record({ from: member.name, to: "client", text: String(response.status) });
     this.hasHung ||= response.status === "hung";
     if (response.status === "closed" && !this.#wasKilled) await this.#checkChildren(member, children);
     return response;
@@ -85,26 +85,26 @@ export class ProcessTools implements Tools {
 
   async abandon(step: Step): Promise<void> {
     const sent = this.send(step, true);
-    await this.#rig.settle(step.method === "WEBSOCKET" ? abandonSocketMs : briefMs);
-    this.#rig.resetClients();
+    await this.#testbed.settle(step.method === "WEBSOCKET" ? abandonSocketMs : briefMs);
+    this.#testbed.resetClients();
     await sent;
   }
 
   listResponses(steps?: readonly Step[]): Response[] {
-    return this.#setting.firstPass.client.listResponses(steps);
+    return this.#options.firstPass.client.listResponses(steps);
   }
 
   hasCredentials(step: Step): boolean {
-    return this.#setting.firstPass.client.hasCredentials(step);
+    return this.#options.firstPass.client.hasCredentials(step);
   }
 
   async signIn(step: Step): Promise<void> {
-    const { rig, firstPass } = this.#setting;
-    const before = await rig.snapshot();
+    const { testbed, firstPass } = this.#options;
+    const before = await testbed.snapshot();
     if (this.isOver) return never;
-    await rig.deliver(rig.fleet.members[0]!, (how) => firstPass.client.signIn(step, how));
+    await testbed.deliver(testbed.processes.members[0]!, (how) => firstPass.client.signIn(step, how));
     await this.pause();
-    const { added, removed } = compare(before, await rig.snapshot());
+    const { added, removed } = compare(before, await testbed.snapshot());
     this.#baseline = [...subtractRows(this.#baseline, removed), ...added];
   }
 
@@ -112,9 +112,9 @@ export class ProcessTools implements Tools {
     if (this.isOver) return { calls: [], sprung: never };
     if (trap !== undefined && (!("call" in trap) || trap.action === "stall" || trap.action === "delay-reply"))
       throw new Error(`The "${trap.action}" fault needs virtual time.`);
-    const snare = (this.#snare = trap && new Snare(trap, () => this.#checkSender()));
-    const sprung = snare?.sprung.promise.then(() => this.#onSpring(snare));
-    return { calls: this.#rig.wire.watch(snare), sprung: sprung ?? never };
+    const armed = (this.#armed = trap && new ArmedTrap(trap, () => this.#checkSender()));
+    const sprung = armed?.sprung.promise.then(() => this.#onSpring(armed));
+    return { calls: this.#testbed.wire.watch(armed), sprung: sprung ?? never };
   }
 
   overlap(first: Target, rival: Contender, trap?: Trap): Promise<Overlapped> {
@@ -123,14 +123,14 @@ export class ProcessTools implements Tools {
     const pair = [first, rival.target];
     for (const target of pair) this.#expect(target);
     const { calls } = this.watch(trap);
-    const stage = {
-      rig: this.#rig,
+    const context = {
+      testbed: this.#testbed,
       calls,
       quietMs: this.#quietMs,
       pollMs: this.#pollMs,
       send: (target: Target) => this.send(target),
     };
-    return this.#snare ? overtake(stage, first, rival, this.#snare) : startTogether(stage, pair);
+    return this.#armed ? overtake(context, first, rival, this.#armed) : startTogether(context, pair);
   }
 
   pause(): Promise<void> {
@@ -139,28 +139,28 @@ export class ProcessTools implements Tools {
 
   /** Each dead connection in a pool may fail one request, and a circuit breaker may stay open for a minute. */
   async *backOff(retryAfterMs: number): AsyncIterable<void> {
-    const { rig, isWarm } = this.#setting;
+    const { testbed, isWarm } = this.#options;
     // A rejection after a kill is only listed for review, so it isn't worth a long wait unless it asks for one.
-    let leftMs = isWarm || (this.#wasKilled && retryAfterMs === 0) ? rig.settleMs / 2 : 2 * rig.hangMs;
+    let leftMs = isWarm || (this.#wasKilled && retryAfterMs === 0) ? testbed.settleMs / 2 : 2 * testbed.hangMs;
     for (let delayMs = Math.max(briefMs, retryAfterMs); leftMs > 0; delayMs *= 2) {
       const waitMs = Math.min(delayMs, leftMs);
       leftMs -= waitMs;
-      yield rig.clock.until(({ idleMs }) => idleMs >= waitMs);
+      yield testbed.clock.until(({ idleMs }) => idleMs >= waitMs);
     }
   }
 
   async settle(awaited?: LateWork): Promise<Effect> {
-    const { rig, isWarm, start } = this.#setting;
+    const { testbed, isWarm, start } = this.#options;
     if (isWarm && this.#isLikelyLost(awaited)) throw new NeedsRestart();
     // A reset comes after the reply, so there's no failed call to retry.
-    const isLong = awaited !== undefined && !(awaited === "retry" && this.#snare?.trap.action === "reset");
-    const { activity } = rig.wire;
-    const waitMs = isLong ? rig.lateMs : !isWarm && this.#snare ? rig.settleMs : this.#quietMs;
+    const isLong = awaited !== undefined && !(awaited === "retry" && this.#armed?.trap.action === "reset");
+    const { activity } = testbed.wire;
+    const waitMs = isLong ? testbed.lateMs : !isWarm && this.#armed ? testbed.settleMs : this.#quietMs;
     await this.#awaitQuiet(waitMs);
     await this.#awaitPollers(waitMs);
-    this.isRestless ||= isLong && activity !== rig.wire.activity;
+    this.isRestless ||= isLong && activity !== testbed.wire.activity;
     const effect = {
-      ...compare({ ...start, rows: this.#baseline }, await rig.snapshot()),
+      ...compare({ ...start, rows: this.#baseline }, await testbed.snapshot()),
       startedAtMs: this.#startedAtMs,
       existing: start.rows,
     };
@@ -169,15 +169,15 @@ export class ProcessTools implements Tools {
   }
 
   async watchIdle(): Promise<FirstPass["idle"]> {
-    return this.#setting.firstPass.idle;
+    return this.#options.firstPass.idle;
   }
 
   async countHeld(): Promise<number> {
-    const { sandbox, wire } = this.#rig;
+    const { sandbox, wire } = this.#testbed;
     let held = Infinity;
     // A background job may be in the middle of a transaction.
     for (let left = wire.background.size > 0 ? 4 : 1; left > 0 && held > 0; left--) {
-      if (held !== Infinity) await this.#rig.settle(briefMs);
+      if (held !== Infinity) await this.#testbed.settle(briefMs);
       const counts = await Promise.all(sandbox.stores.map((store) => store.countHeld()));
       held = Math.min(
         held,
@@ -188,30 +188,30 @@ export class ProcessTools implements Tools {
   }
 
   restart(): Promise<void> {
-    return this.#restart(this.#rig.fleet.members.slice(0, 1));
+    return this.#restart(this.#testbed.processes.members.slice(0, 1));
   }
 
   async vary(from: Effect): Promise<void> {
-    await Promise.all(this.#rig.sandbox.stores.map((store) => store.skipIds()));
+    await Promise.all(this.#testbed.sandbox.stores.map((store) => store.skipIds()));
     // A time in seconds would look stable, so it has to differ whether it's truncated or rounded.
     const halfSeconds = Math.ceil((endTimesMs.get(from) ?? Date.now()) / 500);
     await setTimeout(Math.max(0, (halfSeconds + 1) * 500 - Date.now()));
   }
 
   endDiagram(): void {
-    this.diagramEnd = this.#rig.wire.timeline.length;
+    this.diagramEnd = this.#testbed.wire.timeline.length;
   }
 
   #expect({ route }: Target): void {
-    this.#quietMs = Math.max(this.#quietMs, this.#setting.firstPass.quietMs.get(route) ?? 0);
-    this.#pollMs = Math.max(this.#pollMs, this.#setting.firstPass.pollMs.get(route) ?? 0);
+    this.#quietMs = Math.max(this.#quietMs, this.#options.firstPass.quietMs.get(route) ?? 0);
+    this.#pollMs = Math.max(this.#pollMs, this.#options.firstPass.pollMs.get(route) ?? 0);
   }
 
   /** Waits for pollers that ignore a clean run, if this run changed a table that they read. */
   async #awaitPollers(waitedMs: number): Promise<void> {
-    const { rig, firstPass, start } = this.#setting;
+    const { testbed, firstPass, start } = this.#options;
     if (!this.#isUnusual || this.#pollMs <= waitedMs) return;
-    const { added, removed, expiring } = compare(start, await rig.snapshot());
+    const { added, removed, expiring } = compare(start, await testbed.snapshot());
     const tables = new Set([added, removed, expiring!.added, expiring!.removed].flat().map(([table]) => table));
     if (tables.values().some((table) => firstPass.idle.calls.some((call) => mayTouch(call, table))))
       await this.#awaitQuiet(this.#pollMs);
@@ -219,7 +219,7 @@ export class ProcessTools implements Tools {
 
   /** With no queue, a write that's missing after it was dropped is usually a finding, which needs a fresh run anyway. */
   #isLikelyLost(awaited: LateWork | undefined): boolean {
-    const [{ background, workers }, trap] = [this.#rig.wire, this.#snare?.trap];
+    const [{ background, workers }, trap] = [this.#testbed.wire, this.#armed?.trap];
     return (
       awaited === "redelivery" && trap?.action === "drop" && trap.call.isWrite && background.size + workers.size === 0
     );
@@ -228,58 +228,58 @@ export class ProcessTools implements Tools {
   async #awaitQuiet(ms: number): Promise<void> {
     do {
       await this.#fault;
-      if (!(await this.#rig.settle(ms))) this.isRestless = true;
+      if (!(await this.#testbed.settle(ms))) this.isRestless = true;
     } while (this.#fault !== undefined);
   }
 
   /** If the request can finish without the held call, that call was a poller's, and the case would test nothing. */
   async #checkSender(): Promise<void> {
-    const { clock, flights, wire, settleMs } = this.#rig;
-    const waiting = [...flights];
-    const hasFinished = (): boolean => !waiting.some((flight) => flights.has(flight));
+    const { clock, pendingRequests, wire, settleMs } = this.#testbed;
+    const waiting = [...pendingRequests];
+    const hasFinished = (): boolean => !waiting.some((flight) => pendingRequests.has(flight));
     await clock.until(({ idleMs }) => hasFinished() || idleMs >= settleMs / 2);
     if (hasFinished())
       wire.disturbance =
         "a poller sends the same call, and got its fault. Turn the poller off, or run it with --worker.";
   }
 
-  #onSpring(snare: Snare): void {
-    const { call, action } = snare.trap;
+  #onSpring(armed: ArmedTrap): void {
+    const { call, action } = armed.trap;
     this.wasSprung = true;
     this.#isUnusual = true;
     // A worker that loses its queue may pause before it takes the next script's jobs.
     this.isRestless ||= call.isFromWorker === true && call.decoded.kind === "redis" && !action.startsWith("hold");
-    this.#fault = this.#finishFault(snare)
-      .catch((error: unknown) => this.#rig.fail(error))
+    this.#fault = this.#finishFault(armed)
+      .catch((error: unknown) => this.#testbed.fail(error))
       .finally(() => (this.#fault = undefined));
   }
 
-  async #finishFault({ trap: { action }, link, released }: Snare): Promise<void> {
-    const rig = this.#rig;
+  async #finishFault({ trap: { action }, link, released }: ArmedTrap): Promise<void> {
+    const testbed = this.#testbed;
     if (action !== "kill" && action !== "disconnect" && action !== "reset") return;
     // A response that's already on its way gets out first, in every run.
-    await rig.clock.untilStill();
-    if (action === "kill") return this.#restart(rig.fleet.members.filter(({ name }) => name === link!.sender));
+    await testbed.clock.untilStill();
+    if (action === "kill") return this.#restart(testbed.processes.members.filter(({ name }) => name === link!.sender));
     if (action === "disconnect") {
-      rig.resetClients();
-      await rig.settle(briefMs);
+      testbed.resetClients();
+      await testbed.settle(briefMs);
     }
     released.resolve();
   }
 
   async #restart(members: readonly Member[]): Promise<void> {
     this.#wasKilled = true;
-    await this.#rig.stop(members);
-    if (this.#snare?.trap.action === "hold") this.watch();
-    await this.#rig.startAll();
+    await this.#testbed.stop(members);
+    if (this.#armed?.trap.action === "hold") this.watch();
+    await this.#testbed.startAll();
     // It started with this script's data, and may remember some of it.
     for (const member of members) member.isUsed = true;
   }
 
   /** A server such as gunicorn replaces a worker that dies, so the only signs are a closed connection and a missing PID. */
   async #checkChildren({ name, process }: Member, children: readonly number[]): Promise<void> {
-    await this.#rig.clock.untilStill();
+    await this.#testbed.clock.untilStill();
     if (process !== undefined && !children.every(isAlive))
-      this.#rig.fail(new Crash(`a child process of ${name} died during the request`, process));
+      this.#testbed.fail(new Crash(`a child process of ${name} died during the request`, process));
   }
 }

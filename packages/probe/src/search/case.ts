@@ -32,7 +32,7 @@ export interface Case {
   readonly isLikely?: boolean;
   /** It's only used to rank and identify the case. */
   readonly trap?: Trap;
-  /** The clean runs for its starting state, if that isn't the probed request's own. */
+  /** The service in its starting state, if that isn't the probed request's own. */
   readonly service?: Service;
   readonly script: Script<Judge>;
 }

@@ -42,7 +42,7 @@ async function fill(tools: Tools, subject: Subject, series: Series, count: numbe
 }
 
 /** Leaves one slot, and returns the two requests that want it. */
-async function approach(
+async function fillAllButOne(
   tools: Tools,
   subject: Subject,
   { series, size }: Limit,
@@ -58,7 +58,7 @@ async function approach(
 
 /** Sends the rejected request first. If it then takes the other's place, there's a limit, and not an invalid value. */
 async function runSwapped(tools: Tools, subject: Subject, limit: Limit): Promise<LimitRun | undefined> {
-  const pair = await approach(tools, subject, limit);
+  const pair = await fillAllButOne(tools, subject, limit);
   const run = pair && (await subject.service.createScript(pair.toReversed())(tools));
   return run && succeedsLike(run.responses[0]!, subject.once) && !succeedsLike(run.responses[1]!, subject.once)
     ? run
@@ -93,7 +93,7 @@ function listCases(subject: Subject, limit: Limit, serial: LimitRun): Case[] {
     isWrite: true,
     hasTrap: true,
     async script(tools) {
-      const pair = await approach(tools, subject, limit);
+      const pair = await fillAllButOne(tools, subject, limit);
       const run = pair && (await tools.overlap(pair[0], { target: pair[1], alone: subject.once }, trap));
       const effect = await tools.settle();
       return async () => {
@@ -113,7 +113,7 @@ function rejectsCopies(subject: Subject): boolean {
   const { service, once, twice } = subject;
   const changes = service.normalizer.apply(once.effect);
   const gainsRows = (table: string) => listRows(changes, "+", table).length > listRows(changes, "-", table).length;
-  const guarded = listGuardedTables(subject.service.normalizer, subject);
+  const guarded = listGuardedTables(service.normalizer, subject);
   return (
     twice !== undefined &&
     (succeedsLike(twice.responses[1]!, subject.once) ? guarded.some(gainsRows) : guarded.length > 0)

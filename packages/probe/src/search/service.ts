@@ -21,7 +21,7 @@ export function readValue<Value>({ value, crash, problem }: Attempt<Value>): Val
   return value!;
 }
 
-/** The part that's shared by all the starting states that one request's cases use. */
+/** Shared by every starting state of one probed request. */
 interface RequestScope {
   readonly plan: SearchPlan;
   readonly backend: Backend;
@@ -164,7 +164,7 @@ export class Service {
     return differ(listShape(one), listShape(other)).length === 0;
   }
 
-  /** Lists a run's calls, without background polls. Of a loop, it keeps the first three turns and the last. */
+  /** Lists a run's calls, without background polls. Of a loop, it keeps the first three iterations and the last. */
   listOwnCalls({ calls, foregroundCalls }: CleanRun): Call[] {
     const own = calls.filter(({ label }, index) => index < foregroundCalls || !this.background.labels.has(label));
     const lastTurns = new Map(own.slice(0, foregroundCalls).map(({ label, nth }) => [label, nth]));

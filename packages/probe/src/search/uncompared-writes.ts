@@ -11,12 +11,12 @@ import type { Service } from "./service.ts";
 import { createRemarks } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
 
-type Setting = Pick<Service, "normalizer" | "listOwnCalls"> & {
+type ObservedService = Pick<Service, "normalizer" | "listOwnCalls"> & {
   readonly background: Pick<BackgroundWork, "tables" | "columns" | "polls">;
 };
 
 /** Finds the tables and columns that both a request and a background job write to. */
-function findSharedData(service: Setting, once: CleanRun, twice: CleanRun) {
+function findSharedData(service: ObservedService, once: CleanRun, twice: CleanRun) {
   const { hints } = service.normalizer;
   const { catalog = [] } = hints;
   const listWrites = (run: CleanRun, table: string): Call[] => {
@@ -47,7 +47,7 @@ function findSharedData(service: Setting, once: CleanRun, twice: CleanRun) {
 }
 
 /** Lists the Redis keys that a request writes to and that were taken for a queue worker's. */
-function listWorkerKeys({ normalizer }: Setting, once: CleanRun): string[] {
+function listWorkerKeys({ normalizer }: ObservedService, once: CleanRun): string[] {
   const rows = listTouchedRows(once.effect);
   const foreground = once.calls.slice(0, once.foregroundCalls).filter(({ isFromWorker }) => !isFromWorker);
   return listWrittenKeys(foreground).filter(
@@ -62,7 +62,12 @@ function listWorkerKeys({ normalizer }: Setting, once: CleanRun): string[] {
  * A request whose first copy names a job's table in a write has no verdict. Any other write, such as a trigger's or a cascade's, is
  * only listed as skipped unless `isStrict` is set, because released versions exited 0 for it.
  */
-export function listUncomparedWrites(service: Setting, isStrict: boolean, once: CleanRun, twice = once): Remarks {
+export function listUncomparedWrites(
+  service: ObservedService,
+  isStrict: boolean,
+  once: CleanRun,
+  twice = once,
+): Remarks {
   const { tables, columns } = findSharedData(service, once, twice);
   const calls = service.listOwnCalls(once);
   const isDirect = (table: string): boolean => calls.some((call) => writesTo(call, table));

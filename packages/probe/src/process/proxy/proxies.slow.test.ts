@@ -11,7 +11,7 @@ import { PrivateServers } from "../../servers/private-servers.ts";
 import type { Server } from "../../servers/server.ts";
 import { openProxies } from "./proxies.ts";
 import { Stubs } from "./stubs.ts";
-import { Snare, Wire } from "./wire.ts";
+import { ArmedTrap, Wire } from "./wire.ts";
 
 const host = "127.0.0.1";
 const isMissing = (program: string): boolean => spawnSync(program, ["--version"]).status !== 0;
@@ -37,13 +37,13 @@ async function checkFaults(wire: Wire, count: () => Promise<number>, write: () =
   await write();
   const call = calls.findLast(({ isWrite }) => isWrite)!;
   const run = async (action: Action) => {
-    const [snare, before] = [new Snare({ action, call }), await count()];
-    wire.watch(snare);
+    const [armed, before] = [new ArmedTrap({ action, call }), await count()];
+    wire.watch(armed);
     const outcome = write().then(
       () => "ok",
       () => "failed",
     );
-    await snare.sprung.promise;
+    await armed.sprung.promise;
     const during = (await count()) - before;
     wire.release();
     return [during, await outcome, (await count()) - before];

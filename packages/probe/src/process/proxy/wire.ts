@@ -10,8 +10,7 @@ const minTimeoutMs = 200;
 /** Bounds the memory that a polling loop can take. */
 const maxEntries = 100_000;
 
-/** A trap that's been set. */
-export class Snare {
+export class ArmedTrap {
   readonly trap: Extract<Trap, { call: Call }>;
   readonly sprung = Promise.withResolvers<void>();
   readonly released = Promise.withResolvers<void>();
@@ -20,7 +19,7 @@ export class Snare {
   /** Checks that a held call is the request's, when background work sends the same one. */
   readonly checkSender: (() => Promise<void>) | undefined;
 
-  constructor(trap: Snare["trap"], checkSender?: () => Promise<void>) {
+  constructor(trap: ArmedTrap["trap"], checkSender?: () => Promise<void>) {
     this.trap = trap;
     this.checkSender = checkSender;
   }
@@ -38,7 +37,7 @@ export class Wire {
   /** The reason that the current run didn't go as planned. */
   disturbance: string | undefined;
   #log = new CallLog();
-  #snare: Snare | undefined;
+  #armed: ArmedTrap | undefined;
   /** In lockstep, the replies that wait for their turn, by the order of their calls. */
   #parked: Map<number, () => void> | undefined;
   #callCount = 0;
@@ -48,9 +47,9 @@ export class Wire {
   }
 
   /** Releases everything that's held, and starts a new list of calls. */
-  watch(snare?: Snare): readonly Call[] {
+  watch(armed?: ArmedTrap): readonly Call[] {
     this.release();
-    this.#snare = snare;
+    this.#armed = armed;
     this.#log = new CallLog();
     return this.#log.calls;
   }
@@ -73,7 +72,7 @@ export class Wire {
 
   /** Releases the trap, and ends the lockstep. */
   release(): void {
-    this.#snare?.released.resolve();
+    this.#armed?.released.resolve();
     for (const release of this.#parked?.values() ?? []) release();
     this.#parked = undefined;
   }
@@ -87,7 +86,7 @@ export class Wire {
   reportAbandoned({ pending, state, isCut }: Link): void {
     if (pending === undefined || isCut || state === "blocking") return;
     // Giving up is a proper reaction to these faults.
-    if (this.#snare?.link && ["disconnect", "kill"].includes(this.#snare.trap.action)) return;
+    if (this.#armed?.link && ["disconnect", "kill"].includes(this.#armed.trap.action)) return;
     if (state === "held" || performance.now() - pending.sinceMs > minTimeoutMs) this.reportTimeout();
   }
 
@@ -95,16 +94,16 @@ export class Wire {
   async carry(link: Link, outgoing: Outgoing, exchange: Exchange): Promise<void> {
     const call = this.#log.add(link.id, { ...outgoing, isFromWorker: this.workers.has(link.sender) });
     const order = this.#callCount++;
-    const wanted = this.#snare?.trap.call;
-    const snare = wanted?.label === call.label && wanted.nth === call.nth ? this.#snare : undefined;
-    const [action, isOwn] = [snare?.trap.action, snare !== undefined || !this.background.has(call.label)];
-    const hold = (): Promise<void> => this.#hold(link, this.#spring(snare!, link));
+    const wanted = this.#armed?.trap.call;
+    const armed = wanted?.label === call.label && wanted.nth === call.nth ? this.#armed : undefined;
+    const [action, isOwn] = [armed?.trap.action, armed !== undefined || !this.background.has(call.label)];
+    const hold = (): Promise<void> => this.#hold(link, this.#spring(armed!, link));
     this.record({ from: link.sender, to: call.to, text: call.text, call, action });
     if (isOwn) this.activity++;
     link.pending = { call, sinceMs: performance.now() };
-    if (snare?.checkSender && this.background.has(call.label)) await this.#hold(link, snare.checkSender());
+    if (armed?.checkSender && this.background.has(call.label)) await this.#hold(link, armed.checkSender());
 
-    if (action === "drop" || action === "reject") void this.#spring(snare!, link);
+    if (action === "drop" || action === "reject") void this.#spring(armed!, link);
     if (action === "drop") link.cut();
     if (action === "hold" || action === "kill" || action === "disconnect") await hold();
     if (link.isCut) return;
@@ -114,7 +113,7 @@ export class Wire {
     if (isOwn) this.activity++;
 
     if (action === "lose-reply") {
-      void this.#spring(snare!, link);
+      void this.#spring(armed!, link);
       return link.cut();
     }
     if (action === "hold-reply") await hold();
@@ -125,10 +124,10 @@ export class Wire {
   }
 
   /** Returns a promise for the trap's release. */
-  #spring(snare: Snare, link: Link): Promise<void> {
-    snare.link = link;
-    snare.sprung.resolve();
-    return snare.released.promise;
+  #spring(armed: ArmedTrap, link: Link): Promise<void> {
+    armed.link = link;
+    armed.sprung.resolve();
+    return armed.released.promise;
   }
 
   async #hold(link: Link, released: Promise<void>): Promise<void> {

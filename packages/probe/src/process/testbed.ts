@@ -4,8 +4,8 @@ import type { Call } from "../calls.ts";
 import { subtractRows } from "../data/effects.ts";
 import type { Effect, Row } from "../data/effects.ts";
 import type { Fakes } from "../outside/fakes.ts";
-import { Fleet } from "./fleet.ts";
-import type { Member } from "./fleet.ts";
+import { ServiceProcesses } from "./service-processes.ts";
+import type { Member } from "./service-processes.ts";
 import { IdleClock } from "./idle-clock.ts";
 import { Stubs } from "./proxy/stubs.ts";
 import { Wire } from "./proxy/wire.ts";
@@ -37,8 +37,7 @@ const mayMigrate = ({ decoded }: Call): boolean =>
   "statements" in decoded &&
   decoded.statements.some(({ verb, sql }) => !sessionVerbs.has(verb) || /_lock\b/i.test(sql));
 
-/** A request that has no response yet. */
-interface Flight {
+interface PendingRequest {
   readonly controller: AbortController;
   socket?: Socket;
 }
@@ -49,12 +48,12 @@ export interface Delivery {
   readonly onSocket: (socket: Socket) => void;
 }
 
-export class Rig {
+export class Testbed {
   readonly wire = new Wire();
-  readonly flights = new Set<Flight>();
+  readonly pendingRequests = new Set<PendingRequest>();
   readonly sandbox: Sandbox;
   readonly stubs: Stubs;
-  readonly fleet: Fleet;
+  readonly processes: ServiceProcesses;
   readonly clock: IdleClock;
   readonly settleMs: number;
   /** The rare long wait, for a retry or a redelivery. */
@@ -74,8 +73,8 @@ export class Rig {
     this.lateMs = 5 * settleMs;
     this.hangMs = hangMs;
     this.stubs = new Stubs(fakes);
-    this.fleet = new Fleet(sandbox, wire, this.stubs, onFailure);
-    this.clock = new IdleClock({ wire, stores: sandbox.stores, listPids: () => this.fleet.listPids(), onFailure });
+    this.processes = new ServiceProcesses(sandbox, wire, this.stubs, onFailure);
+    this.clock = new IdleClock({ wire, stores: sandbox.stores, listPids: () => this.processes.listPids(), onFailure });
   }
 
   /** Runs some work until it ends, or until `fail` is called, as it is when the service crashes. */
@@ -97,16 +96,16 @@ export class Rig {
 
   /** Starts the processes that aren't running. They take turns until they're known not to migrate or seed at startup. */
   async startAll(): Promise<void> {
-    const stopped = this.fleet.members.filter(({ process }) => process === undefined);
+    const stopped = this.processes.members.filter(({ process }) => process === undefined);
     if (this.#canStartTogether) return void (await Promise.all(stopped.map((member) => this.#start(member))));
     for (const member of stopped) await this.#start(member);
     // The first instance may have had tables to create, so the others show what a restart does.
-    const later = this.wire.timeline.filter(({ from }) => from !== this.fleet.members[0]!.name);
+    const later = this.wire.timeline.filter(({ from }) => from !== this.processes.members[0]!.name);
     this.#canStartTogether ??= !later.some(({ call }) => call !== undefined && mayMigrate(call));
   }
 
   async #start(member: Member): Promise<void> {
-    await this.fleet.start(member);
+    await this.processes.start(member);
     // A worker has no port to show that it's ready, and Celery's sleeps for a second before it takes jobs.
     await this.clock.until(
       ({ quietMs, idleMs }) => idleMs >= this.settleMs || (!member.isWorker && quietMs >= 2 * briefMs),
@@ -115,8 +114,8 @@ export class Rig {
   }
 
   /** Kills processes, and waits until the stores have rolled back their transactions. */
-  async stop(members = this.fleet.members): Promise<void> {
-    await this.fleet.stop(members);
+  async stop(members = this.processes.members): Promise<void> {
+    await this.processes.stop(members);
     this.wire.release();
     await this.clock.untilStill();
   }
@@ -144,26 +143,26 @@ export class Rig {
     talk: (delivery: Delivery) => Promise<Value>,
     hangMs = this.hangMs,
   ): Promise<Value> {
-    const flight: Flight = { controller: new AbortController() };
+    const request: PendingRequest = { controller: new AbortController() };
     let heldUntilMs = 0;
     member.isUsed = true;
-    this.flights.add(flight);
+    this.pendingRequests.add(request);
     void this.clock.until(({ idleMs }) => {
       if (this.wire.isHolding) heldUntilMs = idleMs;
-      if (this.flights.has(flight) && idleMs - heldUntilMs >= hangMs) flight.controller.abort();
-      return !this.flights.has(flight);
+      if (this.pendingRequests.has(request) && idleMs - heldUntilMs >= hangMs) request.controller.abort();
+      return !this.pendingRequests.has(request);
     });
     try {
-      const onSocket = (socket: Socket) => void (flight.socket = socket);
-      return await talk({ port: member.port, signal: flight.controller.signal, onSocket });
+      const onSocket = (socket: Socket) => void (request.socket = socket);
+      return await talk({ port: member.port, signal: request.controller.signal, onSocket });
     } finally {
-      this.flights.delete(flight);
+      this.pendingRequests.delete(request);
       this.wire.activity++;
     }
   }
 
   resetClients(): void {
-    for (const { socket, controller } of this.flights) {
+    for (const { socket, controller } of this.pendingRequests) {
       if (socket === undefined) controller.abort();
       else if (!socket.destroyed) socket.resetAndDestroy();
     }

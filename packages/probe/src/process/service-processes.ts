@@ -7,6 +7,7 @@ import type { Wire } from "./proxy/wire.ts";
 import type { Sandbox } from "./sandbox.ts";
 import { isAlive } from "./threads.ts";
 
+/** An instance or a worker. It keeps its name and proxies across restarts. */
 export interface Member {
   readonly name: string;
   readonly index: number;
@@ -32,7 +33,7 @@ const createMembers = (length: number, prefix: string): Member[] =>
     return { name: `${prefix}${index + 1}`, index, isWorker: prefix === "worker", port: 0, pids: [], isUsed: false };
   });
 
-export class Fleet {
+export class ServiceProcesses {
   readonly members: readonly Member[];
   readonly #sandbox: Sandbox;
   readonly #wire: Wire;
