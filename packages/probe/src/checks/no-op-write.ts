@@ -9,7 +9,7 @@ import type { Run } from "./runs.ts";
 const duplicateKeyStates = new Set(["23505", "23000"]);
 
 export const noChangeReason =
-  'it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it.';
+  'it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it. Otherwise, check that it wasn\'t rejected with a 200.';
 
 /**
  * A write that changes nothing gets a verdict if it looked at the compared data and then reported success.
