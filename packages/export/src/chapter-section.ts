@@ -15,10 +15,13 @@ import type { LinkRules } from "./tree.ts";
 /** Renders a chapter for print, and moves its claims' proofs to `proofs`. */
 export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules: LinkRules, proofs: Proofs): Section {
   const { chapter, number, isExcerpt = false } = item;
+  // A test covers several blocks, and an excerpt may leave some of them out.
+  const whole = book.parts.flatMap(({ chapters }) => chapters).find(({ id }) => id === chapter.id)!;
+  const renderCodeNote = createCodeNoteRenderer("paper");
   const { html } = renderChapter(chapter, {
     ...renderOptions(book),
     medium: "paper",
-    renderCodeNote: createCodeNoteRenderer("paper"),
+    renderCodeNote: (code, blockId) => renderCodeNote(code, blockId, whole),
     renderRunbookNote: createRunbookNoteRenderer("paper"),
   });
   const tree = toStaticTree(html, rules);

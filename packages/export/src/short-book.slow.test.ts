@@ -48,6 +48,10 @@ it("lists exactly the sources that it cites", () => {
   expect(ids.filter((id) => id.includes("--source-"))).toEqual([...cited]);
 });
 
+it("says how a snippet was tested, although the rest of its test's blocks aren't printed", () => {
+  expect(/order\.sql.*?<\/div>/s.exec(html)?.[0]).toContain("PostgreSQL");
+});
+
 it("is a valid EPUB that doesn't replace the whole book on an e-reader", async () => {
   const epub = shortBookEpub(book);
   const { messages } = await EpubCheck.validate(epub);
