@@ -101,6 +101,8 @@ export interface Decision {
   readonly applies?: { readonly ask: string; readonly otherwise: string };
   /** The decision for a reader who answers no. It has its own page. */
   readonly followUp?: Decision & { readonly question: string; readonly intro: string; readonly leavesOut: string };
+  /** The ID of another decision's follow-up, which this one also offers. */
+  readonly followUpId?: string;
   readonly inputs: readonly DecisionInput[];
   /** The estimates that could change the recommendation. Each has a condition, with `{}` for its threshold. */
   readonly dependsOn: Readonly<Record<string, string>>;

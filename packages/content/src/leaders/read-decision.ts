@@ -96,7 +96,13 @@ const followUpSchema = v.strictObject({
 });
 
 const schema = v.strictObject({
-  applies: v.optional(v.strictObject({ ask: textSchema, otherwise: textSchema, instead: v.optional(followUpSchema) })),
+  applies: v.optional(
+    v.strictObject({
+      ask: textSchema,
+      otherwise: textSchema,
+      instead: v.optional(v.lazy((input) => (typeof input === "string" ? keySchema : followUpSchema))),
+    }),
+  ),
   ...bodySchema.entries,
 });
 
@@ -219,6 +225,7 @@ export function readDecision(
   const decision = { id, by, applies, ...readBody(data, new Scope(code), locate, claims), location };
   const instead = data.applies?.instead;
   if (instead === undefined) return decision;
+  if (typeof instead === "string") return { ...decision, followUpId: instead };
   const locateFollowUp: Locate = (...keys) => locate("applies", "instead", ...keys);
   const body = readBody({ ...instead, simulated: {}, omits: {}, agrees: [] }, new Scope(code), locateFollowUp, claims);
   const { question, intro, leavesOut } = instead;

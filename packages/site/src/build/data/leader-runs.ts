@@ -2,6 +2,7 @@
  * The runs behind briefs and decisions. A claim's two sides come from its evidence. Runs with other parameters are
  * stored next to that evidence, and the build only simulates one that's missing, such as an edition's.
  */
+import type { Book } from "@fieldbook/content";
 import { evidenceDir } from "@fieldbook/book/folder";
 import { ContentError } from "@fieldbook/content";
 import type { RunSpec } from "@fieldbook/content/internal";
@@ -12,6 +13,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 export interface RunSource {
+  /** The chapters whose decisions can be linked to. */
+  readonly parts?: Book["parts"];
   readonly claims: ReadonlyMap<string, Claim>;
   readonly evidence: ReadonlyMap<string, Evidence>;
 }

@@ -3,6 +3,7 @@ import type { Chapter } from "@fieldbook/content";
 import { hasResultStore, reuse } from "@fieldbook/content/internal";
 import type { ResultGroup } from "@fieldbook/content/internal";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { findFollowUp } from "./follow-ups.ts";
 import { findClaimView, getEditionNumber } from "./site-book.ts";
 import type { SiteBook } from "./site-book.ts";
 import { hashInputs } from "./stored-results.ts";
@@ -34,6 +35,9 @@ function hashChapter(chapter: Chapter, book: SiteBook): string | undefined {
     chapter.terms.map((term) => glossary.get(term)),
     chapter.numbers.map((number) => getEditionNumber(book, number)),
     [...chapter.claims, ...picturedClaims].map((id) => findClaimView(id, book)),
+    chapter.blocks.flatMap((block) =>
+      block.kind === "lens" && block.decision ? (findFollowUp(block.decision, book)?.question ?? []) : [],
+    ),
     // A guess or a step can depend on a claim in another chapter.
     changedClaims.map((id) => [id, claims.get(id)?.experiment.id, book.here.has(id)]),
   ]);

@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { readMeeting } from "../data/meeting.ts";
 import { listMergedPages } from "../data/merged-pages.ts";
 import { book } from "../data/site-book.fixture.ts";
+import { listDecisions } from "../sections/leaders-section.ts";
 import { listRehearsalOffers } from "../sections/rehearsal-note.ts";
 import { buildSummaryPage } from "./summary-pages.ts";
 
@@ -69,4 +70,20 @@ it.each<[Partial<PlannedQuestion>, RegExp]>([
 ])("rejects a question with %j", (change, message) => {
   const meeting = [{ ...book.course.meeting[0]!, ...change }];
   expect(() => buildSummaryPage({ ...book, course: { ...book.course, meeting } })).toThrow(message);
+});
+
+it("offers to price a standby wherever a reader says that they have none, unless its chapter is hidden", () => {
+  const listOffers = (parts: typeof book.parts) =>
+    listDecisions(
+      parts.flatMap((part) => part.chapters),
+      { ...book, parts },
+    )
+      .filter(({ applies }) => applies?.ask.includes("standby"))
+      .map(({ followUp }) => followUp?.path);
+  expect(listOffers(book.parts)).toEqual(["/summary/standby-or-restore/", "/summary/standby-or-restore/"]);
+  const withoutRecovery = book.parts.map((part) => ({
+    ...part,
+    chapters: part.chapters.filter(({ id }) => id !== "robust/regions-and-recovery"),
+  }));
+  expect(listOffers(withoutRecovery)).toEqual([undefined]);
 });

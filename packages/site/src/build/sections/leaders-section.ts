@@ -9,6 +9,7 @@ import { calculateDecision, fillPlain } from "../../features/decision/calculate.
 import type { DecisionData } from "../../features/decision/decision-data.ts";
 import { renderArithmetic, renderDecisionForm, renderDecisionTable } from "../../features/decision/decision-view.ts";
 import { escapeMarkdown, formatOptions, formatTable } from "../../features/decision/memo.ts";
+import { findFollowUp } from "../data/follow-ups.ts";
 import { readRun } from "../data/leader-checks.ts";
 import { getMeans, getNumericParameters, planRun } from "../data/leader-runs.ts";
 import type { RunSource } from "../data/leader-runs.ts";
@@ -27,7 +28,8 @@ function getRunUrl(spec: RunSpec, chapter: Chapter, source: RunSource): string |
 const getFollowUpPath = ({ id }: Decision): string => `/summary/${id}/`;
 
 function buildDecisionData(box: LensBlock, decision: Decision, chapter: Chapter, source: RunSource): DecisionData {
-  const { id, by, applies, inputs, dependsOn, answers, rows, options, followUp } = decision;
+  const { id, by, applies, inputs, dependsOn, answers, rows, options } = decision;
+  const followUp = findFollowUp(decision, source);
   const [question = "", intro = "", leavesOut = ""] = box.blocks.map(({ text }) => text);
   const simulated = decision.simulated.map((number) => {
     const value = Number(readRun(number.of, number, source).toFixed(number.digits));
