@@ -23,8 +23,8 @@ export function detectKind({ values, isRate = false }: RawSeries): NumberKind {
   return values.every((value) => Number.isInteger(value)) ? "counts" : "rates";
 }
 
-const hasDrop = ({ values }: TimeSeries): boolean =>
-  values.some((value, index) => index > 0 && value < values[index - 1]!);
+const listDropTimes = ({ times, values }: TimeSeries): readonly number[] =>
+  Array.from(times).filter((_, index) => index > 0 && values[index]! < values[index - 1]!);
 
 /**
  * Whether a table that looks like counters may hold counts of steadily rising traffic. A restart resets every counter,
@@ -32,7 +32,11 @@ const hasDrop = ({ values }: TimeSeries): boolean =>
  */
 export function mayBeRisingCounts(series: readonly TimeSeries[]): boolean {
   const busiest = series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
-  return !hasDrop(busiest) && series.some((item) => hasDrop(item) && detectKind(item) !== "counters");
+  if (listDropTimes(busiest).length > 0) return false;
+  // A table with more than two columns may cover several instances, which restart separately.
+  const counters = series.length > 2 ? series.filter((item) => detectKind(item) === "counters") : [];
+  const restarts = new Set(counters.flatMap(listDropTimes));
+  return series.flatMap(listDropTimes).some((time) => !restarts.has(time));
 }
 
 /** Returns the median interval between samples, in ms. */
