@@ -96,9 +96,9 @@ export function extractObjectFacts(data: Data, locate: Locate, isResource = fals
   const isUnread =
     direct.skipped !== undefined || (data["kind"] === "HorizontalPodAutoscaler" && direct.facts.length === 0);
   const indirect = isUnread ? listIndirectFacts(data, locate(["kind"])) : [];
-  // A deployer can be in another namespace than its workloads.
-  const mayDeploy = isUnread && data["kind"] !== "LimitRange" && asData(data["spec"])["scaleTargetRef"] === undefined;
-  const namespace = mayDeploy ? "" : asText(asData(data["metadata"])["namespace"]);
+  // A deployer, such as an Argo CD Application, can be in a different namespace from its workloads.
+  const isDeployer = isUnread && data["kind"] !== "LimitRange" && asData(data["spec"])["scaleTargetRef"] === undefined;
+  const namespace = isDeployer ? "" : asText(asData(data["metadata"])["namespace"]);
   const facts = [...direct.facts, ...indirect].map((fact) =>
     (isSetting(fact) || fact.kind === "component") && namespace !== "" ? { ...fact, namespace } : fact,
   );

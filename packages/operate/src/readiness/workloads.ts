@@ -64,10 +64,10 @@ export function collectServiceFacts(
   const overrides = [...new Set(manifests.flatMap(({ workload }) => workload ?? []))].flatMap((name) => {
     const related = (byName.get(name.toLowerCase()) ?? []).filter(({ workload }) => workload === undefined);
     // If another service has a workload that looks the same, the override may be for that one.
-    const rivals = related.filter((fact) => isFromManifest(fact) && !isOwn(fact));
+    const otherManifests = related.filter((fact) => isFromManifest(fact) && !isOwn(fact));
     return related
       .filter(isOverride)
-      .map((fact) => (rivals.some((rival) => mayShareWorkload(fact, rival)) ? toPossibleOverride(fact) : fact));
+      .map((fact) => (otherManifests.some((other) => mayShareWorkload(fact, other)) ? toPossibleOverride(fact) : fact));
   });
   return [...own, ...overrides];
 }

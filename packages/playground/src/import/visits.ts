@@ -59,12 +59,12 @@ interface Scope {
  * Chooses the span that starts a trace's request: the earliest root or, since clocks differ between hosts, the longest
  * one that overlaps it. If a load balancer started the trace without exporting its span, an orphan takes its place.
  *
- * @param tops The spans whose parents aren't in the trace.
+ * @param topSpans The spans whose parents aren't in the trace.
  */
-function chooseRoot(tops: readonly Span[]): Span | undefined {
-  const roots = tops.filter(({ parent }) => parent === "");
+function chooseRoot(topSpans: readonly Span[]): Span | undefined {
+  const roots = topSpans.filter(({ parent }) => parent === "");
   const enclosesRoots = ({ start, end }: Span): boolean => roots.every((root) => start < root.start && end > root.end);
-  const candidates = tops
+  const candidates = topSpans
     .filter((span) => span.parent === "" || enclosesRoots(span))
     .toSorted((a, b) => a.start - b.start);
   const overlapping = candidates.filter(({ start }) => start <= candidates[0]!.end);
@@ -75,8 +75,8 @@ function chooseRoot(tops: readonly Span[]): Span | undefined {
 function readTrace(spans: readonly Span[], findings: Findings): readonly Visit[] {
   const { ledger, detached, extraRoots, asynchronous, unnamed, ambiguous } = findings;
   const children = groupBy(spans, ({ parent }) => parent);
-  const listTree = (tops: readonly Span[]): ReadonlySet<Span> => {
-    const tree = new Set(tops);
+  const listTree = (topSpans: readonly Span[]): ReadonlySet<Span> => {
+    const tree = new Set(topSpans);
     for (const { id } of tree) for (const child of children.get(id) ?? []) tree.add(child);
     return tree;
   };
@@ -121,9 +121,9 @@ function readTrace(spans: readonly Span[], findings: Findings): readonly Visit[]
   const isRequest = (top: Span): boolean =>
     [...listTree([top])].some(({ kind, service }) => service !== top.service || !["client", "internal"].includes(kind));
   const ids = new Set(spans.map(({ id }) => id));
-  const tops = spans.filter(({ parent }) => !ids.has(parent));
-  const root = chooseRoot(tops.filter(isRequest)) ?? chooseRoot(tops);
-  const roots = tops.filter((span) => span === root || span.parent === "");
+  const topSpans = spans.filter(({ parent }) => !ids.has(parent));
+  const root = chooseRoot(topSpans.filter(isRequest)) ?? chooseRoot(topSpans);
+  const roots = topSpans.filter((span) => span === root || span.parent === "");
   const connected = listTree(roots);
   for (const span of spans.filter((item) => !connected.has(item))) {
     detached.push(span);

@@ -244,6 +244,8 @@ describe("a service with several workloads", () => {
     ["a worker's autoscaler", [good, toWorker(bare), scaler.replace("web", "worker")], "failed failed passed"],
     ["a worker with no port", [good, toWorker(bare.replace(", ports: [{}]", ""))], "unknown failed failed"],
     ["a placeholder count", [good, toWorker(good.replace("replicas: 2", "replicas: $N"))], "passed passed unknown"],
+    ["a namespace on only the autoscaler", [bare, inNamespace("a", scaler)], "failed failed passed"],
+    ["a namespace on only the Deployment", [inNamespace("a", bare), scaler], "failed failed passed"],
     ["an autoscaler with no kind", [bare, statefulSet, autoscaler], "failed failed unknown"],
     [
       "an autoscaler with no namespace",

@@ -132,8 +132,8 @@ function readBuild(path: string, readIncluded: (path: string) => Build): Build {
   const facts = [
     ...new Set([...resources, ...(isComponent || files.size === 1 ? patches : narrowPatches(patches, resources))]),
   ];
-  const moved = rename(facts, data);
-  return { path: resolve(path), isComponent, files: new Set([...files, ...patchFiles]), patchFiles, facts: moved };
+  const renamed = rename(facts, data);
+  return { path: resolve(path), isComponent, files: new Set([...files, ...patchFiles]), patchFiles, facts: renamed };
 }
 
 /** Creates a function that reads each Kustomization once. */
