@@ -227,6 +227,14 @@ describe("a service with several workloads", () => {
     });
   });
 
+  it.each([
+    ['"{{ .Release.Namespace }}"', "passed"],
+    ["default", "failed"],
+  ])("compares a chart's namespace of %s with its autoscaler's", async (namespace, replicas) => {
+    const chart = toChart(toFile(inNamespace(namespace, bare), inNamespace("shop", scaler)));
+    expect(await check(chart, "Chart.yaml")).toBe(`failed failed ${replicas}`);
+  });
+
   it.each(["namespace", "namePrefix", "nameSuffix"])("tells two copies of a base apart by their %s", async (key) => {
     const count = "replicas: [{ name: web, count: 3 }]";
     const files = {

@@ -14,6 +14,9 @@ import { Templates } from "./render-template.ts";
 import { templateFunctions } from "./template-functions.ts";
 import { listUnrenderedAlerts, withUnrendered } from "./unrendered.ts";
 
+/** Stands in for `.Release.Namespace`, which isn't known until the chart is installed. */
+const assumedNamespace = "default";
+
 /** Whether a file is a Helm `Chart.yaml`. */
 export const isChart = (path: string): boolean => /^chart\.ya?ml$/i.test(basename(path));
 
@@ -78,7 +81,7 @@ function buildContext(values: unknown, { name, version, appVersion }: Data): unk
   return {
     Values: values,
     Chart: chart,
-    Release: { Name: chart.Name, Namespace: "default", Service: "Helm", IsInstall: true, IsUpgrade: false },
+    Release: { Name: chart.Name, Namespace: assumedNamespace, Service: "Helm", IsInstall: true, IsUpgrade: false },
     Capabilities: { KubeVersion: { Version: "v1.30.0", Major: "1", Minor: "30" }, APIVersions: versions },
     Template: { Name: "", BasePath: "templates" },
     Files: { Get: () => "", Glob: () => ({ AsConfig: () => "", AsSecrets: () => "" }), Lines: () => [] },
@@ -127,6 +130,7 @@ function renderChart(dir: string, label: string, metadata: Data, values: unknown
       unrenderedPaths.add(file);
     }
   };
+  const usesReleaseNamespace = files.some(({ text }) => text.includes(".Release.Namespace"));
   const getLabel = (file: string): string => join(dirname(label), file.slice(dir.length + 1));
   for (const { file, text } of files) attempt(getLabel(file), () => templates.define(text));
   for (const { file, text } of files.filter((item) => !item.file.endsWith(".tpl"))) {
@@ -136,7 +140,11 @@ function renderChart(dir: string, label: string, metadata: Data, values: unknown
       const fileFacts = readFacts(rendered.text, filePath);
       const toLine = (line: number): number => rendered.lines[line - 1] ?? 1;
       facts.push(
-        ...fileFacts.facts.map((fact) => ({ ...fact, location: { path: filePath, line: toLine(fact.location.line) } })),
+        ...fileFacts.facts.map((fact) => ({
+          ...fact,
+          namespace: usesReleaseNamespace && fact.namespace === assumedNamespace ? undefined : fact.namespace,
+          location: { path: filePath, line: toLine(fact.location.line) },
+        })),
       );
       for (const kind of fileFacts.coveredKinds) coveredKinds.add(kind);
       skipped.push(...fileFacts.skipped);
