@@ -1,13 +1,13 @@
 import type { FileLocation } from "@fieldbook/kernel";
 import type { Service } from "./declaration.ts";
 import type { Fact } from "./fact.ts";
-import { distances, mayShareNamespace } from "./fact.ts";
+import { distances, isOverride, mayShareNamespace } from "./fact.ts";
 import { normalizeOwner } from "./facts.ts";
 import type { FactKind } from "./item.ts";
 import type { ItemResult, Result } from "./item-result.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { startOfDay, formatDate } from "../input/timestamp.ts";
-import { groupByWorkload } from "./workloads.ts";
+import { groupByWorkload, toPossibleOverride } from "./workloads.ts";
 
 export type CheckResult = Omit<ItemResult, "item">;
 
@@ -225,7 +225,16 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
 function checkWorkloads(kind: FactKind, facts: readonly Fact[], files: ServiceFiles): CheckResult {
   const checks = groupByWorkload(facts).map(([workload, own]) => ({ workload, check: checkSetting(kind, own, files) }));
   const [first] = checks;
-  if (first === undefined) return checkSetting(kind, facts, files);
+  if (first === undefined) {
+    // Without a complete manifest, an override in one of several namespaces may be for another workload.
+    const isAmbiguous = (fact: Fact): boolean =>
+      isOverride(fact) && files.facts.some((other) => !mayShareNamespace(fact, other));
+    return checkSetting(
+      kind,
+      facts.map((fact) => (isAmbiguous(fact) ? toPossibleOverride(fact) : fact)),
+      files,
+    );
+  }
   if (checks.length === 1) return first.check;
   const byResult = Map.groupBy(checks, ({ check }) => check.result);
   const worst = byResult.get("failed") ?? byResult.get("unknown") ?? checks;

@@ -254,6 +254,11 @@ describe("a service with several workloads", () => {
     ["a placeholder count", [good, toWorker(good.replace("replicas: 2", "replicas: $N"))], "passed passed unknown"],
     ["a namespace on only the autoscaler", [bare, inNamespace("a", scaler)], "failed failed passed"],
     ["a namespace on only the Deployment", [inNamespace("a", bare), scaler], "failed failed passed"],
+    [
+      "an incomplete manifest in another namespace",
+      [inNamespace("a", bare.replace("selector", "other")), inNamespace("b", scaler)],
+      "unknown unknown unknown",
+    ],
     ["an autoscaler with no kind", [bare, statefulSet, autoscaler], "failed failed unknown"],
     [
       "an autoscaler with no namespace",
