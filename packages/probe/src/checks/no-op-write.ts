@@ -11,20 +11,25 @@ const duplicateKeyStates = new Set(["23505", "23000"]);
 export const noChangeReason =
   'it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it. Otherwise, check that it wasn\'t rejected with a 200.';
 
+/** Whether a body only says yes, as `{"received":true}` does. Any other text or number could be a rejection. */
+function isPlainSuccess(body: unknown): boolean {
+  if (typeof body === "object" && body !== null) return !isErrorBody(body) && Object.values(body).every(isPlainSuccess);
+  return body === undefined || body === true || (typeof body === "string" && /^(ok)?$/i.test(body.trim()));
+}
+
 /**
  * A write that changes nothing gets a verdict if it looked at the compared data and then reported success.
  *
- * Example: a webhook reads its order, sees a newer version, and returns 204. A redirect or an HTML page doesn't count,
- * because it may be a sign-in form. Neither does a write to data that isn't compared.
+ * Example: a webhook reads its order, sees a newer version, and returns 204. A redirect doesn't count,
+ * because it may lead to a sign-in form. Neither does a write to data that isn't compared.
  */
 export function isDeliberateNoOp(
   { responses, effect }: Run,
   calls: readonly Call[],
   { hints, ignored }: Normalizer,
 ): boolean {
-  const { status, headers, body } = responses[0]!;
-  const isPage = String(headers?.["content-type"]).includes("html") && String(body).includes("<");
-  if (Number(status) >= 300 || isPage || isErrorBody(body)) return false;
+  const { status, body } = responses[0]!;
+  if (Number(status) >= 300 || !isPlainSuccess(body)) return false;
   if (calls.some((call) => overwritesKey(call) || [...ignored].some((table) => writesTo(call, table)))) return false;
   // A query that always fails changes nothing either. Only a duplicate key is a way to recognize finished work.
   if (calls.some(({ sqlState }) => sqlState !== undefined && !duplicateKeyStates.has(sqlState))) return false;
