@@ -21,6 +21,7 @@ function judge(
 it.each([
   [{ id: 1 }, { id: 508 }, { id: 2 }],
   [{ id: 1 }, { id: 508 }, {}],
+  [{ order: { id: 1 } }, { order: { id: 508 } }, {}],
   [{ charge: "pi_1" }, { charge: "pi_1" }, {}],
   [{ items: [{ token: "abc" }] }, { items: [{ token: "def" }] }, { items: [{ token: "ghi" }] }],
   [{ 1: "saved" }, { 508: "saved" }, { 2: "saved" }],

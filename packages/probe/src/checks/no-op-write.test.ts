@@ -14,7 +14,7 @@ it.each<[string, Response | number, boolean, string?]>([
   ["insert into ignored select * from orders", 200, false],
   [read, { status: 200, body: { received: true } }, true],
   [read, { status: 200, body: { message: "No such user" } }, false],
-  [read, { status: 200, body: { error: true } }, false],
+  [read, { status: 200, body: { notFound: true } }, false],
   [read, 302, false],
   [read, { status: 200, body: { ok: false } }, false],
   [read, { status: 200, headers: { "content-type": "text/html" }, body: "<form>" }, false],

@@ -1,5 +1,4 @@
 // A write that changes nothing may be right, or it may never have reached the code that it was meant to test.
-import { isErrorBody } from "@fieldbook/harness/traffic";
 import { mayTouch, overwritesKey, writesTo } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import type { Normalizer } from "../data/normalizer.ts";
@@ -11,9 +10,12 @@ const duplicateKeyStates = new Set(["23505", "23000"]);
 export const noChangeReason =
   'it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it. Otherwise, check that it wasn\'t rejected with a 200.';
 
-/** Whether a body only says yes, as `{"received":true}` does. Any other text or number could be a rejection. */
+const successKeys = new Set(["ok", "success", "status", "received", "ignored", "duplicate"]);
+
+/** Whether a body only says yes, as `{"received":true}` does. Anything else could be a rejection. */
 function isPlainSuccess(body: unknown): boolean {
-  if (typeof body === "object" && body !== null) return !isErrorBody(body) && Object.values(body).every(isPlainSuccess);
+  if (typeof body === "object" && body !== null)
+    return Object.entries(body).every(([key, value]) => successKeys.has(key) && isPlainSuccess(value));
   return body === undefined || body === true || (typeof body === "string" && /^(ok)?$/i.test(body.trim()));
 }
 

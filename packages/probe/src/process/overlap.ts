@@ -92,7 +92,7 @@ async function runRival(
   const alsoRunsAcrossInstances = testbed.sandbox.instanceCount > 1 && (first.instance ?? 0) === (target.instance ?? 0);
   const silenceMs = (alsoRunsAcrossInstances ? 4 * briefMs : testbed.settleMs) + 2 * (alone.durationMs ?? 0);
   const sent = begin(context, target);
-  const flight = [...testbed.pendingRequests].at(-1);
+  const lastRequest = [...testbed.pendingRequests].at(-1);
   const classify = (quietMs: number, idleMs: number): Outcome | undefined => {
     if (isPolling(minPolls)) return "polling";
     if (wire.links.values().some(isLocked)) return quietMs >= deadlockCheckMs ? "locked" : undefined;
@@ -100,7 +100,7 @@ async function runRival(
     if (idleMs - quietMs > silenceMs + context.quietMs + testbed.settleMs) return "polling";
     if (quietMs < briefMs) return undefined;
     if (sent.response) return quietMs < context.quietMs ? undefined : held.received > received ? "queued" : "finished";
-    if (isUnread(flight?.socket?.localPort ?? 0)) return "unread";
+    if (isUnread(lastRequest?.socket?.localPort ?? 0)) return "unread";
     if (quietMs < silenceMs) return undefined;
     return held.received > received ? "queued" : "silent";
   };

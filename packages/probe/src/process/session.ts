@@ -108,7 +108,7 @@ export class ProcessSession implements Session {
     };
   }
 
-  /** Saves the state that they leave, so that their IDs are the same in every script. */
+  /** Saves the state that the earlier requests leave, so that their IDs are the same in every script. */
   async #sendUnsent(): Promise<void> {
     const testbed = this.#testbed;
     const { client, quietMs } = this.#firstPass;

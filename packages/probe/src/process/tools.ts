@@ -236,7 +236,7 @@ export class ProcessTools implements Tools {
   async #checkSender(): Promise<void> {
     const { clock, pendingRequests, wire, settleMs } = this.#testbed;
     const waiting = [...pendingRequests];
-    const hasFinished = (): boolean => !waiting.some((flight) => pendingRequests.has(flight));
+    const hasFinished = (): boolean => !waiting.some((pending) => pendingRequests.has(pending));
     await clock.until(({ idleMs }) => hasFinished() || idleMs >= settleMs / 2);
     if (hasFinished())
       wire.disturbance =

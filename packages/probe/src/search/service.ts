@@ -164,11 +164,11 @@ export class Service {
     return differ(listShape(one), listShape(other)).length === 0;
   }
 
-  /** Lists a run's calls, without background polls. Of a loop, it keeps the first three iterations and the last. */
+  /** Lists a run's calls, without background polls. For a loop, it keeps the first three iterations and the last. */
   listOwnCalls({ calls, foregroundCalls }: CleanRun): Call[] {
     const own = calls.filter(({ label }, index) => index < foregroundCalls || !this.background.labels.has(label));
-    const lastTurns = new Map(own.slice(0, foregroundCalls).map(({ label, nth }) => [label, nth]));
-    return own.filter(({ label, nth }) => nth < 3 || nth === lastTurns.get(label));
+    const lastIterations = new Map(own.slice(0, foregroundCalls).map(({ label, nth }) => [label, nth]));
+    return own.filter(({ label, nth }) => nth < 3 || nth === lastIterations.get(label));
   }
 
   /** Returns a script that sends requests one after another. */
