@@ -231,7 +231,9 @@ describe("a service with several workloads", () => {
     ['"{{ .Release.Namespace }}"', "passed"],
     ["default", "failed"],
   ])("compares a chart's namespace of %s with its autoscaler's", async (namespace, replicas) => {
-    const chart = toChart(toFile(inNamespace(namespace, bare), inNamespace("shop", scaler)));
+    const chart = toChart(
+      `# Installed in {{ .Release.Namespace }}\n${toFile(inNamespace(namespace, bare), inNamespace("shop", scaler))}`,
+    );
     expect(await check(chart, "Chart.yaml")).toBe(`failed failed ${replicas}`);
   });
 

@@ -138,11 +138,12 @@ function renderChart(dir: string, label: string, metadata: Data, values: unknown
     attempt(filePath, () => {
       const rendered = templates.render(text);
       const fileFacts = readFacts(rendered.text, filePath);
+      const isAssumed = usesReleaseNamespace && !/namespace:\s*["']?default\b/.test(text);
       const toLine = (line: number): number => rendered.lines[line - 1] ?? 1;
       facts.push(
         ...fileFacts.facts.map((fact) => ({
           ...fact,
-          namespace: usesReleaseNamespace && fact.namespace === assumedNamespace ? undefined : fact.namespace,
+          namespace: isAssumed && fact.namespace === assumedNamespace ? undefined : fact.namespace,
           location: { path: filePath, line: toLine(fact.location.line) },
         })),
       );
