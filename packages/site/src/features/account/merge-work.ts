@@ -1,7 +1,7 @@
 /** Merges an account's work into the browser. Whatever the browser keeps is unsaved afterward, and is sent next. */
 import type { SavedWork, WorkItem } from "@fieldbook/content/internal";
 import { parseFields } from "../../shared/storage.ts";
-import { keepEarlierCompletions, listEarlierCompletions } from "../course/earlier-completions.ts";
+import { clearCurrentCoreMarks, listEarlierCompletions } from "../course/earlier-completions.ts";
 import { getMarkKey } from "../course/progress.ts";
 import { getDraftKey, getOtherVersionPrefix } from "../exercise/exercise-data.ts";
 import { getMovesKey } from "../stage/card-link.ts";
@@ -90,7 +90,7 @@ export function mergeWork(storage: Storage, saved: SavedWork): boolean {
     state.editedAt[key] = Math.max(state.editedAt[key] ?? 0, changedAt - state.clockOffset);
   }
   const items = readItems(storage);
-  // Only a chapter's first sync counts. After that, a missing second mark may just not have arrived yet.
+  // Only a chapter's first sync counts. After that, a missing `core-2:` mark may just not have arrived yet.
   const finishedEarlier = [items, new Map(saved.items.map(({ key, value }) => [key, value]))]
     .flatMap(listEarlierCompletions)
     .filter((step) => base.known[getMarkKey(step)] === undefined);
@@ -110,7 +110,7 @@ export function mergeWork(storage: Storage, saved: SavedWork): boolean {
       if (merged !== local) writeItem(storage, key, merged);
       known[key] = version;
     }
-    keepEarlierCompletions(storage, finishedEarlier);
+    clearCurrentCoreMarks(storage, finishedEarlier);
   } finally {
     // Even if storage fills up partway, the state has to match what was written.
     storeState(storage, state);

@@ -9,6 +9,6 @@ export const listEarlierCompletions = (entries: ReadonlyMap<string, string | nul
     .map(([key]) => key.slice(getMarkKey("").length))
     .filter((step) => entries.get(getMarkKey(getCurrentCoreKey(step))) !== "done");
 
-export function keepEarlierCompletions(storage: Storage, steps: readonly string[]): void {
+export function clearCurrentCoreMarks(storage: Storage, steps: readonly string[]): void {
   for (const step of steps) storage.removeItem(getMarkKey(getCurrentCoreKey(step)));
 }

@@ -6,7 +6,7 @@ import { getDraftKey, otherVersionsPrefix } from "../exercise/exercise-data.ts";
 import { getGuessKey } from "../guess/guess-key.ts";
 import { getQuestionKey } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
-import { keepEarlierCompletions, listEarlierCompletions } from "./earlier-completions.ts";
+import { clearCurrentCoreMarks, listEarlierCompletions } from "./earlier-completions.ts";
 import { answerPrefixes, lastChapterKey, getMarkKey, recordPrefixes } from "./progress.ts";
 
 const format = "fieldbook-progress";
@@ -101,7 +101,7 @@ export function importProgress(storage: Storage, text: string): readonly string[
       storage.setItem(key, value);
   }
   for (const key of solvedMarks) storage.setItem(key, "done");
-  keepEarlierCompletions(storage, finishedEarlier);
+  clearCurrentCoreMarks(storage, finishedEarlier);
   return [...new Set(entries.flatMap(([key, value]) => describeSkipped(key, value, storage.getItem(key))))];
 }
 
