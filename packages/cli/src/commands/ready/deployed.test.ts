@@ -230,9 +230,10 @@ describe("a service with several workloads", () => {
   it.each([
     ['"{{ .Release.Namespace }}"', "passed"],
     ["default", "failed"],
+    ['{{ .Values.namespace | default "default" }}', "failed"],
   ])("compares a chart's namespace of %s with its autoscaler's", async (namespace, replicas) => {
     const chart = toChart(
-      `# Installed in {{ .Release.Namespace }}\n${toFile(inNamespace(namespace, bare), inNamespace("shop", scaler))}`,
+      `# Installed in {{ .Release.Namespace }}, not in namespace: default\n${toFile(inNamespace(namespace, bare), inNamespace("shop", scaler))}`,
     );
     expect(await check(chart, "Chart.yaml")).toBe(`failed failed ${replicas}`);
   });

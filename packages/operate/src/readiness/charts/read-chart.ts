@@ -15,7 +15,10 @@ import { templateFunctions } from "./template-functions.ts";
 import { listUnrenderedAlerts, withUnrendered } from "./unrendered.ts";
 
 /** Stands in for `.Release.Namespace`, which isn't known until the chart is installed. */
-const assumedNamespace = "default";
+const unknownNamespace = "unknown-release-namespace";
+
+/** Matches the placeholder in names and labels. Those get Helm's "default", because declarations refer to them. */
+const outsideNamespaceField = new RegExp(`(?<!namespace:\\s*["']?)${unknownNamespace}`, "g");
 
 /** Whether a file is a Helm `Chart.yaml`. */
 export const isChart = (path: string): boolean => /^chart\.ya?ml$/i.test(basename(path));
@@ -81,7 +84,7 @@ function buildContext(values: unknown, { name, version, appVersion }: Data): unk
   return {
     Values: values,
     Chart: chart,
-    Release: { Name: chart.Name, Namespace: assumedNamespace, Service: "Helm", IsInstall: true, IsUpgrade: false },
+    Release: { Name: chart.Name, Namespace: unknownNamespace, Service: "Helm", IsInstall: true, IsUpgrade: false },
     Capabilities: { KubeVersion: { Version: "v1.30.0", Major: "1", Minor: "30" }, APIVersions: versions },
     Template: { Name: "", BasePath: "templates" },
     Files: { Get: () => "", Glob: () => ({ AsConfig: () => "", AsSecrets: () => "" }), Lines: () => [] },
@@ -130,20 +133,18 @@ function renderChart(dir: string, label: string, metadata: Data, values: unknown
       unrenderedPaths.add(file);
     }
   };
-  const usesReleaseNamespace = files.some(({ text }) => text.includes(".Release.Namespace"));
   const getLabel = (file: string): string => join(dirname(label), file.slice(dir.length + 1));
   for (const { file, text } of files) attempt(getLabel(file), () => templates.define(text));
   for (const { file, text } of files.filter((item) => !item.file.endsWith(".tpl"))) {
     const filePath = getLabel(file);
     attempt(filePath, () => {
       const rendered = templates.render(text);
-      const fileFacts = readFacts(rendered.text, filePath);
-      const isAssumed = usesReleaseNamespace && !/namespace:\s*["']?default\b/.test(text);
+      const fileFacts = readFacts(rendered.text.replaceAll(outsideNamespaceField, "default"), filePath);
       const toLine = (line: number): number => rendered.lines[line - 1] ?? 1;
       facts.push(
         ...fileFacts.facts.map((fact) => ({
           ...fact,
-          namespace: isAssumed && fact.namespace === assumedNamespace ? undefined : fact.namespace,
+          namespace: fact.namespace === unknownNamespace ? undefined : fact.namespace,
           location: { path: filePath, line: toLine(fact.location.line) },
         })),
       );
