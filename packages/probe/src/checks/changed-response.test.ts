@@ -48,6 +48,7 @@ it.each([
   [{ failed: [] }, { failed: [] }, { failed: [3] }],
   [{ created: [1] }, { created: [508] }, { created: [] }],
   [{ saved: true }, { saved: true }, {}],
+  [{ failed: [] }, { failed: [] }, {}],
   [{}, {}, { warning: "not saved" }],
   [{ id: 1 }, { id: 508 }, { id: null }],
   ["Saved at 03:33:20", "Saved at 03:38:21", "Queued at 03:33:20"],

@@ -28,7 +28,7 @@ const maskGenerated = (value: unknown, { issuedIds }: DataHints): string =>
 /** Whether a value differs in a part that's the same in all the clean responses. */
 function differsFromAll(actual: unknown, clean: readonly unknown[], hints: DataHints): boolean {
   if (clean.every(isObject)) {
-    if (actual === undefined) return differsFromAll({}, clean, hints);
+    if (actual === undefined && !Array.isArray(clean[0])) return differsFromAll({}, clean, hints);
     if (!isObject(actual)) return true;
     const first = clean[0]!;
     const hasFixedKeys = clean.every((other) => haveSameKeys(first, other));

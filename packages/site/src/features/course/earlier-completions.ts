@@ -9,6 +9,7 @@ export const listEarlierCompletions = (entries: ReadonlyMap<string, string | nul
     .map(([key]) => key.slice(getMarkKey("").length))
     .filter((step) => entries.get(getMarkKey(getCurrentCoreKey(step))) !== "done");
 
+/** Makes these chapters count as finished before the core changed. */
 export function clearCurrentCoreMarks(storage: Storage, steps: readonly string[]): void {
   for (const step of steps) storage.removeItem(getMarkKey(getCurrentCoreKey(step)));
 }
