@@ -229,6 +229,7 @@ describe("a service with several workloads", () => {
 
   it.each([
     ['"{{ .Release.Namespace }}"', "passed"],
+    ['&ns "{{ .Release.Namespace }}"', "passed"],
     ["default", "failed"],
     ['{{ .Values.namespace | default "default" }}', "failed"],
   ])("compares a chart's namespace of %s with its autoscaler's", async (namespace, replicas) => {

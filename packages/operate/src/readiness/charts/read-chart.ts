@@ -17,8 +17,8 @@ import { listUnrenderedAlerts, withUnrendered } from "./unrendered.ts";
 /** Stands in for `.Release.Namespace`, which isn't known until the chart is installed. */
 const unknownNamespace = "unknown-release-namespace";
 
-/** Matches the placeholder in names and labels. Those get Helm's "default", because declarations refer to them. */
-const outsideNamespaceField = new RegExp(`(?<!namespace:\\s*["']?)${unknownNamespace}`, "g");
+/** Matches the placeholder anywhere but in a namespace field. Names get Helm's "default", as in `fieldbook.yaml`. */
+const outsideNamespaceField = new RegExp(`(?<!namespace["']?:\\s*(?:&\\S+\\s+)?["']?)${unknownNamespace}`, "g");
 
 /** Whether a file is a Helm `Chart.yaml`. */
 export const isChart = (path: string): boolean => /^chart\.ya?ml$/i.test(basename(path));
