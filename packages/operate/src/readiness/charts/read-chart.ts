@@ -17,7 +17,7 @@ import { listUnrenderedAlerts, withUnrendered } from "./unrendered.ts";
 /** Stands in for `.Release.Namespace`, which isn't known until the chart is installed. */
 const unknownNamespace = "unknown-release-namespace";
 
-/** Matches the placeholder anywhere but in a namespace field. Names get Helm's "default", as in `fieldbook.yaml`. */
+/** Matches the placeholder outside namespace fields. Names and labels use "default", to match `fieldbook.yaml`. */
 const outsideNamespaceField = new RegExp(`(?<!namespace["']?:\\s*(?:&\\S+\\s+)?["']?)${unknownNamespace}`, "g");
 
 /** Whether a file is a Helm `Chart.yaml`. */
