@@ -3,7 +3,7 @@ import type { Call } from "./calls.ts";
 import type { CleanRun } from "./checks/runs.ts";
 import type { Effect } from "./data/effects.ts";
 import type { DataHints } from "./data/normalizer.ts";
-import type { Response, Step } from "./types.ts";
+import type { Response, Result, Step } from "./types.ts";
 
 /** The reason that a request or a case has no verdict. */
 export class NoVerdict extends Error {}
@@ -138,11 +138,17 @@ export interface Session {
   close(): Promise<void>;
 }
 
+/** Notes and reasons for no verdict that aren't about one request. */
+export interface Summary extends Pick<Result, "notes" | "unknown"> {
+  /** The ends of the service's log files, for a request that couldn't be probed. */
+  readonly logs?: readonly string[];
+}
+
 export interface Backend {
   readonly hints: DataHints;
   /** With virtual time, long waits are free, and a run repeats exactly. */
   readonly hasVirtualTime: boolean;
   open(earlier: readonly Step[]): Session;
   /** Lists the stubs that it used, and its own reasons for no verdict. */
-  summarize(): { readonly notes: readonly string[]; readonly unknown: readonly string[] };
+  summarize(): Summary;
 }

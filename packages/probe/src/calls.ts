@@ -53,7 +53,7 @@ export class CallLog {
     const route = outgoing.isFromWorker ? `worker to ${to}` : to;
     const label = `${route}: ${head.replaceAll(/'[^']*'|[\w-]+/g, (word) => (/['\d]/.test(word) ? "?" : word))}${context}`;
     const nth = this.#counts.get(label) ?? 0;
-    const mayLock = "statements" in decoded && decoded.statements.some(({ sql, locksRows }) => locksRows || !sql);
+    const mayLock = listStatements(outgoing).some(({ sql, locksRows }) => locksRows || !sql);
     const call = { ...outgoing, label, nth, verb, isWrite: decoded.isWrite || mayLock };
     this.#counts.set(label, nth + 1);
     this.#lastCalls.set(connection, call);
@@ -65,6 +65,15 @@ export class CallLog {
     return this.#lastCalls.get(connection);
   }
 }
+
+/** Whether two runs' calls are the same one. */
+export const isSameCall = (one: Call, other?: Call): boolean => one.label === other?.label && one.nth === other.nth;
+
+export const listStatements = ({ decoded }: Outgoing) => ("statements" in decoded ? decoded.statements : []);
+
+/** Whether the call writes data. A SQL write with no target, such as COMMIT, doesn't. */
+export const changesData = ({ decoded }: Call): boolean =>
+  decoded.isWrite && (!("statements" in decoded) || decoded.statements.some(({ targets }) => targets.length > 0));
 
 export const isHttp = ({ decoded }: Call): boolean => decoded.kind === "http" || decoded.kind === "data";
 

@@ -1,6 +1,5 @@
 import { isErrorBody } from "@fieldbook/harness/traffic";
 import { selectText } from "./requests/references.ts";
-import type { SentResponse } from "./requests/wire.ts";
 import type { Response, Step } from "./types.ts";
 
 /** The time after which a request counts as hung. */
@@ -80,7 +79,7 @@ const tail = (log: string): string =>
 
 export function describeRejection(
   { route }: Step,
-  { status, body, request }: SentResponse,
+  { status, body, request }: Response,
   log: string,
   hint: string,
 ): string {

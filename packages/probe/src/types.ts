@@ -8,6 +8,12 @@ export interface Step {
   readonly port: number | undefined;
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
+  /** Default headers to leave out. */
+  readonly omittedHeaders?: readonly string[];
+  /** Whether it neither sends nor stores cookies from responses. */
+  readonly skipsCookieJar?: boolean;
+  /** Values from the user's environment, each with the placeholder that a report prints instead. */
+  readonly secrets?: readonly (readonly [placeholder: string, value: string])[];
   readonly name: string | undefined;
   /** `setup` requests aren't probed, and `read` requests don't have to change anything. */
   readonly role: "setup" | "read" | "write";
@@ -37,6 +43,8 @@ export interface Response {
   readonly status: number | "closed" | "hung";
   readonly headers?: Readonly<Record<string, string | string[] | undefined>>;
   readonly body?: unknown;
+  /** The request as it was sent, if it failed. */
+  readonly request?: string;
 }
 
 /** Everything that the probing process needs. */

@@ -1,5 +1,7 @@
 import type { Call } from "../calls.ts";
 import type { Comparison } from "../data/columns.ts";
+import { describeRuns } from "../data/describe-changes.ts";
+import type { LabeledRun } from "../data/describe-changes.ts";
 import { listTables } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import { hangMs } from "../responses.ts";
@@ -60,3 +62,9 @@ export const leak: Alarm = {
   summary: "leaves a transaction or an advisory lock open",
   detail: "(open transaction)",
 };
+
+/** Returns an alarm's evidence from two runs, each with its label in the report. */
+export const contrast = (expected: LabeledRun, actual: LabeledRun): Pick<Alarm, "compared" | "states"> => ({
+  compared: [expected[1], actual[1]],
+  states: describeRuns([expected, actual]),
+});

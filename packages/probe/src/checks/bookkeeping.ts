@@ -37,7 +37,7 @@ export function listDataTables({ once, twice }: Baseline, normalizer: Normalizer
   return listTables(expected).filter(
     (table) =>
       normalizer.hints.outsideHosts.has(table) ||
-      listTables(normalizer.apply(once.effect)).length === 1 ||
+      normalizer.listChangedTables(once.effect).length === 1 ||
       (repeated && listRows(repeated, "+", table).length === listRows(expected, "+", table).length) ||
       isReferenced(table, once, normalizer),
   );

@@ -51,9 +51,8 @@ function differsFromAll(actual: unknown, clean: readonly unknown[], hints: DataH
 function listCleanResponses({ once, twice }: CleanRuns, normalizer: Normalizer): Response[] {
   const responses = [once.responses[0]!, (once.varied ?? once).responses[0]!];
   if (twice === undefined || !succeedsLike(twice.responses[1]!, once)) return responses;
-  const [afterOne, afterTwo] = [normalizer.apply(once.effect), normalizer.apply(twice.effect)];
-  const changedAgain = listTables(differ(afterOne, afterTwo));
-  const repeatsWork = listTables(afterOne).every((table) => changedAgain.includes(table));
+  const changedAgain = listTables(normalizer.compare(once.effect, twice.effect));
+  const repeatsWork = normalizer.listChangedTables(once.effect).every((table) => changedAgain.includes(table));
   return repeatsWork ? [...responses, twice.responses[1]!] : responses;
 }
 

@@ -1,6 +1,5 @@
 // The rules for `# @once` and `# @unique`, with no fault or overlap.
 import { describeBody } from "../data/describe-bodies.ts";
-import { differ } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
 import { listUniquePaths } from "../requests/declarations.ts";
 import { readSharedValue } from "../responses.ts";
@@ -26,7 +25,7 @@ function isRejectedInBody(twice: CleanRun): boolean {
 /** A second copy broke a declaration. Example: a `# @once` voucher is redeemed twice in a row. */
 export function checkSentTwice(normalizer: Normalizer, { step, once, twice }: Baseline, run: CleanRun): Alarm[] {
   const { responses, effect } = run;
-  const isReplay = differ(normalizer.apply(once.effect), normalizer.apply(effect)).length === 0;
+  const isReplay = normalizer.compare(once.effect, effect).length === 0;
   if (!succeedsLike(responses[1]!, run) || (isReplay && step.isIdempotent)) return [];
   const fix =
     'Make the service keep to the declaration. If it replays its first response on purpose, add "# @idempotent".';

@@ -1,10 +1,9 @@
 import type { Call } from "../calls.ts";
-import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
 import type { Step } from "../types.ts";
-import { raise } from "./alarm.ts";
+import { contrast, raise } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 import type { CleanRun } from "./runs.ts";
 
@@ -40,11 +39,7 @@ export function checkEarlyEvent(normalizer: Normalizer, once: CleanRun, delivery
   return [
     {
       ...raise("lost", "succeeds when it arrives early, but its work isn't done", lost),
-      compared: [expected, actual],
-      states: describeRuns([
-        ["In the file's order", expected],
-        ["When it arrives early", actual],
-      ]),
+      ...contrast(["In the file's order", expected], ["When it arrives early", actual]),
       // Only the user knows whether the sender can be this early. "Paid" can overtake a checkout, but "delivered" can't
       // overtake "ship," and both leave the same rows.
       needsReview: true,

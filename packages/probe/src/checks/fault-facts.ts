@@ -49,12 +49,8 @@ export function gatherFacts(
   // With no outside call, a total or a replayed increment has no attempts to count.
   const mayCountAttempts = ({ isTotal }: Recount): boolean => hasOutsideCall || !(isTotal || run.wasReplayed);
   const read = (given: Pick<FaultRun, "effect" | "response">): Change[] => {
-    const changes = addBestEffort(
-      step,
-      expected,
-      normalizer.apply(given.effect, view),
-      succeedsLike(given.response, once),
-    );
+    const isOk = succeedsLike(given.response, once);
+    const changes = addBestEffort(step, expected, normalizer.apply(given.effect, view), isOk);
     const recounts = leeway === "counts" ? listRecounts(expected, changes) : [];
     return forgive(changes, given === retry ? recounts : recounts.filter(mayCountAttempts));
   };

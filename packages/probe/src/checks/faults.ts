@@ -10,7 +10,7 @@ import { addFaultKeys } from "../released/former-keys.ts";
 import { formatBestEffort } from "../requests/declarations.ts";
 import { isDenied, isServerError } from "../responses.ts";
 import type { Response } from "../types.ts";
-import { drained, hang, leak, raise } from "./alarm.ts";
+import { contrast, drained, hang, leak, raise } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 import { listDataTables, sharesKey } from "./bookkeeping.ts";
 import { reviewIfResponseChanged } from "./changed-response.ts";
@@ -179,13 +179,9 @@ export function checkIdempotent(normalizer: Normalizer, { once, twice }: Baselin
   const [expected, actual] = [normalizer.apply(once.effect, view), normalizer.apply(twice!.effect, view)];
   const difference = differ(expected, actual);
   if (difference.length === 0) return [];
-  const states = describeRuns([
-    ["Sent once", expected],
-    [`Sent twice (${formatStatuses(twice!)})`, actual],
-  ]);
   const fix = "Record the event's ID in the same transaction as its work, and derive idempotency keys from it.";
   const alarm = raise("duplicate", "does its work again when it's redelivered", difference);
-  return [{ ...alarm, compared: [expected, actual], states, fix }];
+  return [{ ...alarm, ...contrast(["Sent once", expected], [`Sent twice (${formatStatuses(twice!)})`, actual]), fix }];
 }
 
 export const weighFault = (normalizer: Normalizer, baseline: Baseline, run: FaultRun): Alarm[] =>

@@ -1,7 +1,6 @@
 // The rules for work that may finish after the response: on a queue, after a lease, or after a restart.
 import { NoVerdict } from "../backend.ts";
 import type { Comparison } from "../data/columns.ts";
-import { describeRuns } from "../data/describe-changes.ts";
 import { listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Normalizer, DataHints } from "../data/normalizer.ts";
@@ -9,7 +8,7 @@ import { smtpHost } from "../outside/smtp.ts";
 import { formatBestEffort } from "../requests/declarations.ts";
 import { isDenied, isSuccess } from "../responses.ts";
 import type { Response } from "../types.ts";
-import { isFailure, raise, toReview } from "./alarm.ts";
+import { contrast, isFailure, raise, toReview } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Baseline } from "./runs.ts";
 
@@ -56,11 +55,7 @@ export function checkKilledWork(
   return [
     {
       ...raise("lost", summary, lost),
-      compared: [expected, actual],
-      states: describeRuns([
-        ["Without the fault", expected],
-        ["After the restart", actual],
-      ]),
+      ...contrast(["Without the fault", expected], ["After the restart", actual]),
       needsReview: !(wasPromised && hasLeftNothing),
       fix: "Commit the work, or a job that does it, before you respond.",
       toPass: formatBestEffort(listTables(lost)),

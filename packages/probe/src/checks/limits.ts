@@ -1,6 +1,6 @@
 // Different requests generate different IDs, so these rules only compare the number of rows.
 import { describeRuns } from "../data/describe-changes.ts";
-import { listRows, listTables, tableOf } from "../data/effects.ts";
+import { listRows, tableOf } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
 import type { Alarm } from "./alarm.ts";
 import { formatStatuses } from "./runs.ts";
@@ -13,7 +13,7 @@ const countAdded = (normalizer: Normalizer, { effect }: LimitRun, table: string)
 
 /** Lists the tables that the request writes, and that an exact copy adds nothing to. */
 export const listGuardedTables = (normalizer: Normalizer, { once, twice = once }: Baseline): string[] =>
-  listTables(normalizer.apply(once.effect)).filter((table) => {
+  normalizer.listChangedTables(once.effect).filter((table) => {
     const count = countAdded(normalizer, once, table);
     return count > 0 && countAdded(normalizer, twice, table) === count;
   });

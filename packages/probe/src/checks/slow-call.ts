@@ -1,14 +1,13 @@
 // A hold is also a delay, and the service's own workers keep running during it. That alone can leave the data wrong.
 import type { Trap } from "../backend.ts";
-import { isHttp } from "../calls.ts";
+import { isHttp, isSameCall } from "../calls.ts";
 import type { Call } from "../calls.ts";
-import { describeRuns } from "../data/describe-changes.ts";
 import { differ, listTables, subtract } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
 import { inheritAllKeys } from "../released/former-keys.ts";
 import type { Response } from "../types.ts";
-import { nameTables } from "./alarm.ts";
+import { contrast, nameTables } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 import { reviewIfResponseChanged } from "./changed-response.ts";
 import { forgive, listRecounts } from "./counts.ts";
@@ -43,9 +42,9 @@ function addsUp(normalizer: Normalizer, { alone, orders }: Race, solo: Effect, {
 }
 
 /** A late call can overwrite a later one, such as its own cleanup, and no fault case shows that. */
-function isLastHttpWrite({ label, nth }: Call, calls: readonly Call[]): boolean {
+function isLastHttpWrite(held: Call, calls: readonly Call[]): boolean {
   const last = calls.findLast((call) => isHttp(call) && call.isWrite);
-  return last?.label === label && last.nth === nth;
+  return isSameCall(held, last);
 }
 
 /** The fault rules judge a plain timeout. Example: a late charge fails one order, and an unrelated order succeeds. */
@@ -74,12 +73,8 @@ export function reclassifyIfNoRivalNeeded(normalizer: Normalizer, race: Race, ru
     check,
     changes,
     detail: `when a call is slow ${nameTables(changes)}`,
-    compared: [expected, actual],
     needsReview: alarm.needsReview,
-    states: describeRuns([
-      ["Without the delay", expected],
-      [`With the delay (${run.response.status})`, actual],
-    ]),
+    ...contrast(["Without the delay", expected], [`With the delay (${run.response.status})`, actual]),
     solo: { step: race.pair[0], call: run.trap.call, diagram: run.drawDiagram() },
   };
   const keyed = inheritAllKeys(replacement, [alarm]);

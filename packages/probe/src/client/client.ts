@@ -10,10 +10,8 @@ import {
   responseReference,
   selectText,
 } from "../requests/references.ts";
-import type { SendOptions } from "../requests/request.ts";
 import { extendTokens } from "../requests/tokens.ts";
 import { formatRequest, toWire } from "../requests/wire.ts";
-import type { SentResponse } from "../requests/wire.ts";
 import { isDenied, isSuccess, parseBody } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
 import { decodeCookies, formatCookies, storeCookies } from "./cookies.ts";
@@ -31,7 +29,7 @@ interface ClientOptions {
 }
 
 /** Options for sending one request. */
-interface Delivery {
+export interface Delivery {
   readonly host?: string;
   readonly port?: number;
   /** Whether to stop halfway through the body. */
@@ -103,7 +101,7 @@ export class Client {
     step: Step,
     steps: readonly Step[],
     delivery: Delivery = {},
-  ): Promise<{ response: SentResponse; isAccepted: boolean }> {
+  ): Promise<{ response: Response; isAccepted: boolean }> {
     let response = await this.send(step, delivery);
     if (isDenied(response) && this.hasCredentials(step) && !isContinued(step, steps)) {
       await this.signIn(step, delivery);
@@ -140,7 +138,7 @@ export class Client {
     return hasHeader || this.#cookies.size > 0 || listReferences(step).length > 0;
   }
 
-  send(step: Step & SendOptions, delivery: Delivery = {}): Promise<SentResponse> {
+  send(step: Step, delivery: Delivery = {}): Promise<Response> {
     const { secrets = [], hangMs } = this.#options;
     const {
       host = this.#options.host ?? "127.0.0.1",
@@ -199,7 +197,7 @@ export class Client {
     });
   }
 
-  #storeCookies(step: Step & SendOptions, response: Response): Cookies {
+  #storeCookies(step: Step, response: Response): Cookies {
     if (step.skipsCookieJar === true) return storeCookies(new Map(), response);
     const isSignIn = /login|sign.?in|session|auth/i.test(step.path);
     for (const [name, value] of storeCookies(new Map(), response)) {

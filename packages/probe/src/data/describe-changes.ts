@@ -90,10 +90,10 @@ function findDifferences(runs: readonly (readonly Change[])[]): Differences {
   return differences;
 }
 
+export type LabeledRun = readonly [label: string, changes: readonly Change[], bodies?: string[]];
+
 /** Describes runs side by side. A long list starts with the rows that differ, and leaves out unrelated ones. */
-export function describeRuns(
-  runs: readonly (readonly [label: string, changes: readonly Change[], bodies?: string[]])[],
-): State[] {
+export function describeRuns(runs: readonly LabeledRun[]): State[] {
   const all = runs.map(([, changes]) => changes);
   const differing = new Set(all.flatMap((changes) => differ(all[0]!, changes)));
   const identify = (change: Change): string => {

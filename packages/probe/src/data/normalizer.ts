@@ -1,5 +1,5 @@
 import type { CatalogEntry } from "../catalog.ts";
-import { differ, subtract, subtractRows } from "./effects.ts";
+import { differ, listTables, subtract, subtractRows } from "./effects.ts";
 import type { Change, Effect, Row } from "./effects.ts";
 import { countDaysAhead, time } from "./times.ts";
 
@@ -119,6 +119,16 @@ export class Normalizer {
       ...subtractRows(before, after).map((row) => JSON.stringify(["-", ...row])),
       ...subtractRows(after, before).map((row) => JSON.stringify(["+", ...row])),
     ];
+  }
+
+  /** Lists the tables that changed in a field that's neither ignored nor masked. */
+  listChangedTables(effect: Effect, view?: View): string[] {
+    return listTables(this.apply(effect, view));
+  }
+
+  /** Lists the changes that only one of two runs made. */
+  compare(one: Effect, other: Effect): Change[] {
+    return differ(this.apply(one), this.apply(other));
   }
 
   #keep(rows: readonly Row[]): Row[] {

@@ -4,9 +4,11 @@ import { readProc } from "@fieldbook/harness/internal";
 
 const header = Buffer.from("SQLite format 3\0");
 
+export const listEntries = (dir: string) => readProc(() => readdirSync(dir, { withFileTypes: true })) ?? [];
+
 /** Lists the files under `dir` that were created or changed after a time. It skips the ones that it can't read. */
 export function listChangedFiles(dir: string, sinceMs: number): string[] {
-  return (readProc(() => readdirSync(dir, { withFileTypes: true })) ?? []).flatMap((entry) => {
+  return listEntries(dir).flatMap((entry) => {
     const path = join(dir, entry.name);
     if (entry.isDirectory()) return listChangedFiles(path, sinceMs);
     return entry.isFile() && readProc(() => statSync(path).ctimeMs >= sinceMs) ? path : [];

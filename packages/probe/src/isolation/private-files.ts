@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { readProc } from "@fieldbook/harness/internal";
-import { listChangedFiles } from "./changed-files.ts";
+import { listChangedFiles, listEntries } from "./changed-files.ts";
 import { runTool, tryTool } from "./namespaces.ts";
 
 /** A new tmpfs goes here, so everything that's written disappears with the namespace. */
@@ -170,5 +170,3 @@ export class PrivateFiles {
     return [...copied, ...listChangedFiles(scratch, 0).filter((path) => !covered.some((dir) => isBelow(path, dir)))];
   }
 }
-
-const listEntries = (dir: string): fs.Dirent[] => readProc(() => fs.readdirSync(dir, { withFileTypes: true })) ?? [];

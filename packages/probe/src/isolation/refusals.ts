@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import type { Socket } from "node:net";
+import { smtpPorts } from "../outside/smtp.ts";
 import { startNameServer } from "./name-server.ts";
 
 export interface Refusal {
@@ -20,7 +21,7 @@ const usualPorts: readonly (readonly [ports: readonly number[], fix: string])[] 
   [[5432, 5433, 6432], `${useDatabase}.`],
   [[3306], `${useDatabase}, with --database mysql.`],
   [[6379, 6380], "Add --redis, and have it use $REDIS_URL."],
-  [[25, 465, 587, 1025, 2525], "Have it send email to $SMTP_HOST and $SMTP_PORT, without TLS."],
+  [smtpPorts, "Have it send email to $SMTP_HOST and $SMTP_PORT, without TLS."],
   [[80, 443], "Have its HTTP client use $HTTPS_PROXY, or set that service's URL to $STUB_URL."],
   [[5672], unsupported("RabbitMQ")],
   [[9092], unsupported("Kafka")],

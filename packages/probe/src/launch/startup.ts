@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { listSockets } from "@fieldbook/harness";
 import type { SupervisedProcess } from "@fieldbook/harness";
 import { readProc } from "@fieldbook/harness/internal";
+import { capitalize } from "@fieldbook/kernel/internal";
 import { readBytes } from "../isolation/changed-files.ts";
 
 const maxLogBytes = 64_000;
@@ -111,10 +112,7 @@ export const quoteLogFiles = (paths: readonly string[]): string[] =>
 /** @param refusals The connections that were refused, which are the likeliest cause. */
 export function explainFailure(problem: string, log: string, refusals: readonly string[]): string {
   const tail = formatTail(log);
-  const fixes = [
-    ...refusals.map((text) => text[0]!.toUpperCase() + text.slice(1)),
-    ...advice.flatMap(([pattern, fix]) => (pattern.test(log) ? fix : [])),
-  ];
+  const fixes = [...refusals.map(capitalize), ...advice.flatMap(([pattern, fix]) => (pattern.test(log) ? fix : []))];
   if (fixes.length === 0 && !problem.includes(usePort)) fixes.push(defaultAdvice);
   return [problem, ...(tail.length > 0 ? ["Its output ends with:", ...tail] : []), ...fixes].join("\n");
 }

@@ -1,9 +1,9 @@
 // The back end for `probe --run`, which runs the user's own command behind proxies.
 import { NoVerdict } from "../backend.ts";
-import type { Backend } from "../backend.ts";
+import type { Summary } from "../backend.ts";
 import { Normalizer } from "../data/normalizer.ts";
 import type { Failure, PooledRunner, FirstPassSummary } from "../search/runner-pool.ts";
-import type { CaseJob, Outcome, Summary } from "../search/runner.ts";
+import type { CaseJob, Outcome } from "../search/runner.ts";
 import { LocalRunner } from "../search/local-runner.ts";
 import type { ProgressListener, SearchPlan } from "../types.ts";
 import { Crash } from "./service-processes.ts";
@@ -13,7 +13,7 @@ import type { Sandbox } from "./sandbox.ts";
 import { ProcessSession } from "./session.ts";
 import { runFirstPass } from "./first-pass.ts";
 
-function summarize({ sandbox, stubs, lateMs, hangMs }: Testbed): ReturnType<Backend["summarize"]> {
+function summarize({ sandbox, stubs, lateMs, hangMs }: Testbed): Summary {
   const [{ notes, unknown }, { stubbed }] = [sandbox.summarize(), stubs.services];
   return {
     unknown,

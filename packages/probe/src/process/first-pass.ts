@@ -122,17 +122,10 @@ export async function runFirstPass(
     pollMs.set(route, Math.max(outlast(pauses.pollMs), pollMs.get(route) ?? briefMs));
     quietMs.set(route, Math.max(outlast(pauses.workMs), quietMs.get(route) ?? briefMs));
   }
-  const merge = (side: "added" | "removed") => periods.flatMap(({ effect }) => effect[side]);
+  const added = periods.flatMap(({ effect }) => effect.added);
+  const removed = periods.flatMap(({ effect }) => effect.removed);
   const calls = periods.flatMap(({ entries }) => entries.map(({ call }) => call));
-  return {
-    client,
-    runs,
-    rejection,
-    quietMs,
-    pollMs,
-    isQuiet:
-      calls.length + merge("added").length + merge("removed").length === 0 &&
-      quietMs.values().every((ms) => ms < 3 * briefMs),
-    idle: { calls, effect: { added: merge("added"), removed: merge("removed") } },
-  };
+  const hasIdleWork = calls.length + added.length + removed.length > 0;
+  const isQuiet = !hasIdleWork && quietMs.values().every((ms) => ms < 3 * briefMs);
+  return { client, runs, rejection, quietMs, pollMs, isQuiet, idle: { calls, effect: { added, removed } } };
 }

@@ -85,16 +85,16 @@ async function runRival(
     );
   const usual = Map.groupBy(alone.calls, ({ label }) => label);
   // Only the calls that it also makes on its own count, because a new connection may repeat others.
-  const isPolling = (min: number): boolean =>
+  const isPolling = (): boolean =>
     Map.groupBy(calls.slice(from).filter(isOwn), ({ label }) => label)
       .entries()
-      .some(([label, { length }]) => length >= (usual.get(label)?.length ?? 20 * minPolls) + min);
+      .some(([label, { length }]) => length >= (usual.get(label)?.length ?? 20 * minPolls) + minPolls);
   const alsoRunsAcrossInstances = testbed.sandbox.instanceCount > 1 && (first.instance ?? 0) === (target.instance ?? 0);
   const silenceMs = (alsoRunsAcrossInstances ? 4 * briefMs : testbed.settleMs) + 2 * (alone.durationMs ?? 0);
   const sent = begin(context, target);
   const lastRequest = [...testbed.pendingRequests].at(-1);
   const classify = (quietMs: number, idleMs: number): Outcome | undefined => {
-    if (isPolling(minPolls)) return "polling";
+    if (isPolling()) return "polling";
     if (wire.links.values().some(isLocked)) return quietMs >= deadlockCheckMs ? "locked" : undefined;
     // It has kept making calls, with pauses, for far longer than it needs on its own.
     if (idleMs - quietMs > silenceMs + context.quietMs + testbed.settleMs) return "polling";

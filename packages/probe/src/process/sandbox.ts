@@ -1,6 +1,7 @@
 // What the process back end needs from its surroundings: private servers, and a way to start the service.
 import type { SecureContext } from "node:tls";
 import type { SupervisedProcess } from "@fieldbook/harness";
+import type { Summary } from "../backend.ts";
 import type { CatalogEntry } from "../catalog.ts";
 import type { Row } from "../data/effects.ts";
 import type { RedisCommands } from "../servers/redis-commands.ts";
@@ -74,5 +75,5 @@ export interface Sandbox {
   /** Quotes the end of each log file that the service wrote. */
   quoteLogs(): string[];
   /** Lists its own notes and reasons for no verdict, such as refused connections. */
-  summarize(): { readonly notes: readonly string[]; readonly unknown: readonly string[] };
+  summarize(): Summary;
 }

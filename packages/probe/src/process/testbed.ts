@@ -1,6 +1,8 @@
 // The running parts of the process back end, and the operations that the first pass and the scripts share.
 import type { Socket } from "node:net";
+import { listStatements } from "../calls.ts";
 import type { Call } from "../calls.ts";
+import type { Delivery } from "../client/client.ts";
 import { subtractRows } from "../data/effects.ts";
 import type { Effect, Row } from "../data/effects.ts";
 import type { Fakes } from "../outside/fakes.ts";
@@ -33,19 +35,12 @@ export const compare = (before: Omit<StoreSnapshot, "restore">, after: StoreSnap
 });
 
 const sessionVerbs = new Set(["select", "show", "set", "begin", "start", "commit", "rollback", "listen"]);
-const mayMigrate = ({ decoded }: Call): boolean =>
-  "statements" in decoded &&
-  decoded.statements.some(({ verb, sql }) => !sessionVerbs.has(verb) || /_lock\b/i.test(sql));
+const mayMigrate = (call: Call): boolean =>
+  listStatements(call).some(({ verb, sql }) => !sessionVerbs.has(verb) || /_lock\b/i.test(sql));
 
 interface PendingRequest {
   readonly controller: AbortController;
   socket?: Socket;
-}
-
-export interface Delivery {
-  readonly port: number;
-  readonly signal: AbortSignal;
-  readonly onSocket: (socket: Socket) => void;
 }
 
 export class Testbed {

@@ -2,6 +2,7 @@
 import { setTimeout } from "node:timers/promises";
 import type { Contender, LateWork, Overlapped, Target, Tools, Trap, Watch } from "../backend.ts";
 import { mayTouch } from "../calls.ts";
+import type { Delivery } from "../client/client.ts";
 import { subtractRows } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Response, Step } from "../types.ts";
@@ -10,7 +11,7 @@ import type { Member } from "./service-processes.ts";
 import { overtake, startTogether } from "./overlap.ts";
 import { ArmedTrap } from "./proxy/wire.ts";
 import { briefMs, compare } from "./testbed.ts";
-import type { Delivery, Testbed } from "./testbed.ts";
+import type { Testbed } from "./testbed.ts";
 import type { StoreSnapshot } from "./sandbox.ts";
 import type { FirstPass } from "./first-pass.ts";
 import { isAlive } from "./threads.ts";
@@ -71,7 +72,7 @@ export class ProcessTools implements Tools {
     this.#expect(target);
     testbed.wire.record({ from: "client", to: member.name, text: target.route });
     const talk = async (how: Delivery): Promise<Response> => {
-      const port = target.method === "WEBSOCKET" ? await openTunnel(how.port, how.onSocket) : how.port;
+      const port = target.method === "WEBSOCKET" ? await openTunnel(member.port, how.onSocket!) : how.port;
       return firstPass.client.send(target, { ...how, port, isCutOff });
     };
     // A script may not be awaiting this request yet, so an error has to end the run directly.
@@ -179,10 +180,8 @@ export class ProcessTools implements Tools {
     for (let left = wire.background.size > 0 ? 4 : 1; left > 0 && held > 0; left--) {
       if (held !== Infinity) await this.#testbed.settle(briefMs);
       const counts = await Promise.all(sandbox.stores.map((store) => store.countHeld()));
-      held = Math.min(
-        held,
-        counts.reduce((sum, count) => sum + count, 0),
-      );
+      const total = counts.reduce((sum, count) => sum + count, 0);
+      held = Math.min(held, total);
     }
     return held;
   }

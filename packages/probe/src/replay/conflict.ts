@@ -1,6 +1,6 @@
 // Finds a read that one request made without seeing the other's write, from the order of an overlap's calls.
 import { isUtf8 } from "node:buffer";
-import { listCommands, writesTo } from "../calls.ts";
+import { changesData, isSameCall, listCommands, listStatements, writesTo } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import type { RecordedOverlap } from "./record.ts";
 
@@ -12,7 +12,6 @@ export interface Conflict {
 
 const maxReads = 3;
 
-const listStatements = ({ decoded }: Call) => ("statements" in decoded ? decoded.statements : []);
 const nameOf = (path: string): string => path.split(".").at(-1)!.toLowerCase();
 const listWords = (sql: string): string[] => sql.toLowerCase().match(/[\w\x80-\xFF-]+|\*/g) ?? [];
 const listCallWords = (call: Call): string[] => listStatements(call).flatMap(({ sql }) => listWords(sql));
@@ -32,7 +31,7 @@ function readsTargetOf(read: Call, write: Call): boolean {
 
 /** Returns the position of the trapped call, or -1. */
 export const findHeld = ({ calls, trap }: RecordedOverlap): number =>
-  calls.findIndex(({ label, nth }) => trap && "call" in trap && label === trap.call.label && nth === trap.call.nth);
+  calls.findIndex((call) => trap && "call" in trap && isSameCall(call, trap.call));
 
 /** Pairing is quadratic, and a long loop only repeats its statements. */
 const trimLoops = (calls: readonly Call[]): Call[] => calls.filter(({ nth }) => nth < 50);
@@ -47,13 +46,13 @@ export function findConflict(
   columns: readonly string[],
 ): Conflict | undefined {
   const { calls, rival, trap } = overlap;
-  const isWrite = (call: Call): boolean =>
-    call.decoded.isWrite && (!("statements" in call.decoded) || listStatements(call).some((it) => it.targets.length));
   const isWrong = (call: Call): boolean => tables.some((table) => writesTo(call, table));
   const names = columns.map(nameOf);
   const namesColumn = (call: Call): boolean => listCallWords(call).some((word) => word === "*" || names.includes(word));
   // Requests that start together take turns, so both have read by the time that either one writes.
-  const cut = trap ? findHeld(overlap) : calls.findIndex((call) => isWrite(call) && (!tables.length || isWrong(call)));
+  const cut = trap
+    ? findHeld(overlap)
+    : calls.findIndex((call) => changesData(call) && (!tables.length || isWrong(call)));
   if (cut < 0) return undefined;
   const labels = new Set(rival.alone.calls.map(({ label }) => label));
   const hasRun = trap?.action === "hold-reply" || trap?.action === "hold-commit";
@@ -68,14 +67,10 @@ export function findConflict(
   const unseen = calls
     .slice(0, cut + 1)
     .filter((call, at) => at === cut || (listStatements(call).length && !call.commits));
+  const rivalReads = trap ? late.filter((read) => !isReadBack(read, late)) : [];
   const conflicts = [
-    ...late.filter(isWrite).map((write) => pair(early, write)),
-    ...(trap ? trimLoops(unseen).filter(isWrite) : []).map((write) =>
-      pair(
-        late.filter((read) => !isReadBack(read, late)),
-        write,
-      ),
-    ),
+    ...late.filter(changesData).map((write) => pair(early, write)),
+    ...(trap ? trimLoops(unseen).filter(changesData) : []).map((write) => pair(rivalReads, write)),
   ].filter(({ reads, write }) => reads.length > 0 || isWrong(write));
   const score = ({ reads, write }: Conflict): number =>
     4 * Number(reads.length > 0) + 2 * Number(isWrong(write)) + Number(namesColumn(write));

@@ -2,16 +2,13 @@
 import type { Target } from "../backend.ts";
 import { percentEncode } from "../requests/bytes.ts";
 import { listPageReferences, listReferences, responseReference } from "../requests/references.ts";
-import type { SendOptions } from "../requests/request.ts";
 import type { Secrets } from "../requests/secrets.ts";
 import { escapeBytes, quote, toFile, toWord } from "./shell.ts";
 
-type Request = Target & SendOptions;
-
 export interface Sequence {
-  readonly before: readonly Request[];
-  readonly pair: readonly [Request, Request];
-  readonly after: readonly Request[];
+  readonly before: readonly Target[];
+  readonly pair: readonly [Target, Target];
+  readonly after: readonly Target[];
   /** The time for the first request to reach a delay that the user adds. */
   readonly headStartSeconds: number;
   /** Whether the second request is sent again if it's rejected. */
@@ -30,7 +27,7 @@ function formatHeader([name, value]: readonly [string, string], secrets: Secrets
   return `-H ${toWord(value === "" ? `${name};` : `${name}: ${value}`, secrets)}`;
 }
 
-function formatBody({ body, headers }: Request, secrets: Secrets): string[] {
+function formatBody({ body, headers }: Target, secrets: Secrets): string[] {
   if (body === "") return [];
   const type = headers.find(([name]) => name === "content-type")?.[1];
   // An argument can't hold a NUL byte.
@@ -40,7 +37,7 @@ function formatBody({ body, headers }: Request, secrets: Secrets): string[] {
   return type === undefined ? ["-H content-type:", data] : [data];
 }
 
-function formatUrl({ path, instance }: Request, secrets: Secrets): string {
+function formatUrl({ path, instance }: Target, secrets: Secrets): string {
   const origin = instance ? '"${SERVICE2:-$SERVICE}"' : '"$SERVICE"';
   const word = toWord(path, secrets, false, (text) => quote(text.replaceAll(/[^!-~]+/g, percentEncode)));
   // A URL from a response may name another host, but every request goes to the service.
@@ -48,7 +45,7 @@ function formatUrl({ path, instance }: Request, secrets: Secrets): string {
   return `${origin}/"$(printf %s ${word} | sed -E 's,^([a-z]+://[^/]*)?/?,,')"`;
 }
 
-function formatArguments(request: Request, secrets: Secrets, hasJar: boolean): string {
+function formatArguments(request: Target, secrets: Secrets, hasJar: boolean): string {
   const { method, path, body, headers, omittedHeaders = [], skipsCookieJar } = request;
   const isImplied = method === (body === "" ? "GET" : "POST");
   return [
@@ -73,14 +70,14 @@ export function formatCommands(
   if (all.some(({ method, body }) => method === "WEBSOCKET" || body.length > maxBodyChars)) return [];
   const hasJar = before.length > 0;
   const [used, followed] = [listReferences(all), listPageReferences(all)];
-  const prepare = (request: Request): string => {
+  const prepare = (request: Target): string => {
     const { name = "", skipsCookieJar } = request;
     const jar = skipsCookieJar ? "unused-jar" : "jar";
     const output = used.includes(name) ? `-D ${toFile(name, "head")} -o ${toFile(name, "body")}` : "-o /dev/null";
     const command = `curl -sS ${formatArguments(request, secrets, true)} -c ${jar} ${output}`;
     return followed.includes(name) ? `${command} -L; cp ${jar} ${toFile(name, "jar")}` : command;
   };
-  const show = (request: Request): string => `${formatArguments(request, secrets, hasJar)} -w ' %{http_code}\\n'`;
+  const show = (request: Target): string => `${formatArguments(request, secrets, hasJar)} -w ' %{http_code}\\n'`;
   const [first, second] = pair.map(show);
   const overlap =
     headStartSeconds > 0

@@ -22,7 +22,7 @@ function toCalls(texts: readonly string[]): Call[] {
 }
 
 const [secret, setting] = ["hunter2-0123456789", "a-long-signing-key"];
-const step = { ...createStep("POST /a", { body: secret }), secrets: [["{{$processEnv TOKEN}}", secret]] };
+const step = { ...createStep("POST /a", { body: secret }), secrets: [["{{$processEnv TOKEN}}", secret]] as const };
 
 /** Reports a race on accounts.cents, in which the last of the `held` calls is trapped. */
 async function report(

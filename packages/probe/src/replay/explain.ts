@@ -72,11 +72,8 @@ function describeDelay(overlap: RecordedOverlap, show: (call: Call) => string): 
 export function explainRace(alarm: Alarm, recording: Recording, context: Context): Pick<Cause, "site" | "replay"> {
   if (recording.overlap === undefined) return {};
   const { first, rival, trap, calls } = recording.overlap;
-  const own = new Set(
-    [...rival.alone.calls.slice(0, rival.alone.foregroundCalls), calls[findHeld(recording.overlap)]].map(
-      (call) => call?.label,
-    ),
-  );
+  const held = calls[findHeld(recording.overlap)];
+  const own = new Set([...rival.alone.calls.slice(0, rival.alone.foregroundCalls), held].map((call) => call?.label));
   const overlap = {
     ...recording.overlap,
     calls: calls.filter(({ label }) => own.has(label) || !context.backgroundCalls.has(label)),
@@ -89,25 +86,18 @@ export function explainRace(alarm: Alarm, recording: Recording, context: Context
   const conflict = alarm.check === "race" ? findConflict(overlap, tables, columns) : undefined;
   const show = (call: Call): string => hideAll(formatCall(call), context);
   const delay = describeDelay(overlap, show);
+  const before = [...context.earlier, ...recording.before];
+  const sequence = { before, pair: [first, rival.target] as const, after: recording.after, retries: rival.retries };
   const format = (headStartSeconds: number): string[] =>
-    formatCommands(
-      {
-        before: [...context.earlier, ...recording.before],
-        pair: [first, rival.target],
-        after: recording.after,
-        headStartSeconds,
-        retries: rival.retries,
-      },
-      context.secrets,
-    );
+    hideChangedSecrets(formatCommands({ ...sequence, headStartSeconds }, context.secrets), context);
   return {
     site: conflict && `race ${hashSite(first, conflict.reads[0] ?? conflict.write)}`,
     replay: {
       reads: conflict?.reads.map(show) ?? [],
       write: conflict && show(conflict.write),
       delay,
-      commands: hideChangedSecrets(format(0), context),
-      staggered: hideChangedSecrets(format(trap?.action === "stall" ? 35 : 1), context),
+      commands: format(0),
+      staggered: format(trap?.action === "stall" ? 35 : 1),
     },
   };
 }

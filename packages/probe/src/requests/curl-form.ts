@@ -35,11 +35,9 @@ export function toFormPart(option: string, field: string, readFile: (path: strin
   if (option === "--form-string") return `${disposition}\r\n\r\n${text}`;
   const [whole, source, quoted, bare] = firstValue.exec(text)!;
   const content = unquote(quoted, bare);
-  let [type, filename, length] = [
-    undefined as string | undefined,
-    source === "@" ? basename(content) : undefined,
-    whole.length,
-  ];
+  let type: string | undefined;
+  let filename = source === "@" ? basename(content) : undefined;
+  let { length } = whole;
   for (const match of text.slice(length).matchAll(attribute)) {
     if (match[1] === undefined) filename = unquote(match[2], match[3]);
     else type = match[1].trim();

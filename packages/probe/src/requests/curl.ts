@@ -86,9 +86,8 @@ export function parseCurl(words: readonly string[], readFile: ReadFile, where: s
   );
   const isQuery = last.has("--get");
   const hasData = data.length > 0 && !isQuery;
-  if (
-    [data.length > 0 && (hasData || parts.length > 0), parts.length > 0, last.has("--head")].filter(Boolean).length > 1
-  )
+  const bodyKinds = [data.length > 0 && (hasData || parts.length > 0), parts.length > 0, last.has("--head")];
+  if (bodyKinds.filter(Boolean).length > 1)
     throw new UserError(`${where}: curl can't combine -d, -F, and -I. Use one of them.`);
   const url = readUrl(options, !last.has("--globoff"), where).replace(/#.*/s, "");
   const query = isQuery && data.length > 0 ? (url.includes("?") ? "&" : "?") + data.join("") : "";

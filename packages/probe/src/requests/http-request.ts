@@ -75,10 +75,7 @@ export function parseHttp(lines: readonly Line[], scope: Scope): Request {
   if (/^websocket$/i.test(method) && /^===/m.test(body))
     throw new UserError(`${where}: The === separator isn't supported. Send one message in each WEBSOCKET request.`);
   const defaults: Header[] = /^[[{]/.test(body) ? [["content-type", "application/json"]] : [];
-  const headers = mergeHeaders(
-    defaults,
-    written.filter((header) => !isGraphQl(header)),
-    ",",
-  );
+  const sent = written.filter((header) => !isGraphQl(header));
+  const headers = mergeHeaders(defaults, sent, ",");
   return { method: method.toUpperCase(), path, headers, body };
 }

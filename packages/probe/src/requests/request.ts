@@ -5,18 +5,8 @@ import type { Step } from "../types.ts";
 
 export type Header = readonly [name: string, value: string];
 
-/** The parts of a request that only its sender needs. */
-export interface SendOptions {
-  /** Default headers to leave out. */
-  readonly omittedHeaders?: readonly string[];
-  /** Whether it neither sends nor stores cookies from responses. */
-  readonly skipsCookieJar?: boolean;
-  /** Values from the user's environment, each with the placeholder that a report prints instead. */
-  readonly secrets?: readonly (readonly [placeholder: string, value: string])[];
-}
-
 /** A request as its reader returns it. Its `path` is still the whole URL. */
-export type Request = Pick<Step, "method" | "path" | "headers" | "body"> & Pick<SendOptions, "omittedHeaders">;
+export type Request = Pick<Step, "method" | "path" | "headers" | "body" | "omittedHeaders">;
 
 /** Quotes the user's text for an error message. */
 export const quote = (text: string): string => `"${toPrintable(text.length > 80 ? `${text.slice(0, 80)}…` : text)}"`;

@@ -8,7 +8,7 @@ import { parseHttp } from "./http-request.ts";
 import { listLabels } from "./labels.ts";
 import { responseReference } from "./references.ts";
 import { isComment } from "./request.ts";
-import type { Request, SendOptions } from "./request.ts";
+import type { Request } from "./request.ts";
 import { readArguments } from "./shell-words.ts";
 import { moveCredentials, removeDotSegments, stripOrigin } from "./url.ts";
 import { definition, Scope } from "./variables.ts";
@@ -42,7 +42,7 @@ function takeCurl(lines: readonly string[], start: number, scope: Scope): Taken 
   return [parseCurl(words, readFile, where), end];
 }
 
-function toStep(request: Request, tags: ReadonlyMap<string, string>, where: string): Step & SendOptions {
+function toStep(request: Request, tags: ReadonlyMap<string, string>, where: string): Step {
   const broken = request.headers.find(([, value]) => /[\0-\x08\n-\x1F\x7F]/.test(value));
   if (broken !== undefined)
     throw new UserError(`${where}: The ${broken[0]} header has a line break or control character. Remove it.`);
@@ -85,7 +85,7 @@ function readTag(line: string, tags: Map<string, string>, where: string): void {
  * @param file Its path. The files that requests name are relative to it.
  * @param nowMs The service's time, for variables such as `{{$timestamp}}`.
  */
-export function parseRequests(text: string, file: string, nowMs = simulatedStartMs): (Step & SendOptions)[] {
+export function parseRequests(text: string, file: string, nowMs = simulatedStartMs): Step[] {
   if (text.length > maxChars) throw new UserError(`${file} is larger than 10 MB. Keep a few sample requests.`);
   const steps = readSteps(text, file, nowMs);
   const labels = listLabels(readTemplates(text, file) ?? steps);
@@ -103,11 +103,11 @@ function readTemplates(text: string, file: string): Step[] | undefined {
   }
 }
 
-function readSteps(text: string, file: string, nowMs: number | undefined): (Step & SendOptions)[] {
+function readSteps(text: string, file: string, nowMs: number | undefined): Step[] {
   const lines = text.replace(/^\uFEFF/, "").split(/\r?\n/);
   const scope = new Scope(lines, file, nowMs);
   const tags = new Map<string, string>();
-  const steps: (Step & SendOptions)[] = [];
+  const steps: Step[] = [];
   const slice = (from: number, to?: number) =>
     lines.slice(from, to).map((line, offset) => ({ text: line, where: scope.locate(from + offset) }));
   let previousEnd = 0;

@@ -1,9 +1,8 @@
 // Keeps values from the user's environment out of reports, which often end up in public CI logs.
-import type { Variables } from "../types.ts";
+import type { Step, Variables } from "../types.ts";
 import { percentEncode } from "./bytes.ts";
-import type { SendOptions } from "./request.ts";
 
-export type Secrets = NonNullable<SendOptions["secrets"]>;
+export type Secrets = NonNullable<Step["secrets"]>;
 
 /** A shorter match with part of a secret may be chance. */
 export const fragmentLength = 8;

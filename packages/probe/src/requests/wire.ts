@@ -2,9 +2,8 @@
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { hasRawBytes, percentEncode, toBytes } from "./bytes.ts";
 import { hasReference, readPagePath, responseReference } from "./references.ts";
-import type { SendOptions } from "./request.ts";
 import { stripOrigin } from "./url.ts";
-import type { Response, Step, Variables } from "../types.ts";
+import type { Step, Variables } from "../types.ts";
 
 /** A request in the form that `http.request` takes. */
 export interface WireRequest {
@@ -16,9 +15,6 @@ export interface WireRequest {
   readonly encoding: "utf8" | "latin1";
 }
 
-/** A response, with the request that got it if that failed. */
-export type SentResponse = Response & { readonly request?: string };
-
 export interface Sender {
   readonly host: string;
   /** The cookies from earlier responses, as a header value. */
@@ -27,7 +23,7 @@ export interface Sender {
   readonly lookUp: (name: string, path: string, reference: string) => string;
 }
 
-export function toWire(step: Step & SendOptions, { host, cookies, lookUp }: Sender): WireRequest {
+export function toWire(step: Step, { host, cookies, lookUp }: Sender): WireRequest {
   const fill = (text: string, isForm = false): string =>
     text.replaceAll(responseReference, (reference, name: string, path: string) => {
       const value = lookUp(name, path, reference);
@@ -39,10 +35,8 @@ export function toWire(step: Step & SendOptions, { host, cookies, lookUp }: Send
     name === "authorization" && hasReference(value)
       ? fill(value).replace(/(?<=^Basic )[^:]*:.*/is, (credentials) => toBytes(credentials).toString("base64"))
       : fill(value);
-  const body = fill(
-    step.body,
-    step.headers.some(([name, value]) => name === "content-type" && /urlencoded/i.test(value)),
-  );
+  const hasForm = step.headers.some(([name, value]) => name === "content-type" && /urlencoded/i.test(value));
+  const body = fill(step.body, hasForm);
   // Every real client sends a user agent and an Accept header, and some services rely on that.
   const headers = new Map(Object.entries({ host, "user-agent": "fieldbook-probe", accept: "*/*" }));
   if (cookies !== "" && step.skipsCookieJar !== true) headers.set("cookie", cookies);
@@ -66,10 +60,7 @@ export function toWire(step: Step & SendOptions, { host, cookies, lookUp }: Send
 const maxPrintedChars = 2000;
 
 /** Formats a request for a report, without the values that came from the user's environment. */
-export function formatRequest(
-  { method, path, headers, body, encoding }: WireRequest,
-  { secrets = [] }: SendOptions,
-): string {
+export function formatRequest({ method, path, headers, body, encoding }: WireRequest, { secrets = [] }: Step): string {
   const hide = (text: string): string => {
     let hidden = text;
     for (const [placeholder, value] of secrets.toSorted(([, one], [, other]) => other.length - one.length)) {

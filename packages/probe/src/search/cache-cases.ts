@@ -8,7 +8,7 @@ import { describeStaleRead } from "../checks/caches.ts";
 import { isSuccess } from "../responses.ts";
 import type { Step } from "../types.ts";
 import { briefTtlSeconds, readLater, readTtls } from "./cached-reads.ts";
-import { quote } from "./case.ts";
+import { onOtherInstance, quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { canFollow } from "./pair-state.ts";
 import { readValue } from "./service.ts";
@@ -60,10 +60,7 @@ async function listEarlyEvictions({ service, step, once }: Subject, read: Step):
   // Either read may be a 404, if the write creates or deletes its record.
   const [before, written, after] = responses;
   if (!isSuccess(written!) || isDeepStrictEqual(before!.body, after!.body)) return [];
-  const rival = {
-    target: { ...read, instance: service.instances > 1 ? 1 : 0 },
-    alone: await service.run([read]),
-  };
+  const rival = { target: onOtherInstance(read, service.instances), alone: await service.run([read]) };
   return commits.map((call) => ({
     step: read,
     when: `it runs between ${quote(calls[eviction]!)} and ${quote(call)}`,

@@ -50,3 +50,6 @@ export async function sendCopies(tools: Tools, target: Target, count: number): P
     await tools.pause("next-request");
   }
 }
+
+/** Directs a request to the second instance, if there is one. */
+export const onOtherInstance = (step: Step, count: number): Target => ({ ...step, instance: count > 1 ? 1 : 0 });

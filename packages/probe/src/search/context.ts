@@ -1,5 +1,4 @@
 import type { Context } from "../replay/explain.ts";
-import type { SendOptions } from "../requests/request.ts";
 import { listSettings } from "../requests/secrets.ts";
 import type { SearchPlan, Step } from "../types.ts";
 import { changeValue } from "./changed-copies.ts";
@@ -10,7 +9,7 @@ export function createContext(
   earlier: readonly Step[],
   backgroundCalls: ReadonlySet<string>,
 ): Context {
-  const given = [...new Map(steps.flatMap(({ secrets = [] }: Step & SendOptions) => secrets))];
+  const given = [...new Map(steps.flatMap(({ secrets = [] }) => secrets))];
   // A changed copy of a request would give away all but one character of a secret.
   const changed = given
     .filter(([, value]) => value.length >= 4)

@@ -4,7 +4,7 @@ import { writesTo } from "../calls.ts";
 import { checkSentTwice, checkUnique } from "../checks/declarations.ts";
 import { succeedsLike } from "../checks/runs.ts";
 import { shorten } from "../data/describe-changes.ts";
-import { listLeaves, listTables } from "../data/effects.ts";
+import { listLeaves } from "../data/effects.ts";
 import { listUniquePaths } from "../requests/declarations.ts";
 import { selectText } from "../requests/references.ts";
 import type { Step } from "../types.ts";
@@ -15,7 +15,7 @@ export function listUnmatched({ step, once, twice, service }: Subject): string[]
   const { unique = [], bestEffort = [], isOnce = false, location } = step;
   const { normalizer } = service;
   const [response] = once.responses;
-  const tables = listTables(normalizer.apply(once.effect, "with-expiring"));
+  const tables = normalizer.listChangedTables(once.effect, "with-expiring");
   const paths = listLeaves(response!.body, "$").map(([path]) => path);
   const describe = (line: string, reason: string): string =>
     `"# @${line}" above ${location} matches nothing. ${reason}`;

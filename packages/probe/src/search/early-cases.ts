@@ -8,7 +8,7 @@ import type { Baseline } from "../checks/runs.ts";
 import { replaceReferences, selectText } from "../requests/references.ts";
 import { isAcknowledged, isSuccess } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
-import { quote } from "./case.ts";
+import { onOtherInstance, quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { canFollow } from "./pair-state.ts";
 import { readValue } from "./service.ts";
@@ -22,7 +22,7 @@ async function sendEarly(tools: Tools, step: Step, { event, usual, cause }: Deli
     await tools.pause("next-request");
     return [await tools.send(step), early];
   }
-  const target = { ...event, instance: tools.instances > 1 ? 1 : 0 };
+  const target = onOtherInstance(event, tools.instances);
   const run = await tools.overlap(step, { target, alone: usual }, { action: "hold-reply", call: cause });
   if (run.obstacle !== undefined) throw new NoVerdict(`it didn't overlap with ${event.route}.`);
   return run.responses;

@@ -1,7 +1,7 @@
 // Runs cases, confirms their alarms, and collects them into findings.
 import { NoVerdict } from "../backend.ts";
 import type { Attempt } from "../backend.ts";
-import { crash } from "../checks/alarm.ts";
+import { crash, isFailure } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { listFormerKeys } from "../released/former-keys.ts";
 import { explainRace, hashSite, redact } from "../replay/explain.ts";
@@ -98,7 +98,8 @@ export class Findings {
       if (error instanceof NoVerdict && attempt.isWarm) return undefined;
       throw error;
     });
-    if (alarms === undefined || (attempt.isWarm && alarms.some((alarm) => this.#isNew(item.step, alarm)))) {
+    const isKnown = (alarm: Alarm) => this.has({ key: listKeys(step, alarm)[0]!, needsReview: !isFailure(alarm) });
+    if (alarms === undefined || (attempt.isWarm && !alarms.every(isKnown))) {
       const warmAlarm = alarms?.[0];
       const error = attempt.crash ?? "The request got no response.";
       this.suspected = alarms?.map(describe);
@@ -111,10 +112,5 @@ export class Findings {
     }
     if (alarms.some(({ check }) => check === "stuck" || check === "hang")) await service.close();
     for (const alarm of alarms) this.merge(describe(alarm));
-  }
-
-  /** Whether an alarm has a new key, or turns a finding for review into a failure. */
-  #isNew(step: Step, alarm: Alarm): boolean {
-    return !this.has({ key: listKeys(step, alarm)[0]!, needsReview: alarm.needsReview === true });
   }
 }

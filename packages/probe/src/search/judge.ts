@@ -10,7 +10,7 @@ import type { Overlap, Race } from "../checks/races.ts";
 import { describeWrites, excuseLoggedRetry, excuseLoggedRival } from "../checks/request-logs.ts";
 import type { FaultRun } from "../checks/runs.ts";
 import { reclassifyIfNoRivalNeeded } from "../checks/slow-call.ts";
-import { differ, listTables, overlook } from "../data/effects.ts";
+import { listTables, overlook } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import { inheritAllKeys, inheritKeys } from "../released/former-keys.ts";
 import { isSuccess } from "../responses.ts";
@@ -67,8 +67,7 @@ export async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm
 /** Checks a run with a kill, apart from the tables that any restart changes. */
 export async function judgeKill(subject: Subject, run: FaultRun, control: Effect): Promise<Alarm[]> {
   const { service, once } = subject;
-  const read = (effect: Effect) => service.normalizer.apply(effect);
-  const tables = listTables(differ(read(once.effect), read(control)));
+  const tables = listTables(service.normalizer.compare(once.effect, control));
   const omit = ({ effect, retry, early, ...rest }: FaultRun): FaultRun => ({
     ...rest,
     effect: overlook(effect, once.effect, tables),
@@ -76,8 +75,8 @@ export async function judgeKill(subject: Subject, run: FaultRun, control: Effect
     early: early && omit(early),
   });
   const alarms = await judgeFault(subject, omit(run));
-  const hidden = listTables(differ(read(control), read((run.retry ?? run).effect))).filter(
-    (table) => tables.includes(table) && listTables(read(once.effect)).includes(table),
+  const hidden = listTables(service.normalizer.compare(control, (run.retry ?? run).effect)).filter(
+    (table) => tables.includes(table) && service.normalizer.listChangedTables(once.effect).includes(table),
   );
   if (alarms.length === 0 && hidden.length > 0)
     throw new NoVerdict(`its writes to ${hidden.join(", ")} can't be compared, because any restart changes them.`);

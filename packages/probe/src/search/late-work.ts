@@ -4,7 +4,7 @@ import { mayTouch } from "../calls.ts";
 import { forgive, listRecounts } from "../checks/counts.ts";
 import { succeedsLike } from "../checks/runs.ts";
 import type { FaultRun } from "../checks/runs.ts";
-import { listTables, readChange, subtract } from "../data/effects.ts";
+import { readChange, subtract } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import { isServerError, readRetryAfterMs } from "../responses.ts";
 import type { Response } from "../types.ts";
@@ -63,7 +63,7 @@ export async function awaitLateWork(tools: Tools, request: Request, run: FaultRu
   const { missing, extra } = compare(run);
   // A row that expires on its own mustn't hide a lost delete.
   const isLostDelete = extra.length === 0 && missing.every((change) => readChange(change)[0] === "-");
-  const left = listTables(normalizer.apply((run.retry ?? run).effect));
+  const left = normalizer.listChangedTables((run.retry ?? run).effect);
   const isPolled = background.polls.some((call) => left.some((table) => mayTouch(call, table)));
   const mayBeSwept = run.retry !== undefined && isPolled;
   if (isLostDelete || (missing.length === 0 && !mayBeSwept) || (run.retry ?? run).response.status === "hung")

@@ -1,5 +1,5 @@
 // Guesses which cases are likeliest to find a bug. A full run only uses the guess for its order.
-import { isDurable } from "../calls.ts";
+import { isDurable, isSameCall } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import type { Case } from "./case.ts";
 
@@ -21,8 +21,7 @@ export function pickHolds(calls: readonly Call[]): Set<Call> {
 
 export function markLikelyRaces(cases: readonly Case[], calls: readonly Call[]): Case[] {
   const holds = pickHolds(calls);
-  const isPicked = ({ label, nth }: Call): boolean =>
-    holds.values().some((call) => call.label === label && call.nth === nth);
+  const isPicked = (held: Call): boolean => holds.values().some((call) => isSameCall(call, held));
   return cases.map((item) => {
     const { trap } = item;
     const isWindow = trap?.action === "hold-reply" || (trap?.action === "hold" && isPicked(trap.call));

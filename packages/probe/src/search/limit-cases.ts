@@ -2,11 +2,10 @@
 import { flip } from "../checks/races.ts";
 import type { Race } from "../checks/races.ts";
 import type { CleanRun } from "../checks/runs.ts";
-import { differ } from "../data/effects.ts";
 import { isAcknowledged } from "../responses.ts";
 import type { Response } from "../types.ts";
 import { lazy } from "./lazy.ts";
-import { sendCopies } from "./case.ts";
+import { onOtherInstance, sendCopies } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { listOverlaps } from "./race-cases.ts";
 import { readValue } from "./service.ts";
@@ -21,7 +20,7 @@ async function findLimit({ service, step, once, twice }: Subject): Promise<numbe
   const { normalizer } = service;
   const good = once.responses[0]!;
   if (twice === undefined || !isAcknowledged(twice.responses[1]!, good)) return undefined;
-  if (differ(normalizer.apply(once.effect), normalizer.apply(twice.effect)).length === 0) return undefined;
+  if (normalizer.compare(once.effect, twice.effect).length === 0) return undefined;
   const attempt = await service.attempt(service.createScript(Array.from({ length: maxLimit + 1 }, () => step)));
   const { responses } = readValue(attempt);
   const limit = responses.findIndex((response) => !isAcknowledged(response, good));
@@ -50,7 +49,7 @@ export async function listLimitCases(subject: Subject): Promise<Case[]> {
     });
     const { responses, varied } = keepLast(full);
     const alone = { ...readValue(last), effect: full.effect, responses, varied };
-    const rival = { ...step, instance: service.instances > 1 ? 1 : 0 };
+    const rival = onOtherInstance(step, service.instances);
     return { kind: "copy", pair: [step, rival], lead, alone: [alone, alone], orders: [over, flip(over)] };
   };
   const first = await build(false);

@@ -1,5 +1,5 @@
 // Lists and runs cases on this process's back end.
-import type { Backend } from "../backend.ts";
+import type { Backend, Summary } from "../backend.ts";
 import type { SearchPlan } from "../types.ts";
 import { listBatches } from "./batches.ts";
 import { chooseClock, OutOfBudget } from "./budget.ts";
@@ -8,7 +8,7 @@ import { Findings } from "./findings.ts";
 import type { BatchJob, CaseJob, RequestSummary, Runner, ListedCase, Listing, Outcome } from "./runner.ts";
 import { Service } from "./service.ts";
 import { createRemarks, record } from "./remarks.ts";
-import { assertUnchanged, listChangedTables, prepareSubject } from "./subject.ts";
+import { assertUnchanged, prepareSubject } from "./subject.ts";
 
 interface Request {
   readonly service: Service;
@@ -48,7 +48,7 @@ export class LocalRunner implements Runner {
       const cases = await listBatches(steps, index)[batch]!.list({ steps, index, subject, remarks });
       request.batches.set(batch, cases);
       const baseline = {
-        tables: listChangedTables(service, subject.once),
+        tables: service.normalizer.listChangedTables(subject.once.effect),
         canRace: subject.twice !== undefined,
         hasCalls: service.listOwnCalls(subject.once).length > 0,
       };
@@ -90,7 +90,7 @@ export class LocalRunner implements Runner {
     };
   }
 
-  async summarize(): ReturnType<Runner["summarize"]> {
+  async summarize(): Promise<Summary> {
     return this.#backend.summarize();
   }
 

@@ -9,8 +9,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ProgressListener, Result, SearchPlan } from "../types.ts";
 import { TaskList } from "./task-list.ts";
-import type { RunnerPool } from "./runner-pool.ts";
-import type { Failure, PooledRunner, FirstPassSummary } from "./runner-pool.ts";
+import type { Failure, FirstPassSummary, PooledRunner, RunnerPool } from "./runner-pool.ts";
 import { buildOverdueResult } from "./result.ts";
 import { Scheduler } from "./scheduler.ts";
 

@@ -8,7 +8,7 @@ import { flip, sortByRoute } from "../checks/races.ts";
 import type { Overlap, Race } from "../checks/races.ts";
 import { formatStatuses } from "../checks/runs.ts";
 import type { CleanRun, Run } from "../checks/runs.ts";
-import { differ, listTables } from "../data/effects.ts";
+import { differ } from "../data/effects.ts";
 import { isSuccess } from "../responses.ts";
 import { quote, sendCopies } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
@@ -34,8 +34,6 @@ export const obstacles = {
   silent: "the second one waits for something other than the database",
 };
 
-const isSameRequest = ({ step }: Subject, { target }: Rival): boolean => target === step;
-
 /** Whether the data and statuses are the same, whichever request goes first. */
 function isSymmetric({ service }: Subject, { orders }: Race): boolean {
   const read = (run: Run) => [formatStatuses(run), ...service.normalizer.apply(run.effect, "with-expiring")];
@@ -46,13 +44,13 @@ async function prepare(subject: Subject, rival: Rival): Promise<SerialRuns> {
   const { service, step, once, twice } = subject;
   const { target, kind } = rival;
   type Maker = (targets: readonly Target[], earlier: CleanRun | undefined) => Promise<CleanRun>;
-  const build = async (make: Maker, from?: Race, isSame = isSameRequest(subject, rival)): Promise<Race> => {
+  const build = async (make: Maker, from?: Race, isSame = target === step): Promise<Race> => {
     const forward = await make([step, target], from?.orders[0]);
     const backward = isSame ? forward : await make([target, step], from && flip(from.orders[1]));
     const alone = isSame ? once : from === undefined ? rival.alone : await make([target], from.alone[1]);
     return { pair: [step, target], kind, alone: [once, alone], orders: [forward, flip(backward)] };
   };
-  const first = await build(async (targets) => (isSameRequest(subject, rival) ? twice! : service.run(targets)));
+  const first = await build(async (targets) => (target === step ? twice! : service.run(targets)));
   const learned = lazy(() =>
     build(async (targets, run) => (run!.varied ? run! : service.repeat(targets, run!)), first),
   );
@@ -61,7 +59,7 @@ async function prepare(subject: Subject, rival: Rival): Promise<SerialRuns> {
     const race = await learned();
     // Restarts are slow in real time, so an exact copy skips the other order if it made no difference.
     const canSkip = kind === "copy" && !service.hasVirtualTime && isSymmetric(subject, race);
-    return build(refresh, race, isSameRequest(subject, rival) || canSkip);
+    return build(refresh, race, target === step || canSkip);
   });
   return { first, learned, fresh };
 }
@@ -117,7 +115,7 @@ function createScript(
 
 /** Whether either request touches a table that the other changes. */
 function shareData({ service }: Subject, { alone }: Race): boolean {
-  const [one, other] = alone.map(({ effect }) => listTables(service.normalizer.apply(effect, "with-expiring")));
+  const [one, other] = alone.map(({ effect }) => service.normalizer.listChangedTables(effect, "with-expiring"));
   const touches = ({ calls }: CleanRun, table: string): boolean => calls.some((call) => mayTouch(call, table));
   return (
     one!.some((table) => other!.includes(table) || touches(alone[1], table)) ||
@@ -158,14 +156,11 @@ export function listOverlaps(
     .filter(({ decoded }, index) => (decoded.kind === "redis" ? !decoded.isWrite : overwritesKey(calls[index + 1]!)));
   // The response may come from a read that follows the last write.
   const readBacks = calls.slice(lastWrite + 1, lastWrite + 2).filter(({ decoded }) => decoded.kind !== "http");
+  const stalls = service.hasVirtualTime ? writes.filter(isHttp) : [];
   const together = create(`${rival === "the second request" ? "both requests start" : `${rival} starts`} at once`);
   return [
     ...holds,
-    ...each(
-      service.hasVirtualTime ? writes.filter(isHttp) : [],
-      "stall",
-      (call) => `overtakes ${call}, which is 40 s late`,
-    ),
+    ...each(stalls, "stall", (call) => `overtakes ${call}, which is 40 s late`),
     // Two first requests can both initialize something in memory.
     { ...together, needsFreshStart: subject.once.hasColdCalls && !isReversed },
     ...writes.flatMap((call) =>

@@ -1,12 +1,9 @@
 // A real run also has calls that open connections, load the schema, or poll. A trap on one of those would miss.
-import { isHttp } from "../calls.ts";
+import { changesData, isHttp } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import type { CleanRun, Run } from "../checks/runs.ts";
 
 const identify = ({ nth, label }: Call): string => `${nth} ${label}`;
-
-const changesData = ({ decoded }: Call): boolean =>
-  decoded.isWrite && (!("statements" in decoded) || decoded.statements.some(({ targets }) => targets.length > 0));
 
 /**
  * Keeps the calls that the other runs make too. A call that also happens with no request only counts if it

@@ -7,7 +7,6 @@ import { mayReach } from "../catalog.ts";
 import type { Alarm } from "../checks/alarm.ts";
 import { checkKilledWork } from "../checks/late-work.ts";
 import { succeedsLike } from "../checks/runs.ts";
-import { listTables } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Response, Step } from "../types.ts";
 import type { Case, Subject } from "./case.ts";
@@ -40,7 +39,7 @@ function leavesWorkToJob({ service, once }: Subject, writes: readonly Call[]): b
   const { normalizer, hasBackgroundWork } = service;
   const isOwn = (table: string): boolean =>
     writes.some((call) => writesTo(call, table) || mayReach(call, table, normalizer.hints.catalog ?? []));
-  return hasBackgroundWork && !listTables(normalizer.apply(once.effect)).every(isOwn);
+  return hasBackgroundWork && !normalizer.listChangedTables(once.effect).every(isOwn);
 }
 
 /** A restart is slow, so a request only gets this case if some of its work may follow its response. */

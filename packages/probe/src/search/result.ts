@@ -1,9 +1,9 @@
 // Turns the task list into a result, at any point of a run.
 import { pluralize } from "@fieldbook/kernel/internal";
+import type { Summary } from "../backend.ts";
 import { noChangeReason } from "../checks/no-op-write.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { TaskList, CaseTask, RequestEntry } from "./task-list.ts";
-import type { Summary } from "./runner.ts";
 import { obstacles } from "./race-cases.ts";
 import type { Remarks } from "./remarks.ts";
 
@@ -106,6 +106,8 @@ export function buildResult(taskList: TaskList, summaries: readonly Summary[]): 
   const mayLackWorker = workers.length === 0 && coverage.some(({ tables }) => tables.join() === "redis:bull");
   const details = requests.flatMap((request) => request.summaries);
   const hasRunAll = coverage.every((counts) => counts.tried > 0 || counts.unknown.length === 0);
+  const backgroundTables = details.flatMap((summary) => summary.backgroundTables);
+  const maskedPaths = details.flatMap((summary) => summary.maskedPaths);
   const notes = [
     ...(mayLackWorker ? ["A request only queued a job. If another process runs it, add --worker FILE."] : []),
     ...summaries.flatMap((summary) => summary.notes),
@@ -114,14 +116,8 @@ export function buildResult(taskList: TaskList, summaries: readonly Summary[]): 
       .map((obstacle) => `Some requests only overlapped across instances, because ${obstacles[obstacle]}.`),
     ...details.flatMap((summary) => summary.notes),
     ...formatList("Not compared", ignore),
-    ...formatList(
-      "Not compared, because they change with no request",
-      details.flatMap((summary) => summary.backgroundTables),
-    ),
-    ...formatList(
-      "Masked, because they vary between clean runs",
-      details.flatMap((summary) => summary.maskedPaths),
-    ),
+    ...formatList("Not compared, because they change with no request", backgroundTables),
+    ...formatList("Masked, because they vary between clean runs", maskedPaths),
     ...skipped.map((reason) => `Skipped ${reason}`),
     // Runners have the same files, and the first line has the name.
     ...(hasRunAll

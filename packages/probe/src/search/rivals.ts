@@ -1,6 +1,6 @@
 // Chooses the requests that a request is overlapped with.
 import type { Target } from "../backend.ts";
-import { differ, listTables } from "../data/effects.ts";
+import { differ } from "../data/effects.ts";
 import type { View } from "../data/normalizer.ts";
 import { isSuccess, parseBody } from "../responses.ts";
 import type { Subject } from "./case.ts";
@@ -63,7 +63,7 @@ export async function findRival(
 ): Promise<Rival | undefined> {
   if (!canFollow(target, service.earlier)) return undefined;
   const alone = await service.run([target]);
-  const [own, tables] = [once, alone].map(({ effect }) => listTables(service.normalizer.apply(effect)));
+  const [own, tables] = [once, alone].map(({ effect }) => service.normalizer.listChangedTables(effect));
   const hasEffect = mustChange === "nothing" || service.normalizer.apply(alone.effect, mustChange).length > 0;
   if (!isSuccess(alone.responses[0]!) || !hasEffect) return undefined;
   const isCopy = (["method", "path", "body", "headers"] as const).every(

@@ -1,7 +1,6 @@
 // A runner is one copy of the service and its servers. It may be in another process, so only plain data goes in and out.
-import type { Backend } from "../backend.ts";
+import type { Overlapped, Summary } from "../backend.ts";
 import type { Finding } from "../types.ts";
-import type { Service } from "./service.ts";
 import type { Remarks } from "./remarks.ts";
 
 export interface BatchJob {
@@ -40,7 +39,7 @@ export interface Outcome extends Remarks {
   readonly findings: readonly Finding[];
   /** The findings that it would have had if they'd been known, and so hadn't needed a fresh run. */
   readonly suspected?: readonly Finding[];
-  readonly obstacle?: Service["obstacle"];
+  readonly obstacle?: Overlapped["obstacle"];
 }
 
 /** The facts that a runner has gathered about a request. */
@@ -52,11 +51,6 @@ export interface RequestSummary {
   /** Whether the budget ran out before it could check that its cases had left the service unchanged. */
   readonly isUnchecked?: boolean;
 }
-
-export type Summary = ReturnType<Backend["summarize"]> & {
-  /** The ends of the service's log files, for a request that couldn't be probed. */
-  readonly logs?: readonly string[];
-};
 
 /** `list` and `run` return `undefined` if the budget runs out. */
 export interface Runner {

@@ -1,7 +1,6 @@
 // Fills a limit with different requests, and has two more compete for its last slot.
 import { NoVerdict } from "../backend.ts";
 import type { Target, Tools, Trap } from "../backend.ts";
-import type { Call } from "../calls.ts";
 import { hang } from "../checks/alarm.ts";
 import { describeOverflow, listGuardedTables } from "../checks/limits.ts";
 import type { LimitRun } from "../checks/limits.ts";
@@ -9,7 +8,7 @@ import { succeedsLike } from "../checks/runs.ts";
 import { listRows } from "../data/effects.ts";
 import { isSuccess } from "../responses.ts";
 import type { Response, Step } from "../types.ts";
-import { quote } from "./case.ts";
+import { onOtherInstance, quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 import { pickHolds } from "./likely.ts";
 import { isAtLimit, maxLimit } from "./limit-cases.ts";
@@ -53,7 +52,7 @@ async function fillAllButOne(
   await tools.pause("next-request");
   if (!one || !other || responses.filter((response) => succeedsLike(response, subject.once)).length < size - 1)
     return undefined;
-  return [one, { ...other, instance: tools.instances > 1 ? 1 : 0 }];
+  return [one, onOtherInstance(other, tools.instances)];
 }
 
 /** Sends the rejected request first. If it then takes the other's place, there's a limit, and not an invalid value. */
@@ -65,23 +64,18 @@ async function runSwapped(tools: Tools, subject: Subject, limit: Limit): Promise
     : undefined;
 }
 
-function listHolds({ service, once }: Subject): [moment: string, trap: Trap][] {
+type Hold = [moment: string, trap: Trap];
+
+function listHolds({ service, once }: Subject): Hold[] {
   const calls = service.listOwnCalls(once);
   const redisReads = calls.filter(({ decoded, isWrite }) => decoded.kind === "redis" && !isWrite);
-  const each = (
-    list: readonly Call[],
-    action: "hold" | "hold-reply" | "hold-commit",
-    describe: (call: string) => string,
-  ) => list.map((call): [string, Trap] => [describe(quote(call)), { action, call }]);
   const commits = calls.filter(({ verb }) => verb === "commit");
+  const holds = [...new Set([...pickHolds(calls), ...commits])];
+  const autocommits = calls.filter((call) => call.commits > 0);
   return [
-    ...each([...new Set([...pickHolds(calls), ...commits])], "hold", (call) => `just before ${call}`),
-    ...each(
-      calls.filter((call) => call.commits > 0),
-      "hold-commit",
-      (call) => `before ${call} commits`,
-    ),
-    ...each(redisReads, "hold-reply", (call) => `just after ${call}`),
+    ...holds.map((call): Hold => [`just before ${quote(call)}`, { action: "hold", call }]),
+    ...autocommits.map((call): Hold => [`before ${quote(call)} commits`, { action: "hold-commit", call }]),
+    ...redisReads.map((call): Hold => [`just after ${quote(call)}`, { action: "hold-reply", call }]),
   ];
 }
 
@@ -114,10 +108,8 @@ function rejectsCopies(subject: Subject): boolean {
   const changes = service.normalizer.apply(once.effect);
   const gainsRows = (table: string) => listRows(changes, "+", table).length > listRows(changes, "-", table).length;
   const guarded = listGuardedTables(service.normalizer, subject);
-  return (
-    twice !== undefined &&
-    (succeedsLike(twice.responses[1]!, subject.once) ? guarded.some(gainsRows) : guarded.length > 0)
-  );
+  if (twice === undefined) return false;
+  return succeedsLike(twice.responses[1]!, once) ? guarded.some(gainsRows) : guarded.length > 0;
 }
 
 export async function listSeriesCases(subject: Subject): Promise<Case[]> {

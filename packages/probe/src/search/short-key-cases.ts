@@ -6,7 +6,7 @@ import { describeLostUpdate } from "../checks/caches.ts";
 import { succeedsLike } from "../checks/runs.ts";
 import { decodeBytes } from "../data/bytes.ts";
 import { listTouchedRows, tableOfKey } from "../data/effects.ts";
-import { quote } from "./case.ts";
+import { onOtherInstance, quote } from "./case.ts";
 import type { Case, Subject } from "./case.ts";
 
 const listUses = (calls: readonly Call[], key: string) =>
@@ -22,7 +22,7 @@ function listStored(calls: readonly Call[], key: string): string[] {
 
 function listCases(subject: Subject, key: string, serial: string[]): Case[] {
   const { service, step, once } = subject;
-  const rival = { target: { ...step, instance: service.instances > 1 ? 1 : 0 }, alone: once };
+  const rival = { target: onOtherInstance(step, service.instances), alone: once };
   const reads = service.listOwnCalls(once).filter((call) => !call.isWrite && listUses([call], key).length > 0);
   return reads.map((call) => ({
     step,

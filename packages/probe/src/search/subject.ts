@@ -2,7 +2,7 @@
 import { NoVerdict } from "../backend.ts";
 import { isDeliberateNoOp, noChangeReason } from "../checks/no-op-write.ts";
 import type { CleanRun } from "../checks/runs.ts";
-import { differ, listTables, subtract, tableOf } from "../data/effects.ts";
+import { listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
 import type { Step } from "../types.ts";
 import type { Subject } from "./case.ts";
@@ -14,9 +14,6 @@ import { record } from "./remarks.ts";
 import type { Remarks } from "./remarks.ts";
 import { keepRepeatedCalls } from "./repeated-calls.ts";
 import { listUncomparedWrites } from "./uncompared-writes.ts";
-
-export const listChangedTables = ({ normalizer }: Service, once: CleanRun): string[] =>
-  listTables(normalizer.apply(once.effect));
 
 /**
  * Turns a request's first run into the one that its cases are compared with:
@@ -33,12 +30,8 @@ export async function learnCleanRun(
   canStartOver = true,
 ): Promise<CleanRun> {
   const { normalizer, hasVirtualTime, background, scope } = service;
-  background.learn(
-    readValue(await service.attempt((tools) => tools.watchIdle())),
-    first,
-    normalizer,
-    scope.plan.ignore,
-  );
+  const idle = readValue(await service.attempt((tools) => tools.watchIdle()));
+  background.learn(idle, first, normalizer, scope.plan.ignore);
   const restart = lazy(() => service.run([step], true));
   // A repeat has to wait for the real clock's next second, and a restart uses that time.
   if (!hasVirtualTime) await restart();
@@ -52,7 +45,7 @@ export async function learnCleanRun(
   normalizer.learnFromRestart(first.effect, restarted.effect);
   if (step.role === "read") normalizer.expiringKeys = "cache";
   else if (normalizer.apply(first.effect).length === 0) normalizer.expiringKeys = "data";
-  const tables = listDifferingTables(service, first, restarted).join(", ");
+  const tables = listTables(normalizer.compare(first.effect, restarted.effect)).join(", ");
   if (tables !== "") {
     if (canStartOver) return learnCleanRun(service, step, await service.runFirst(step), false);
     throw new NoVerdict(`its changes to ${tables} differ with each start. Leave them out with --ignore TABLE.`);
@@ -61,9 +54,6 @@ export async function learnCleanRun(
   assertRepeatable(service, once);
   return keepRepeatedCalls(once, [varied!, await service.runOnce([step], false)], background.labels, restarted);
 }
-
-const listDifferingTables = ({ normalizer }: Service, one: CleanRun, other: CleanRun): string[] =>
-  listTables(differ(normalizer.apply(one.effect), normalizer.apply(other.effect)));
 
 /** @throws NoVerdict if a run does less than the request did in the first pass. */
 function assertRepeatable({ normalizer, session }: Service, { effect }: CleanRun): void {
@@ -77,7 +67,8 @@ function assertRepeatable({ normalizer, session }: Service, { effect }: CleanRun
 
 /** @throws NoVerdict if the cases left something in memory that changes the request's work. */
 export async function assertUnchanged({ service, step, once }: Subject): Promise<void> {
-  const tables = listDifferingTables(service, once, await service.runOnce([step], false));
+  const { effect } = await service.runOnce([step], false);
+  const tables = listTables(service.normalizer.compare(once.effect, effect));
   if (tables.length > 0)
     throw new NoVerdict(
       `after the cases, a fault-free run leaves other data in ${tables.join(", ")}. If a column depends on the time, add --ignore TABLE.COLUMN.`,
@@ -85,7 +76,7 @@ export async function assertUnchanged({ service, step, once }: Subject): Promise
 }
 
 function checkEffect(step: Step, service: Service, once: CleanRun, { unknown, skipped }: Remarks): void {
-  if (step.role !== "write" || listChangedTables(service, once).length > 0) return;
+  if (step.role !== "write" || service.normalizer.listChangedTables(once.effect).length > 0) return;
   const hasVerdict = !step.isStrict && isDeliberateNoOp(once, service.listOwnCalls(once), service.normalizer);
   (hasVerdict ? skipped : unknown).push(noChangeReason);
 }
@@ -103,7 +94,7 @@ export async function prepareSubject(
   const runTwice = async () => service.repeat([step, step], await service.run([step, step]));
   // A write to data that isn't compared, such as a one-time code with a short TTL, can still succeed twice.
   const canRace =
-    listChangedTables(service, once).length > 0 ||
+    service.normalizer.listChangedTables(once.effect).length > 0 ||
     (step.role === "write" && service.listOwnCalls(once).some(({ isWrite }) => isWrite));
   const twice = canRace ? await runTwice().catch(record(remarks, "races: ")) : undefined;
   const subject = { step, once, twice, service };

@@ -60,9 +60,9 @@ function splitScript(sql: string): string[] {
 }
 
 function groupWaits(rows: readonly { session: unknown; blocker: unknown }[]): LockWait[] {
-  return [...new Set(rows.map(({ session }) => session))].map((id) => ({
-    session: Number(id),
-    blockers: rows.flatMap(({ session, blocker }) => (session === id && blocker !== null ? Number(blocker) : [])),
+  return [...Map.groupBy(rows, ({ session }) => Number(session))].map(([session, waits]) => ({
+    session,
+    blockers: waits.flatMap(({ blocker }) => (blocker === null ? [] : Number(blocker))),
   }));
 }
 

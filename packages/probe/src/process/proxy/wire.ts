@@ -1,6 +1,6 @@
 // Every outgoing call passes through here, whatever its protocol. This is where traps spring.
 import type { Trap } from "../../backend.ts";
-import { CallLog } from "../../calls.ts";
+import { CallLog, isSameCall } from "../../calls.ts";
 import type { Call, Outgoing } from "../../calls.ts";
 import type { TimelineEntry } from "../diagram.ts";
 import type { Exchange, Link } from "./link.ts";
@@ -63,11 +63,11 @@ export class Wire {
     this.#parked = new Map();
   }
 
-  /** Delivers the reply to the oldest call that has one. Returns whether there was any. */
-  step(): boolean {
+  /** Delivers the reply to the oldest call that has one. */
+  step(): void {
     const oldest = Math.min(...(this.#parked?.keys() ?? []));
     this.#parked?.get(oldest)?.();
-    return this.#parked?.delete(oldest) ?? false;
+    this.#parked?.delete(oldest);
   }
 
   /** Releases the trap, and ends the lockstep. */
@@ -94,8 +94,7 @@ export class Wire {
   async carry(link: Link, outgoing: Outgoing, exchange: Exchange): Promise<void> {
     const call = this.#log.add(link.id, { ...outgoing, isFromWorker: this.workers.has(link.sender) });
     const order = this.#callCount++;
-    const wanted = this.#armed?.trap.call;
-    const armed = wanted?.label === call.label && wanted.nth === call.nth ? this.#armed : undefined;
+    const armed = isSameCall(call, this.#armed?.trap.call) ? this.#armed : undefined;
     const [action, isOwn] = [armed?.trap.action, armed !== undefined || !this.background.has(call.label)];
     const hold = (): Promise<void> => this.#hold(link, this.#spring(armed!, link));
     this.record({ from: link.sender, to: call.to, text: call.text, call, action });
