@@ -1,40 +1,30 @@
-// A write that changes nothing may be right, or it may never have reached the code that it was meant to test.
-import { mayTouch, overwritesKey, writesTo } from "../calls.ts";
-import type { Call } from "../calls.ts";
-import type { Normalizer } from "../data/normalizer.ts";
-import type { Run } from "./runs.ts";
+// A correct no-op and a rejection with a 200 can make the same queries and leave the same rows. Only the user knows which
+// response means which, so they declare it.
+import type { Response, Step } from "../types.ts";
 
-/** PostgreSQL's and MySQL's. */
-const duplicateKeyStates = new Set(["23505", "23000"]);
-
-export const noChangeReason =
-  'it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it. Otherwise, check that it wasn\'t rejected with a 200.';
-
-const successKeys = new Set(["ok", "success", "status", "received", "ignored", "duplicate"]);
-
-/** Whether a body only says yes, as `{"received":true}` does. Anything else could be a rejection. */
-function isPlainSuccess(body: unknown): boolean {
-  if (typeof body === "object" && body !== null)
-    return Object.entries(body).every(([key, value]) => successKeys.has(key) && isPlainSuccess(value));
-  return body === undefined || body === true || (typeof body === "string" && /^(ok)?$/i.test(body.trim()));
-}
+const compact = (text: string): string => text.replaceAll(/\s/g, "");
 
 /**
- * A write that changes nothing gets a verdict if it looked at the compared data and then reported success.
+ * Returns the reason that a write with no changes has no verdict, unless it got the response that `# @no-op` declares.
  *
- * Example: a webhook reads its order, sees a newer version, and returns 204. A redirect doesn't count,
- * because it may lead to a sign-in form. Neither does a write to data that isn't compared.
+ * Example: `# @no-op 200 "updated":0` accepts `{"updated":0}`, but not a sign-in page. A redirect can't be declared,
+ * because its status and body don't say where it leads.
  */
-export function isDeliberateNoOp(
-  { responses, effect }: Run,
-  calls: readonly Call[],
-  { hints, ignored }: Normalizer,
-): boolean {
-  const { status, body } = responses[0]!;
-  if (Number(status) >= 300 || !isPlainSuccess(body)) return false;
-  if (calls.some((call) => overwritesKey(call) || [...ignored].some((table) => writesTo(call, table)))) return false;
-  // A query that always fails changes nothing either. Only a duplicate key is a way to recognize finished work.
-  if (calls.some(({ sqlState }) => sqlState !== undefined && !duplicateKeyStates.has(sqlState))) return false;
-  const tables = new Set([...hints.keyColumns.keys(), ...(effect.existing ?? []).map(([table]) => table)]);
-  return [...tables].some((table) => !ignored.has(table) && calls.some((call) => mayTouch(call, table)));
+export function checkNoOp({ noOp, location }: Step, { status, body = "" }: Response): string[] {
+  const reason = "it changed nothing that can be compared.";
+  const examples = `"# @no-op 204" or "# @no-op 200 TEXT IN THE BODY"`;
+  if (noOp === undefined)
+    return [
+      `${reason} If that's expected, put "# @read" or "# @setup" above it. For a write, declare its response with ${examples}.`,
+    ];
+  const line = `"# @no-op" above ${location}`;
+  const [, wantedStatus, text = ""] = /^(2\d\d)(\s.*)?$/.exec(noOp) ?? [];
+  if (wantedStatus === undefined) return [`${reason} ${line} needs a 2xx status, as in ${examples}.`];
+  const wanted = compact(text);
+  const actual = compact(typeof body === "string" ? body : JSON.stringify(body));
+  const hasBody = wanted === "" ? actual === "" : actual.includes(wanted);
+  if (status === Number(wantedStatus) && hasBody) return [];
+  return [
+    `${reason} Its ${status} response doesn't match ${line}. Check that it wasn't rejected, and that the line has its status and part of any body.`,
+  ];
 }

@@ -1,7 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { keyedRandom } from "@fieldbook/kernel";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { noChangeReason } from "../checks/no-op-write.ts";
 import { createAnnouncer } from "../report/live.ts";
 import { buildReport, formatText } from "../report/report.ts";
 import { parseRequests } from "../requests/requests-file.ts";
@@ -285,18 +284,4 @@ it("charges a budget once for work in parallel, and not for other requests' work
   await budget.spend(() => budget.spend(async () => (nowMs += 30)));
   nowMs += 1000;
   expect(budget.leftMs).toBe(70);
-});
-
-it.each([
-  [["seats"], []],
-  [[], [noChangeReason]],
-])("only gives a no-op write a verdict if another request changes something: %j", async (tables, unknown) => {
-  const change: Scenario["change"] = (runner) => ({
-    list: async (order) => ({
-      ...(await runner.list(order))!,
-      skipped: order.request === 0 && order.batch === 0 ? [noChangeReason] : [],
-      baseline: { tables: order.request === 0 ? [] : tables, canRace: false, hasCalls: true },
-    }),
-  });
-  expect((await search({ change })).result.coverage[0]!.unknown).toEqual(unknown);
 });

@@ -1,7 +1,6 @@
 // Turns the task list into a result, at any point of a run.
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Summary } from "../backend.ts";
-import { noChangeReason } from "../checks/no-op-write.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { TaskList, CaseTask, RequestEntry } from "./task-list.ts";
 import { obstacles } from "./race-cases.ts";
@@ -24,11 +23,7 @@ function listRemarks(taskList: TaskList, request: RequestEntry, kind: keyof Rema
     ...request.batches.map(({ listing }) => listing),
     ...taskList.listCases(request).map(({ outcome }) => outcome),
   ];
-  const reasons = all.flatMap((remarks) => remarks?.[kind] ?? []);
-  const isNoOp = all.some((remarks) => remarks?.skipped.includes(noChangeReason));
-  if (!isNoOp || taskList.requests.some(({ batches }) => batches[0]!.listing?.baseline?.tables.length)) return reasons;
-  // No request changed anything, so a pass would mean nothing.
-  return kind === "unknown" ? [noChangeReason, ...reasons] : reasons.filter((reason) => reason !== noChangeReason);
+  return all.flatMap((remarks) => remarks?.[kind] ?? []);
 }
 
 function describeShortfall(taskList: TaskList, request: RequestEntry): string[] {
