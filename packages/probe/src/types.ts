@@ -27,8 +27,6 @@ export interface Step {
   readonly unique?: readonly string[];
   /** The hosts and tables whose writes a fault may lose. */
   readonly bestEffort?: readonly string[];
-  /** The text after `# @no-op`: the status and part of the body with which it may change nothing. */
-  readonly noOp?: string;
   /** The file and line where it starts. */
   readonly location?: string;
   /** A warning for each nearby comment that resembles a declaration, but isn't one. */

@@ -1,33 +1,23 @@
 import { expect, it } from "vitest";
-import { parseRequests } from "../requests/requests-file.ts";
-import { checkNoOp } from "./no-op-write.ts";
+import type { Response } from "../types.ts";
+import { mayBeDeliberateNoOp } from "./no-op-write.ts";
+import { add, createNormalizer, createQuery, createRun } from "./runs.fixture.ts";
 
-const check = (comment: string, status: number, body: unknown) =>
-  checkNoOp(parseRequests(`${comment}\nPUT /a`, "a.http")[0]!, { status, body });
+const read = "select * from orders";
 
-it.each([
-  ["# @no-op 204", 204, ""],
-  ['# @no-op 200 "name": "Ann Lee"', 200, { id: 7, name: "Ann Lee" }],
-  ['// @no-op 200 {"updated":0} ', 200, { updated: 0 }],
-  ["# @no-op 200 Order #1 is paid", 200, "<p>Order #1\nis paid</p>"],
-])("gives a verdict for %s with %i %j", (comment, status, body) => {
-  expect(check(comment, status, body)).toEqual([]);
-});
-
-it.each([
-  ["", 204, "", "declare its response"],
-  ["", 200, { ignored: true }, "declare its response"],
-  ["# @no-op", 200, "", "a.http:2 needs a 2xx status"],
-  ["# @no-op 302", 302, "", "needs a 2xx status"],
-  ["# @no-op 204", 200, "", "doesn't match"],
-  ["# @no-op 200", 200, "<form>Sign in</form>", "doesn't match"],
-  ["# @no-op 200 No changes", 200, { message: "No such user" }, "doesn't match"],
-])("has no verdict for %j with %i %j", (comment, status, body, reason) => {
-  expect(check(comment, status, body)).toEqual([expect.stringContaining(reason)]);
-});
-
-it("only applies to the next request, which stays a write", () => {
-  const [first, second] = parseRequests("# @no-op 204\nPUT /a\n###\nPUT /a", "a.http");
-  expect(first).toMatchObject({ role: "write", noOp: "204" });
-  expect(second).not.toHaveProperty("noOp");
+it.each<[string, Response | number, boolean, string?]>([
+  [read, 204, true],
+  ["update orders set version = 1 where version < 1", 200, true],
+  ["insert into orders values (1)", 200, true, "23505"],
+  ["insert into orders (typo) values (1)", 200, false, "42703"],
+  ["select 1", 200, false],
+  ["insert into ignored select * from orders", 200, false],
+  [read, { status: 200, body: { received: true } }, true],
+  [read, 302, false],
+  [read, { status: 200, body: { ok: false } }, false],
+])("decides whether %s with %j may be a deliberate no-op: %s", (sql, response, expected, sqlState) => {
+  const normalizer = createNormalizer(["ignored"], { orders: ["id"] });
+  expect(mayBeDeliberateNoOp(createRun(add(), response), [{ ...createQuery(sql), sqlState }], normalizer)).toBe(
+    expected,
+  );
 });

@@ -1,30 +1,48 @@
-// A correct no-op and a rejection with a 200 can make the same queries and leave the same rows. Only the user knows which
-// response means which, so they declare it.
-import type { Response, Step } from "../types.ts";
+// A write that changes nothing may be right, or it may never have reached the code that it was meant to test.
+import { isDeepStrictEqual } from "node:util";
+import { isErrorBody } from "@fieldbook/harness/traffic";
+import { mayTouch, overwritesKey, writesTo } from "../calls.ts";
+import type { Call } from "../calls.ts";
+import type { Normalizer } from "../data/normalizer.ts";
+import type { Response } from "../types.ts";
+import type { Run } from "./runs.ts";
 
-const compact = (text: string): string => text.replaceAll(/\s/g, "");
+/** PostgreSQL's and MySQL's. */
+const duplicateKeyStates = new Set(["23505", "23000"]);
+
+export const noChangeReason =
+  'it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it. Otherwise, check that it wasn\'t rejected with a 200.';
+
+/** A fault-free response, without the headers that differ each time. */
+export type CleanResponse = Pick<Response, "status" | "body">;
 
 /**
- * Returns the reason that a write with no changes has no verdict, unless it got the response that `# @no-op` declares.
+ * Whether a 2xx response is known to mean success: a request that changed data got the same one, or it has no body to
+ * hold a rejection. If no request changed data, nothing is known to work.
  *
- * Example: `# @no-op 200 "updated":0` accepts `{"updated":0}`, but not a sign-in page. A redirect can't be declared,
- * because its status and body don't say where it leads.
+ * Example: a webhook that's applied and one that's late both get `{"received":true}`.
  */
-export function checkNoOp({ noOp, location }: Step, { status, body = "" }: Response): string[] {
-  const reason = "it changed nothing that can be compared.";
-  const examples = `"# @no-op 204" or "# @no-op 200 TEXT IN THE BODY"`;
-  if (noOp === undefined)
-    return [
-      `${reason} If that's expected, put "# @read" or "# @setup" above it. For a write, declare its response with ${examples}.`,
-    ];
-  const line = `"# @no-op" above ${location}`;
-  const [, wantedStatus, text = ""] = /^(2\d\d)(\s.*)?$/.exec(noOp) ?? [];
-  if (wantedStatus === undefined) return [`${reason} ${line} needs a 2xx status, as in ${examples}.`];
-  const wanted = compact(text);
-  const actual = compact(typeof body === "string" ? body : JSON.stringify(body));
-  const hasBody = wanted === "" ? actual === "" : actual.includes(wanted);
-  if (status === Number(wantedStatus) && hasBody) return [];
-  return [
-    `${reason} Its ${status} response doesn't match ${line}. Check that it wasn't rejected, and that the line has its status and part of any body.`,
-  ];
+export const isKnownSuccess = (response: CleanResponse, afterChanges: readonly CleanResponse[]): boolean =>
+  (response.body ?? "") === ""
+    ? afterChanges.length > 0
+    : afterChanges.some((other) => isDeepStrictEqual(response, other));
+
+/**
+ * A write that changes nothing may be right if it looked at the compared data and reported no error.
+ *
+ * Example: a webhook reads its order, sees a newer version, and returns 204. A redirect doesn't count,
+ * because it may lead to a sign-in form. Neither does a write to data that isn't compared.
+ */
+export function mayBeDeliberateNoOp(
+  { responses, effect }: Run,
+  calls: readonly Call[],
+  { hints, ignored }: Normalizer,
+): boolean {
+  const { status, body } = responses[0]!;
+  if (Number(status) >= 300 || isErrorBody(body)) return false;
+  if (calls.some((call) => overwritesKey(call) || [...ignored].some((table) => writesTo(call, table)))) return false;
+  // A query that always fails changes nothing either. Only a duplicate key is a way to recognize finished work.
+  if (calls.some(({ sqlState }) => sqlState !== undefined && !duplicateKeyStates.has(sqlState))) return false;
+  const tables = new Set([...hints.keyColumns.keys(), ...(effect.existing ?? []).map(([table]) => table)]);
+  return [...tables].some((table) => !ignored.has(table) && calls.some((call) => mayTouch(call, table)));
 }

@@ -57,7 +57,7 @@ function toStep(request: Request, tags: ReadonlyMap<string, string>, where: stri
   const isRead = tags.has("read") || /^(GET|HEAD|OPTIONS)$/.test(request.method);
   const role = tags.has("setup") ? "setup" : isRead ? "read" : "write";
   const port = Number(/^(?:\w+:\/\/)?[^/?#]*:(\d+)/.exec(request.path)?.[1]) || undefined;
-  const [name, isIdempotent] = [tags.get("name")?.split(/\s/)[0], tags.has("idempotent")];
+  const [name, isIdempotent] = [tags.get("name"), tags.has("idempotent")];
   const route = `${request.method} ${shape}`;
   return {
     ...request,
@@ -67,17 +67,16 @@ function toStep(request: Request, tags: ReadonlyMap<string, string>, where: stri
     name,
     isIdempotent,
     route,
-    ...(tags.has("no-op") && { noOp: tags.get("no-op") }),
     ...(tags.has("no-cookie-jar") && { skipsCookieJar: true }),
   };
 }
 
 /** Reads a comment such as `# @name login`. An unknown tag is only a comment, unless it decides what's sent. */
 function readTag(line: string, tags: Map<string, string>, where: string): void {
-  const [, tag, value = ""] = /^\s*(?:#|\/\/)\s*@([\w-]+)\s*(?:=\s*)?(.*)/.exec(line) ?? [];
+  const [, tag, value = ""] = /^\s*(?:#|\/\/)\s*@([\w-]+)\s*(?:=\s*)?(\S*)/.exec(line) ?? [];
   if (tag === "disabled" || tag === "loop")
     throw new UserError(`${where}: @${tag} isn't supported. Remove it, and list only the requests to send.`);
-  if (tag !== undefined) tags.set(tag, value.trim());
+  if (tag !== undefined) tags.set(tag, value);
 }
 
 /**

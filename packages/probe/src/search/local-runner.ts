@@ -52,7 +52,8 @@ export class LocalRunner implements Runner {
         canRace: subject.twice !== undefined,
         hasCalls: service.listOwnCalls(subject.once).length > 0,
       };
-      return { ...remarks, cases: cases.map(describeCase), wasAccepted: true, baseline };
+      const { status, body } = subject.once.responses[0]!;
+      return { ...remarks, cases: cases.map(describeCase), wasAccepted: true, baseline, response: { status, body } };
     });
   }
 

@@ -1,6 +1,7 @@
 // Turns the task list into a result, at any point of a run.
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Summary } from "../backend.ts";
+import { isKnownSuccess, noChangeReason } from "../checks/no-op-write.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { TaskList, CaseTask, RequestEntry } from "./task-list.ts";
 import { obstacles } from "./race-cases.ts";
@@ -18,12 +19,25 @@ function formatList(label: string, given: readonly string[]): string[] {
 
 const hasVerdict = ({ outcome }: CaseTask): boolean => outcome?.unknown.length === 0 && outcome.skipped.length === 0;
 
+function hasSucceeded(taskList: TaskList, request: RequestEntry): boolean {
+  const response = request.batches[0]!.listing?.response;
+  const afterChanges = taskList.requests
+    .flatMap(({ batches }) => batches[0]!.listing ?? [])
+    .filter(({ baseline }) => baseline !== undefined && baseline.tables.length > 0)
+    .flatMap((listing) => listing.response ?? []);
+  return response !== undefined && isKnownSuccess(response, afterChanges);
+}
+
 function listRemarks(taskList: TaskList, request: RequestEntry, kind: keyof Remarks): string[] {
   const all = [
     ...request.batches.map(({ listing }) => listing),
     ...taskList.listCases(request).map(({ outcome }) => outcome),
   ];
-  return all.flatMap((remarks) => remarks?.[kind] ?? []);
+  const reasons = all.flatMap((remarks) => remarks?.[kind] ?? []);
+  const isNoOp = all.some((remarks) => remarks?.skipped.includes(noChangeReason));
+  if (!isNoOp || hasSucceeded(taskList, request)) return reasons;
+  // It may have been rejected, so it has no verdict after all.
+  return kind === "unknown" ? [noChangeReason, ...reasons] : reasons.filter((reason) => reason !== noChangeReason);
 }
 
 function describeShortfall(taskList: TaskList, request: RequestEntry): string[] {

@@ -1,4 +1,5 @@
 // A runner is one copy of the service and its servers. It may be in another process, so only plain data goes in and out.
+import type { CleanResponse } from "../checks/no-op-write.ts";
 import type { Overlapped, Summary } from "../backend.ts";
 import type { Finding } from "../types.ts";
 import type { Remarks } from "./remarks.ts";
@@ -33,6 +34,8 @@ export interface Listing extends Remarks {
   readonly wasAccepted: boolean;
   /** It's missing if the request has no clean run to compare with. */
   readonly baseline?: { readonly tables: readonly string[]; readonly canRace: boolean; readonly hasCalls: boolean };
+  /** It isn't part of `baseline`, which has to match between runners, because it may have new IDs. */
+  readonly response?: CleanResponse;
 }
 
 export interface Outcome extends Remarks {

@@ -1,6 +1,6 @@
 // Learns what a request does without faults.
 import { NoVerdict } from "../backend.ts";
-import { checkNoOp } from "../checks/no-op-write.ts";
+import { mayBeDeliberateNoOp, noChangeReason } from "../checks/no-op-write.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
@@ -75,6 +75,12 @@ export async function assertUnchanged({ service, step, once }: Subject): Promise
     );
 }
 
+function checkEffect(step: Step, service: Service, once: CleanRun, { unknown, skipped }: Remarks): void {
+  if (step.role !== "write" || service.normalizer.listChangedTables(once.effect).length > 0) return;
+  const canSkip = !step.isStrict && mayBeDeliberateNoOp(once, service.listOwnCalls(once), service.normalizer);
+  (canSkip ? skipped : unknown).push(noChangeReason);
+}
+
 /** Without a clean run to compare with, it only returns whether the request succeeded. */
 export async function prepareSubject(
   service: Service,
@@ -84,11 +90,12 @@ export async function prepareSubject(
   const first = await service.runFirst(step).catch(record(remarks, ""));
   const once = first && (await learnCleanRun(service, step, first).catch(record(remarks, "")));
   if (once === undefined) return { wasAccepted: first !== undefined };
-  const hasChanges = service.normalizer.listChangedTables(once.effect).length > 0;
-  if (step.role === "write" && !hasChanges) remarks.unknown.push(...checkNoOp(step, once.responses[0]!));
+  checkEffect(step, service, once, remarks);
   const runTwice = async () => service.repeat([step, step], await service.run([step, step]));
   // A write to data that isn't compared, such as a one-time code with a short TTL, can still succeed twice.
-  const canRace = hasChanges || (step.role === "write" && service.listOwnCalls(once).some(({ isWrite }) => isWrite));
+  const canRace =
+    service.normalizer.listChangedTables(once.effect).length > 0 ||
+    (step.role === "write" && service.listOwnCalls(once).some(({ isWrite }) => isWrite));
   const twice = canRace ? await runTwice().catch(record(remarks, "races: ")) : undefined;
   const subject = { step, once, twice, service };
   const uncompared = listUncomparedWrites(service, step.isStrict === true, once, twice);

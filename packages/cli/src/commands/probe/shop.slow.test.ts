@@ -14,7 +14,7 @@ const files = {
   oversell: buy("ann") + buy("bob"),
   session: `# @setup\n${post("login", "save", "logout")}`,
   swallowed: post("import"),
-  late: [2, 1].map((sold) => `# @no-op 200 {}\ncurl localhost/count --json '{"sold":${sold}}'\n`).join(""),
+  late: [2, 1].map((sold) => `curl localhost/count --json '{"sold":${sold}}'\n`).join(""),
 };
 const oversold = "failed race POST /pay with another POST /pay (stock)";
 
@@ -35,9 +35,9 @@ describe.skipIf(isMissing)("a shop (needs postgres and redis-server)", { timeout
     expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([0, left]);
   });
 
-  it("passes a late event that's ignored, if it gets the declared response", async () => {
+  it("passes a late event that's ignored, and says that it changed nothing", async () => {
     const { exitCode, stdout } = await run("late", "FIXED=1", "--quick", service);
-    expect(stdout).toMatch(/POST \/count: .* changes nothing/);
+    expect(stdout).toContain("Skipped for POST /count: it changed nothing");
     expect(exitCode, stdout).toBe(0);
   });
 
