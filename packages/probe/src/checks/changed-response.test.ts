@@ -21,6 +21,8 @@ function judge(
 it.each([
   [{ id: 1 }, { id: 508 }, { id: 2 }],
   [{ id: 1 }, { id: 508 }, {}],
+  [{ id: 1 }, { id: 508 }, { id: null }],
+  [{ order: { id: 1 } }, { order: { id: 508 } }, { order: null }],
   [{ order: { id: 1 } }, { order: { id: 508 } }, {}],
   [{ charge: "pi_1" }, { charge: "pi_1" }, {}],
   [{ items: [{ token: "abc" }] }, { items: [{ token: "def" }] }, { items: [{ token: "ghi" }] }],
@@ -50,7 +52,8 @@ it.each([
   [{ saved: true }, { saved: true }, {}],
   [{ failed: [] }, { failed: [] }, {}],
   [{}, {}, { warning: "not saved" }],
-  [{ id: 1 }, { id: 508 }, { id: null }],
+  [{ id: 1 }, { id: 508 }, { id: false }],
+  [{ saved: true }, { saved: true }, { saved: null }],
   ["Saved at 03:33:20", "Saved at 03:38:21", "Queued at 03:33:20"],
 ])("lists it for review if clean runs return %j and %j, and the fault returns %j", (first, second, body) => {
   expect(judge(first, second, { response: ok(body) })).toEqual(["review lost (orders)"]);

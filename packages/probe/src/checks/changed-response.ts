@@ -27,8 +27,9 @@ const maskGenerated = (value: unknown, { issuedIds }: DataHints): string =>
 
 /** Whether a value differs in a part that's the same in all the clean responses. */
 function differsFromAll(actual: unknown, clean: readonly unknown[], hints: DataHints): boolean {
+  const isAbsent = actual === undefined || actual === null;
   if (clean.every(isObject)) {
-    if (actual === undefined && !Array.isArray(clean[0])) return differsFromAll({}, clean, hints);
+    if (isAbsent && !Array.isArray(clean[0])) return differsFromAll({}, clean, hints);
     if (!isObject(actual)) return true;
     const first = clean[0]!;
     const hasFixedKeys = clean.every((other) => haveSameKeys(first, other));
@@ -41,8 +42,8 @@ function differsFromAll(actual: unknown, clean: readonly unknown[], hints: DataH
   }
   const usual = new Set(clean.map((value) => maskGenerated(value, hints)));
   const isGenerated = usual.size > 1 || usual.has("*") || usual.has('"*"');
-  // `{"id":null}` may be deliberate, but an absent ID is what a swallowed error leaves behind.
-  if (isGenerated && actual === undefined) return false;
+  // A swallowed error leaves the ID absent or null, so neither counts as a report.
+  if (isGenerated && isAbsent) return false;
   if (usual.size === 1) return !usual.has(maskGenerated(actual, hints));
   return clean.every((value) => typeof value !== typeof actual);
 }
