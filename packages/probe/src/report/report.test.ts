@@ -100,3 +100,16 @@ it("prints each distinct end state once, however many cases come first", () => {
   expect(formatText(report, false).match(/status=\w+/g)).toEqual(["status=failed", "status=processing"]);
   expect(report.findings[0]!.causes.filter(({ states }) => states)).toEqual([causes[4]]);
 });
+
+it("names the case behind each end state of a related finding", () => {
+  const states = [{ label: "With the fault (500)", changes: ["+ jobs status=processing"] }];
+  const causes = [
+    { case: "2.1", when: "it fails" },
+    { case: "2.2", when: "it crashes", states },
+  ];
+  const report = build([find("partial GET /a (jobs)")]);
+  const related = build([find("partial GET /b (jobs)", { causes })]).findings;
+  expect(formatText({ ...report, findings: [{ ...report.findings[0]!, related }] }, false)).toMatch(
+    /From the same call.*\n +Also when it crashes \(--case 2\.2\)\n.*\n.*status=processing/,
+  );
+});

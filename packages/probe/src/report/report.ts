@@ -170,7 +170,11 @@ export function formatFinding(finding: ReportedFinding, withDiagram: boolean): s
     ...formatOffers(finding).map((line) => `  ${line}`),
     ...finding.related.flatMap((other) => [
       `  From the same call: ${other.route} ${other.summary} (--case ${other.causes[0]!.case})`,
-      ...[other, ...other.causes].flatMap((part) => formatOtherStates(part.states)),
+      ...formatOtherStates(other.states),
+      ...other.causes.flatMap((cause) => {
+        const lines = formatOtherStates(cause.states);
+        return lines.length === 0 ? [] : [`    Also when ${cause.when} (--case ${cause.case})`, ...lines];
+      }),
       ...(other.fix === fix ? [] : [`    Fix: ${other.fix}`]),
       `    Key: ${other.key}`,
       ...formatOffers(other).map((line) => `    ${line}`),
