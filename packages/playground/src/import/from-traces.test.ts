@@ -240,6 +240,7 @@ describe.each([
     ["parentless callees", asTrace(prices, web, span("prices", 6, 7)), "prices"],
     ["a callee whose clock is behind", asTrace(span("prices", 1, 3), web), "prices"],
     ["a long job afterward", asTrace(web, span("mail", 20, 90)), "mail"],
+    ["a long consumer that overlaps it", asTrace(web, { ...span("mail", 12, 90), kind: "consumer" }), "mail"],
     ["two roots in one service", asTrace(web, span("web", 4, 5)), "web"],
     ["a disconnected caller", asTrace(caller, web), "app"],
     ["an unexported parent", [...asTrace(prices), { ...web, trace: "a", id: "b", parent: "c" }], "prices"],

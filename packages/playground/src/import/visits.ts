@@ -67,7 +67,10 @@ function chooseRoot(topSpans: readonly Span[]): Span | undefined {
   const candidates = topSpans
     .filter((span) => span.parent === "" || enclosesRoots(span))
     .toSorted((a, b) => a.start - b.start);
-  const overlapping = candidates.filter(({ start }) => start <= candidates[0]!.end);
+  // A consumer often starts before the request that sent its message has ended, and runs for longer.
+  const overlapping = candidates.filter(
+    ({ start, kind }, index) => index === 0 || (start <= candidates[0]!.end && kind !== "consumer"),
+  );
   return rankBy(overlapping, ({ start, end }) => end - start)[0];
 }
 
