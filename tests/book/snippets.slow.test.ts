@@ -1,6 +1,9 @@
 import { describeMissingTool, runTrial } from "@fieldbook/trials";
 import { describe, expect, it } from "vitest";
 import { listSnippetTests, loadTrial } from "../../tools/book/snippets.ts";
+import { useDirectPsql } from "./direct-psql.ts";
+
+useDirectPsql();
 
 const tests = await Promise.all(listSnippetTests().map(async (test) => ({ ...test, trial: await loadTrial(test) })));
 

@@ -7,6 +7,9 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { UntidyServers } from "../../book/robust/tests/untidy.fixture.ts";
 import type { Shop } from "../../book/robust/tests/untidy.fixture.ts";
 import { chapters } from "../../tools/book/snippets.ts";
+import { useDirectPsql } from "./direct-psql.ts";
+
+useDirectPsql();
 
 const blocks = chapters.flatMap(extractCodeBlocks);
 const read = (name: string): string => blocks.find(({ file }) => file === name)!.text;
