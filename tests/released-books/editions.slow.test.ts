@@ -13,6 +13,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { shopDrillYaml } from "../../packages/drills/src/drill.fixture.ts";
 import { readEditionDrills } from "../../packages/site/src/build/data/drills.ts";
+import { shareResults } from "../../packages/site/src/build/data/stored-results.fixture.ts";
 import { buildAnswerPage } from "../../packages/site/src/build/pages/answer-page.ts";
 import { buildChapterPage } from "../../packages/site/src/build/pages/chapter-page.ts";
 import { buildSummaryPage } from "../../packages/site/src/build/pages/summary-pages.ts";
@@ -24,6 +25,8 @@ import type { ReleasedBook } from "./record.ts";
  * Generates editions as each release would have pinned them, and builds them with today's book. The releases are
  * recorded in files, so this needs no Git history.
  */
+
+shareResults();
 
 const booksDir = import.meta.dirname;
 const recordings = readdirSync(booksDir).filter((name) => name.endsWith(".br"));

@@ -1,6 +1,7 @@
 import type { Chapter, ClaimBlock } from "@fieldbook/content";
 import type { Question, QuestionResult } from "@fieldbook/content/internal";
 import { runChunk } from "@fieldbook/lab";
+import type { Tally } from "@fieldbook/lab";
 import { describe, expect, it } from "vitest";
 import { buildClaimData, getPropertyName } from "../../features/claim/claim-data.ts";
 import { matchesSide } from "../../features/claim/comparison.ts";
@@ -21,6 +22,9 @@ function listResults(node: Question["children"][number]): QuestionResult[] {
 const freshSeed = 1_000_001;
 const minFreshRuns = 8;
 
+/** An answer often quotes several metrics from the same runs. */
+const tallies = new Map<string, Tally>();
+
 /** Returns the number that the figure shows when a reader follows the result's link, and its mean on other seeds. */
 function measure({ claim: id, view }: ClaimBlock, { of, side, parameters }: QuestionResult) {
   const claim = book.claims.get(id)!;
@@ -30,7 +34,10 @@ function measure({ claim: id, view }: ClaimBlock, { of, side, parameters }: Ques
   expect(problems).toEqual([]);
   const property = getPropertyName(data);
   const run = (firstSeed: number, runs: number): number | undefined => {
-    const tally = runChunk(claim.experiment, values, firstSeed, runs, property === undefined ? [] : [property]);
+    const key = JSON.stringify([id, values, firstSeed, runs, property]);
+    const tally =
+      tallies.get(key) ?? runChunk(claim.experiment, values, firstSeed, runs, property === undefined ? [] : [property]);
+    tallies.set(key, tally);
     return of === "violations" ? tally.properties[property!]?.violated : tally.metrics[of]?.mean;
   };
   const stored = matchesSide(data, side, values) ? data.results![side === "claim" ? 0 : 1] : undefined;
