@@ -2,8 +2,8 @@ import { keyedRandom, milliseconds, naturalLogarithm, seconds } from "@fieldbook
 import type { AnyExperiment } from "@fieldbook/lab";
 import { defineGraphExperiment, flag, integer } from "@fieldbook/lab";
 import type { GraphRun, Incident, ServiceGraph } from "@fieldbook/load";
-import { smallModel } from "../../small-model.ts";
-import { recordWave } from "../../rollout-events.ts";
+import { smallModel } from "../../modeling/small-model.ts";
+import { recordWave } from "../../modeling/rollout-events.ts";
 
 /** The success rate between two times in a run, as a percentage of completed requests. */
 function computeSuccessRate(run: GraphRun, from: number, to: number): number {

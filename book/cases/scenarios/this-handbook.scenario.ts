@@ -1,7 +1,7 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { defineExperiment, fitParameters, flag, integer, retryStorm } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 /** Runs the service from the metastable failure chapter with and without the retry limit. */
 function runWithAndWithoutLimit(offered: number, seed: number) {

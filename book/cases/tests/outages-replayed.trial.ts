@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { trial } from "@fieldbook/trials";
-import { simulatedSuccessRate, set } from "../../success-rate.fixture.ts";
+import { simulatedSuccessRate, set } from "../../tests/success-rate.fixture.ts";
 
 export default trial({
   tools: ["node"],

@@ -1,9 +1,9 @@
 import type { AnyExperiment, RunResult, Visualization } from "@fieldbook/lab";
 import { controlSeries, defineExperiment, flag, integer } from "@fieldbook/lab";
 import { keyedRandom, RunningHash } from "@fieldbook/kernel";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { mark, state } from "../../scene-events.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
 
 /** Percentage of customers that have the config after each wave. */
 const waves = [1, 10, 40, 100];

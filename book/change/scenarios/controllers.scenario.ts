@@ -1,8 +1,8 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { generateArrivals, exponential } from "../../arrivals.ts";
-import { smallModel } from "../../small-model.ts";
+import { generateArrivals, exponential } from "../../modeling/arrivals.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import { recordPass } from "./record-controller.ts";
 
 const minutesPerDay = 24 * 60;

@@ -4,7 +4,7 @@ import { keyedRandom, milliseconds, naturalLogarithm, RunningHash, seconds } fro
 import type { ServiceGraph } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const instances = 20;
 const rolloutMinutes = 10;

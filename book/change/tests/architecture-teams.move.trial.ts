@@ -3,7 +3,7 @@ import { connect, trial } from "@fieldbook/trials";
 import type { TrialContext } from "@fieldbook/trials";
 import { withUntidyServers } from "../../robust/tests/untidy.fixture.ts";
 import type { Shop, UntidyServers } from "../../robust/tests/untidy.fixture.ts";
-import { quoteRunbook } from "../../runbook.fixture.ts";
+import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 interface Move extends TrialContext {
   readonly servers: UntidyServers;

@@ -3,7 +3,7 @@ import { runProgram, trial } from "@fieldbook/trials";
 import type { ProgramResult } from "@fieldbook/trials";
 import { readRecipe, withUntidyServers } from "../../robust/tests/untidy.fixture.ts";
 import type { Shop } from "../../robust/tests/untidy.fixture.ts";
-import { quoteRunbook } from "../../runbook.fixture.ts";
+import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 const defineTrim = (column: string): string =>
   `CREATE OR REPLACE FUNCTION trim_site() RETURNS trigger LANGUAGE plpgsql

@@ -2,7 +2,7 @@ import { keyedRandom, naturalLogarithm, RunningHash } from "@fieldbook/kernel";
 import { controlSeries, decimal, defineExperiment, integer, pointsOf } from "@fieldbook/lab";
 import type { RunResult, ValuesOf } from "@fieldbook/lab";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { mark, state } from "../../scene-events.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
 
 const streams = { arrival: 1, fails: 2 } as const;
 const changes = 2_000;

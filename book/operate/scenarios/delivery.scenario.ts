@@ -2,8 +2,8 @@ import { keyedRandom, naturalExponential } from "@fieldbook/kernel";
 import type { KeyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { integer } from "@fieldbook/lab";
-import { withBound } from "../../with-bound.ts";
-import { smallModel } from "../../small-model.ts";
+import { withBound } from "../../modeling/with-bound.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const streams = { ease: 1, frequency: 2, fails: 3, deployment: 4 } as const;
 

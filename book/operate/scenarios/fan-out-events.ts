@@ -1,7 +1,7 @@
 import type { Recorder } from "@fieldbook/lab/internal";
 import { milliseconds } from "@fieldbook/kernel";
 import type { SimulationOptions } from "@fieldbook/load";
-import { mark, state } from "../../scene-events.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
 
 /** The number of pages that the scene draws. */
 const shown = 6;

@@ -1,7 +1,7 @@
 import type { AnyExperiment } from "@fieldbook/lab";
 import { choice, flag, integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
-import { withBound } from "../../with-bound.ts";
+import { smallModel } from "../../modeling/small-model.ts";
+import { withBound } from "../../modeling/with-bound.ts";
 import { between, computeSlowRate, only, retain, without } from "../hunt/events.ts";
 import { changedAt } from "../hunt/fleet.ts";
 import { Investigation } from "../hunt/investigation.ts";

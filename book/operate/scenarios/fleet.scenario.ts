@@ -2,7 +2,7 @@ import { keyedRandom, milliseconds, naturalLogarithm, seconds } from "@fieldbook
 import type { AnyExperiment } from "@fieldbook/lab";
 import { defineGraphExperiment, flag, integer } from "@fieldbook/lab";
 import type { Call, GraphRun, Service, ServiceGraph, Source } from "@fieldbook/load";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const outage = { from: seconds(15), to: seconds(60) } as const;
 

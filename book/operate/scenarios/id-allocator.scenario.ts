@@ -1,7 +1,7 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import { flag, integer } from "@fieldbook/lab";
 import type { AnyExperiment } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const ids = 10_000;
 /** The first half of the writes mixes up the IDs, and isn't measured. */

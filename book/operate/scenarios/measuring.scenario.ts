@@ -2,8 +2,8 @@ import { keyedRandom, naturalLogarithm } from "@fieldbook/kernel";
 import type { KeyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { withBound } from "../../with-bound.ts";
-import { smallModel } from "../../small-model.ts";
+import { withBound } from "../../modeling/with-bound.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const streams = { arrival: 1, work: 2, attempt: 3 } as const;
 

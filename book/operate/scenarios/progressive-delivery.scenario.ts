@@ -3,7 +3,7 @@ import { defineExperiment, flag, integer } from "@fieldbook/lab";
 import { keyedRandom, milliseconds, naturalLogarithm, seconds } from "@fieldbook/kernel";
 import type { GraphRun, Rollout, ServiceGraph } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import { recordRelease } from "./release-events.ts";
 
 const rate = 50;

@@ -1,7 +1,7 @@
 import type { AnyExperiment, Visualization } from "@fieldbook/lab";
 import { choice, controlSeries, defineExperiment, integer } from "@fieldbook/lab";
 import { hashPlain } from "@fieldbook/kernel";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 /** Normal requests per second, one server's capacity, and the autoscaler's interval in seconds. */
 const baselineRate = 90;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { AnyValues } from "@fieldbook/lab";
-import { cacheRuns } from "../../cache-runs.fixture.ts";
+import { cacheRuns } from "../../tests/cache-runs.fixture.ts";
 import { reconnectStorm } from "./reconnect-storm.scenario.ts";
 
 const run = cacheRuns(reconnectStorm);

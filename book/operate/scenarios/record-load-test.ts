@@ -1,6 +1,6 @@
 import type { ServedAttempt } from "@fieldbook/load";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { createTimeline } from "../../timeline-recorder.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
 
 /** The scene draws one request in this many. */
 const sampling = 20;

@@ -2,7 +2,7 @@ import type { Recorder } from "@fieldbook/lab/internal";
 import { seconds } from "@fieldbook/kernel";
 import type { GraphRun, ServedAttempt, ServiceGraph } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
-import { mark, state } from "../../scene-events.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
 
 /** The index of the first instance in each of the three waves, and then the number of instances. */
 const bounds = [0, 1, 5, 20];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { cacheRuns } from "../../cache-runs.fixture.ts";
+import { cacheRuns } from "../../tests/cache-runs.fixture.ts";
 import { retryJitter } from "./retry-jitter.scenario.ts";
 
 const run = cacheRuns(retryJitter);

@@ -1,8 +1,8 @@
 import { dependencyAvailability, fitParameters } from "@fieldbook/lab";
 import type { AnyValues } from "@fieldbook/lab";
 import type { TimelineLane } from "@fieldbook/lab/internal";
-import { slider } from "../../stage.ts";
-import type { RecordedStep, Step } from "../../stage.ts";
+import { slider } from "../../stages/stage.ts";
+import type { RecordedStep, Step } from "../../stages/stage.ts";
 import { dependenciesScene } from "../scenes/ducks-in-a-row.scene.ts";
 
 const { picture, description, clock, from, until } = dependenciesScene;

@@ -1,8 +1,8 @@
 import { fitParameters } from "@fieldbook/lab";
-import type { Guess } from "../../guess.ts";
-import { keepRunning, queueStep, warmUp } from "../../queue-step.ts";
-import { slider } from "../../stage.ts";
-import type { QueueValues, Step } from "../../stage.ts";
+import type { Guess } from "../../stages/guess.ts";
+import { keepRunning, queueStep, warmUp } from "../../stages/queue-step.ts";
+import { slider } from "../../stages/stage.ts";
+import type { QueueValues, Step } from "../../stages/stage.ts";
 import { utilizationKnee } from "../scenarios/queueing.scenario.ts";
 import { utilizationScene } from "../scenes/queues.scene.ts";
 

@@ -1,9 +1,9 @@
 import { exponential, keyedRandom, milliseconds, seconds } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer, quorumRegisterSystem, raftSystem, scenario } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { mark, state } from "../../scene-events.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
 
 /** Records each server's view, and the real state of the pool as a third group. Each step is one device per side. */
 function recordAssignments(record: Recorder, assigned: readonly ReadonlySet<number>[], size: number): void {

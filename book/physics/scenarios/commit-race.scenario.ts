@@ -1,9 +1,9 @@
 import { EventQueue, keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment, ValuesOf } from "@fieldbook/lab";
 import { choice, integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
-import { createTimeline } from "../../timeline-recorder.ts";
-import type { TimelineRecorder } from "../../timeline-recorder.ts";
+import { smallModel } from "../../modeling/small-model.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
+import type { TimelineRecorder } from "../../modeling/timeline-recorder.ts";
 
 const hours = 168;
 const msPerHour = 3_600_000;

@@ -2,7 +2,7 @@ import { keyedRandom } from "@fieldbook/kernel";
 import type { KeyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 interface Version {
   readonly value: string;

@@ -1,9 +1,9 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { exponential } from "../../arrivals.ts";
-import { smallModel } from "../../small-model.ts";
-import { state } from "../../scene-events.ts";
+import { exponential } from "../../modeling/arrivals.ts";
+import { smallModel } from "../../modeling/small-model.ts";
+import { state } from "../../modeling/scene-events.ts";
 import type { ShownOrder } from "./journal-events.ts";
 import { recordOrder } from "./journal-events.ts";
 

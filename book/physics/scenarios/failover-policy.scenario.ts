@@ -1,8 +1,8 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import { flag, integer } from "@fieldbook/lab";
 import type { AnyExperiment } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
-import { withBound } from "../../with-bound.ts";
+import { smallModel } from "../../modeling/small-model.ts";
+import { withBound } from "../../modeling/with-bound.ts";
 
 /** Requests per second. */
 const normalLoad = 2_500;

@@ -1,5 +1,5 @@
 import type { Recorder } from "@fieldbook/lab/internal";
-import { mark, state } from "../../scene-events.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
 
 /** The order that the scene draws: the first one that lost a result, or else the first one. */
 export interface ShownOrder {

@@ -1,7 +1,7 @@
 import { keyedRandom, milliseconds, seconds } from "@fieldbook/kernel";
 import type { AnyExperiment, Fault } from "@fieldbook/lab";
 import { choice, flag, integer, phiAccrualSystem, scenario, swimSystem } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import { simulateFailover } from "./log-shipping-run.ts";
 import { recordFailover } from "./record-failover.ts";
 

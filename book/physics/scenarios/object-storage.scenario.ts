@@ -1,8 +1,8 @@
 import { EventQueue, keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { exponential, generateArrivals } from "../../arrivals.ts";
-import { smallModel } from "../../small-model.ts";
+import { exponential, generateArrivals } from "../../modeling/arrivals.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const maxAttempts = 10;
 const warmUp = 5_000;

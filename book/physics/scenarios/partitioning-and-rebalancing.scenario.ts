@@ -1,7 +1,7 @@
 import { exponential, keyedRandom, milliseconds, naturalLogarithm, seconds } from "@fieldbook/kernel";
 import type { AnyExperiment, Fault } from "@fieldbook/lab";
 import { choice, consistentHashingSystem, flag, integer, scenario } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import { createOwnerRecorder } from "./rebalancing-events.ts";
 
 const partitioning = choice(

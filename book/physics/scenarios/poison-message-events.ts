@@ -1,6 +1,6 @@
 import type { Recorder } from "@fieldbook/lab/internal";
 import type { Tone } from "@fieldbook/lab/internal";
-import { mark, state } from "../../scene-events.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
 
 interface Consumer {
   readonly crashedAt: number;

@@ -1,5 +1,5 @@
 import type { Recorder } from "@fieldbook/lab/internal";
-import { createTimeline } from "../../timeline-recorder.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
 import type { Write } from "./log-shipping-run.ts";
 
 /** The scene draws one write in this many. */

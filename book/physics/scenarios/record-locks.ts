@@ -1,6 +1,6 @@
 import type { MessageEvent, ProtocolEvents, Recorder } from "@fieldbook/lab/internal";
-import { createTimeline } from "../../timeline-recorder.ts";
-import type { TimelineRecorder } from "../../timeline-recorder.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
+import type { TimelineRecorder } from "../../modeling/timeline-recorder.ts";
 
 const readToken = ({ label }: MessageEvent): number => Number(/token (\d+)/.exec(label)?.[1]);
 

@@ -1,5 +1,5 @@
 import type { Recorder } from "@fieldbook/lab/internal";
-import { mark, state } from "../../scene-events.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
 import type { Write } from "./log-shipping-run.ts";
 
 const cellSeconds = 5;

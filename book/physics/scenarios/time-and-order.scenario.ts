@@ -2,7 +2,7 @@ import { keyedRandom, naturalLogarithm } from "@fieldbook/kernel";
 import type { KeyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { choice, flag, integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import { recordTimestamps } from "./record-timestamps.ts";
 import type { StampedWrite } from "./record-timestamps.ts";
 

@@ -2,7 +2,7 @@ import { keyedRandom, naturalLogarithm } from "@fieldbook/kernel";
 import type { KeyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import { recordWithdrawals } from "./record-withdrawals.ts";
 
 const exponential = (random: KeyedRandom, mean: number, stream: number, a: number, b = 0): number =>

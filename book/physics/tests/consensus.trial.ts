@@ -5,7 +5,7 @@ import { Supervisor } from "@fieldbook/harness";
 import type { SupervisedProcess } from "@fieldbook/harness";
 import { freePort, runProgram, trial } from "@fieldbook/trials";
 import type { TrialContext } from "@fieldbook/trials";
-import { quoteRunbook } from "../../runbook.fixture.ts";
+import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 interface Member {
   readonly name: string;

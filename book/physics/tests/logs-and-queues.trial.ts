@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { connect, startPostgres, trial } from "@fieldbook/trials";
 import type { TestPostgres, TrialContext } from "@fieldbook/trials";
-import { quoteRunbook } from "../../runbook.fixture.ts";
+import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 type Session = Awaited<ReturnType<typeof connect>>;
 

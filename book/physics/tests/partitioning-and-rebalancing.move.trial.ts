@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { trial } from "@fieldbook/trials";
 import { withUntidyServers } from "../../robust/tests/untidy.fixture.ts";
 import type { Shop } from "../../robust/tests/untidy.fixture.ts";
-import { quoteRunbook } from "../../runbook.fixture.ts";
+import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 const lines = "order_lines t WHERE order_id IN (SELECT id FROM orders WHERE customer = 42)";
 const orders = "orders t WHERE customer = 42";

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { connect, runProgram, startPostgres, trial } from "@fieldbook/trials";
 import type { TrialContext } from "@fieldbook/trials";
-import { quoteRunbook } from "../../runbook.fixture.ts";
+import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 type Session = Awaited<ReturnType<typeof connect>>;
 

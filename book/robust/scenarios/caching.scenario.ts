@@ -3,7 +3,7 @@ import type { KeyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const exponential = (random: KeyedRandom, mean: number, stream: number, a: number, b = 0): number =>
   -naturalLogarithm(1 - random.unit(stream, a, b)) * mean;

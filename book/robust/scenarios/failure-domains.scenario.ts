@@ -2,7 +2,7 @@ import { milliseconds, seconds } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { defineGraphExperiment, flag, integer } from "@fieldbook/lab";
 import type { GraphRun, ServiceGraph } from "@fieldbook/load";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const threadLimit = 1_000;
 

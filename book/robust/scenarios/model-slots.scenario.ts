@@ -2,10 +2,10 @@ import { keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment, ValuesOf } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { generateArrivals } from "../../arrivals.ts";
-import { smallModel } from "../../small-model.ts";
-import { createTimeline } from "../../timeline-recorder.ts";
-import { withBound } from "../../with-bound.ts";
+import { generateArrivals } from "../../modeling/arrivals.ts";
+import { smallModel } from "../../modeling/small-model.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
+import { withBound } from "../../modeling/with-bound.ts";
 
 const slotCount = 8;
 const duration = 3_600;

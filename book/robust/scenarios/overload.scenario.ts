@@ -4,7 +4,7 @@ import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
 import { markOnce } from "@fieldbook/lab/internal";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 interface Request {
   /** In seconds, like all times in this file. */

@@ -3,7 +3,7 @@ import type { AnyExperiment, ValuesOf } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
 import type { ServiceGraph } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const parameters = {
   servers: integer("servers", { min: 1, max: 16, default: 8 }, "Each caches 60 conversations."),

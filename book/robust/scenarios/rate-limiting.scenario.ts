@@ -3,8 +3,8 @@ import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
 import { markOnce } from "@fieldbook/lab/internal";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { generateArrivals, exponential } from "../../arrivals.ts";
-import { smallModel } from "../../small-model.ts";
+import { generateArrivals, exponential } from "../../modeling/arrivals.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 /** Decides whether to admit a request that arrives at `now`, in seconds. */
 type Limiter = (now: number) => boolean;

@@ -1,5 +1,5 @@
 import type { Recorder } from "@fieldbook/lab/internal";
-import { createTimeline } from "../../timeline-recorder.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
 
 /** One customer's payment. Times are in ms. */
 interface Payment {

@@ -3,7 +3,7 @@ import type { AnyExperiment } from "@fieldbook/lab";
 import { decimal, flag, integer } from "@fieldbook/lab";
 import { markOnce } from "@fieldbook/lab/internal";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 /** Reports the first 40 s to a scene, in ms. The rest of the run looks the same. */
 function observeRequests(

@@ -2,8 +2,8 @@ import { avalanche, keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment, ValuesOf } from "@fieldbook/lab";
 import { choice, integer } from "@fieldbook/lab";
 import type { Recorder } from "@fieldbook/lab/internal";
-import { mark, state } from "../../scene-events.ts";
-import { smallModel } from "../../small-model.ts";
+import { mark, state } from "../../modeling/scene-events.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const recordCount = 1_000;
 const bits = 6;

@@ -1,9 +1,9 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { exponential } from "../../arrivals.ts";
-import { smallModel } from "../../small-model.ts";
-import { recordWave } from "../../rollout-events.ts";
+import { exponential } from "../../modeling/arrivals.ts";
+import { smallModel } from "../../modeling/small-model.ts";
+import { recordWave } from "../../modeling/rollout-events.ts";
 
 /** A staged rollout of a change that breaks DNS, while caches keep responding. */
 export const rolloutBehindCaches: AnyExperiment = smallModel({

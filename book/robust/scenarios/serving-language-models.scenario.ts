@@ -1,8 +1,8 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { choice, flag, integer } from "@fieldbook/lab";
-import { exponential, generateArrivals } from "../../arrivals.ts";
-import { smallModel } from "../../small-model.ts";
+import { exponential, generateArrivals } from "../../modeling/arrivals.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 interface Admitted {
   readonly tokens: number;

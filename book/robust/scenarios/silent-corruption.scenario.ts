@@ -1,8 +1,8 @@
 import { avalanche, keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { exponential } from "../../arrivals.ts";
-import { smallModel } from "../../small-model.ts";
+import { exponential } from "../../modeling/arrivals.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 /** Records that cross two checksummed links, with a faulty gateway between them. */
 export const hopChecksums: AnyExperiment = smallModel({

@@ -1,5 +1,5 @@
-import type { Guess } from "../../guess.ts";
-import { slider } from "../../stage.ts";
+import type { Guess } from "../../stages/guess.ts";
+import { slider } from "../../stages/stage.ts";
 
 export const guesses: Readonly<Record<string, Guess>> = {
   "shared-downtime": {

@@ -1,9 +1,9 @@
 import { fitParameters, retryStorm } from "@fieldbook/lab";
 import type { AnyValues } from "@fieldbook/lab";
 import type { QueuePicture } from "@fieldbook/lab/internal";
-import type { Guess } from "../../guess.ts";
-import { slider } from "../../stage.ts";
-import type { RecordedStep, Step } from "../../stage.ts";
+import type { Guess } from "../../stages/guess.ts";
+import { slider } from "../../stages/stage.ts";
+import type { RecordedStep, Step } from "../../stages/stage.ts";
 import { baseCase } from "../claims/metastable-failure-shared.ts";
 import { retryStormScene } from "../scenes/metastable-failure.scene.ts";
 

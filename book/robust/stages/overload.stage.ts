@@ -1,7 +1,7 @@
-import type { Guess } from "../../guess.ts";
-import { keepRunning, queueStep, warmUp } from "../../queue-step.ts";
-import { slider } from "../../stage.ts";
-import type { QueueValues, Step } from "../../stage.ts";
+import type { Guess } from "../../stages/guess.ts";
+import { keepRunning, queueStep, warmUp } from "../../stages/queue-step.ts";
+import { slider } from "../../stages/stage.ts";
+import type { QueueValues, Step } from "../../stages/stage.ts";
 
 const service = { load: 80, capacity: 100, workers: 10, timeoutMs: 1_000 } as const;
 const result = "In the last 10 s, **#served% of requests** get a response in time.";

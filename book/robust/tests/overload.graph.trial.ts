@@ -1,6 +1,6 @@
 import { trial } from "@fieldbook/trials";
 import assert from "node:assert/strict";
-import { simulatedSuccessRate } from "../../success-rate.fixture.ts";
+import { simulatedSuccessRate } from "../../tests/success-rate.fixture.ts";
 
 export default trial({
   tools: ["node"],

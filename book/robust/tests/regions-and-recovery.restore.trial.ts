@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { quoteRunbook } from "../../runbook.fixture.ts";
+import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 import { readRecipe, withUntidyServers } from "./untidy.fixture.ts";
 import type { Shop, UntidyServers } from "./untidy.fixture.ts";
 

@@ -1,5 +1,5 @@
 import { choice, flag, integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import {
   cleanBox,
   countEvictions,

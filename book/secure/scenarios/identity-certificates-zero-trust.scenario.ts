@@ -1,7 +1,7 @@
 import { keyedRandom, RunningHash } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { choice, defineExperiment, flag, integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import { recordCertificate } from "./record-certificate.ts";
 
 const instances = 40;

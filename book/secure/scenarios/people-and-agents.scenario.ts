@@ -1,6 +1,6 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import { integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 const breakIns = 4_000;
 const hoursInFourWeeks = 4 * 7 * 24;

@@ -1,5 +1,5 @@
 import type { Recorder } from "@fieldbook/lab/internal";
-import { createTimeline } from "../../timeline-recorder.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
 
 /** A request for the page that the scene follows. Times are in seconds. */
 export interface Visit {

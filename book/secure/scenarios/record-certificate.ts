@@ -1,5 +1,5 @@
 import type { Recorder } from "@fieldbook/lab/internal";
-import { createTimeline } from "../../timeline-recorder.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
 
 /** Times are in days, from the start of the break. */
 interface Device {

@@ -1,5 +1,5 @@
 import type { Recorder, Tone } from "@fieldbook/lab/internal";
-import { createTimeline } from "../../timeline-recorder.ts";
+import { createTimeline } from "../../modeling/timeline-recorder.ts";
 
 /** A refund request and its outcome. */
 export interface Refund {

@@ -1,7 +1,7 @@
 import { keyedRandom } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 
 /** An attacker controls the update server and hides new releases from devices. */
 export const frozenMirror: AnyExperiment = smallModel({

@@ -1,7 +1,7 @@
 import { hashText, keyedRandom, naturalLogarithm } from "@fieldbook/kernel";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
-import { smallModel } from "../../small-model.ts";
+import { smallModel } from "../../modeling/small-model.ts";
 import { recordVisits } from "./record-cache.ts";
 import type { Visit } from "./record-cache.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { trial } from "@fieldbook/trials";
 import { readRecipe, withUntidyServers } from "../../robust/tests/untidy.fixture.ts";
-import { quoteRunbook } from "../../runbook.fixture.ts";
+import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 export default trial({
   tools: ["pg_waldump", "pgbouncer"],

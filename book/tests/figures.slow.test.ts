@@ -3,16 +3,16 @@ import { readFileSync } from "node:fs";
 import { keyedRandom } from "@fieldbook/kernel";
 import type { Evidence } from "@fieldbook/lab";
 import { expect, it } from "vitest";
-import { getMixedIncident } from "./operate/hunt/plot.ts";
-import type { Shape } from "./operate/hunt/plot.ts";
-import { mixedIncidents } from "./operate/scenarios/finding-the-cause.scenario.ts";
-import { repairTimes, sampleDiagnosisMinutes } from "./operate/scenarios/on-call-incidents.scenario.ts";
-import { rollOutLeak, waveSizes } from "./operate/scenarios/progressive-delivery.scenario.ts";
+import { getMixedIncident } from "../operate/hunt/plot.ts";
+import type { Shape } from "../operate/hunt/plot.ts";
+import { mixedIncidents } from "../operate/scenarios/finding-the-cause.scenario.ts";
+import { repairTimes, sampleDiagnosisMinutes } from "../operate/scenarios/on-call-incidents.scenario.ts";
+import { rollOutLeak, waveSizes } from "../operate/scenarios/progressive-delivery.scenario.ts";
 import { box, dot, line, svg, text } from "./svg.fixture.ts";
 import type { Point } from "./svg.fixture.ts";
 
 const readSides = (id: string): Evidence["sides"] =>
-  (JSON.parse(readFileSync(new URL(`evidence/${id}.json`, import.meta.url), "utf8")) as Evidence).sides;
+  (JSON.parse(readFileSync(new URL(`../evidence/${id}.json`, import.meta.url), "utf8")) as Evidence).sides;
 const range = (length: number): number[] => Array.from({ length }, (_, index) => index);
 const average = (values: readonly number[]): number => values.reduce((sum, value) => sum + value) / values.length;
 
@@ -52,7 +52,7 @@ it("draws a partition with and without a majority", async () => {
       ...drawPanel(48, "Every server responds", ["bad", "bad", "bad"]),
       ...drawPanel(186, "Wait for a majority", ["ok", "ok", "retry"]),
     ]),
-  ).toMatchFileSnapshot("physics/figures/stale-or-unavailable.svg");
+  ).toMatchFileSnapshot("../physics/figures/stale-or-unavailable.svg");
 });
 
 it("draws each rollout's race with the first crash", async () => {
@@ -93,7 +93,7 @@ it("draws each rollout's race with the first crash", async () => {
     ];
   });
   await expect(svg("Instances updated, in one run", 286, panels)).toMatchFileSnapshot(
-    "operate/figures/bake-time-race.svg",
+    "../operate/figures/bake-time-race.svg",
   );
 });
 
@@ -131,7 +131,7 @@ it("draws eight quarters of incidents", async () => {
       text(8, 286, "ok bold", "Mean"),
       ...columns,
     ]),
-  ).toMatchFileSnapshot("operate/figures/quarterly-repair-times.svg");
+  ).toMatchFileSnapshot("../operate/figures/quarterly-repair-times.svg");
 });
 
 it("draws each attacker's most likely outcome", async () => {
@@ -168,7 +168,7 @@ it("draws each attacker's most likely outcome", async () => {
         ];
       }),
     ]),
-  ).toMatchFileSnapshot("secure/figures/waiting-for-a-grant.svg");
+  ).toMatchFileSnapshot("../secure/figures/waiting-for-a-grant.svg");
 });
 
 it("draws which kinds of incident defeat the shortcut", { timeout: 120_000 }, async () => {
@@ -210,5 +210,5 @@ it("draws which kinds of incident defeat the shortcut", { timeout: 120_000 }, as
       drawOutcome(175, 217, false),
       text(185, 221, "small bad", "still slow"),
     ]),
-  ).toMatchFileSnapshot("operate/figures/five-kinds-of-incident.svg");
+  ).toMatchFileSnapshot("../operate/figures/five-kinds-of-incident.svg");
 });

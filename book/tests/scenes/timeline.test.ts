@@ -1,7 +1,7 @@
 import { buildScript, selectEvents } from "@fieldbook/lab/internal";
 import type { SceneEvent } from "@fieldbook/lab/internal";
 import { describe, expect, it } from "vitest";
-import { claims } from "./index.ts";
+import { claims } from "../../index.ts";
 import { expectRecount } from "./scenes.fixture.ts";
 
 type Events = readonly SceneEvent[];

@@ -2,7 +2,7 @@ import { completeValues } from "@fieldbook/lab";
 import { buildScript, selectEvents } from "@fieldbook/lab/internal";
 import type { SceneEvent } from "@fieldbook/lab/internal";
 import { describe, expect, it } from "vitest";
-import { claims } from "./index.ts";
+import { claims } from "../../index.ts";
 
 const readLast = (events: readonly SceneEvent[], of: string): string | undefined =>
   selectEvents(events, "state")

@@ -2,7 +2,7 @@ import type { AnyValues } from "@fieldbook/lab";
 import { buildScript } from "@fieldbook/lab/internal";
 import type { Recording, SceneEvent } from "@fieldbook/lab/internal";
 import { expect } from "vitest";
-import { claims } from "./index.ts";
+import { claims } from "../../index.ts";
 
 /** Checks that a metric can be recomputed from the recording alone, in the run that goes wrong and in every fix. */
 export function expectRecount(

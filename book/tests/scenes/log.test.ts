@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { completeValues } from "@fieldbook/lab";
-import { claims } from "./index.ts";
+import { claims } from "../../index.ts";
 import { countMarks, readFinalValues, sum } from "./scene-cells.fixture.ts";
 import { expectRecount } from "./scenes.fixture.ts";
 

@@ -1,7 +1,7 @@
 import { experiments } from "@fieldbook/lab";
 import { describe, expect, it } from "vitest";
-import "./experiments.ts";
-import { cacheLoss } from "./robust/scenarios/retry-amplification.scenario.ts";
+import "../experiments.ts";
+import { cacheLoss } from "../robust/scenarios/retry-amplification.scenario.ts";
 
 /** Smaller parameters for the experiments that are slow by default. */
 const small: Readonly<Record<string, Readonly<Record<string, number>>>> = {
