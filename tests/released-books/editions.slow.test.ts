@@ -141,7 +141,8 @@ describe.each(recordings)("an edition written for %s", { timeout: 300_000 }, (na
 
   // These two would fail --strict or leave an edition's own claims unverified, so the book keeps what it released.
   it("names every unit and step of the course", async () => {
-    const units = [...released.course.matchAll(/^ {2}- id: (\S+)/gm)].map(([, id]) => ({ id }));
+    const unitsYaml = released.course.split(/^(?=\w)/m).find((section) => section.startsWith("units:"))!;
+    const units = [...unitsYaml.matchAll(/^ {2}- id: (\S+)/gm)].map(([, id]) => ({ id }));
     const steps = [...released.course.matchAll(/- (chapter|exercise|lab|drill): (\S+)/g)];
     const remove = [...new Map(steps.map(([line, kind = "", id]) => [line, { [kind]: id }])).values()];
     const { book, warnings } = await build({ course: { why, units, remove } });
