@@ -233,6 +233,7 @@ describe.each([
 ])("a trace in %s is one request", (_format, serialize) => {
   const asTrace = (...roots: Tree[]): Flat[] => flatten(roots).map((item) => ({ ...item, trace: "a" }));
   const web = span("web", 2, 14);
+  const webConsumer: Tree = { ...web, kind: "consumer" };
   const prices = span("prices", 4, 5);
   const caller: Tree = { ...span("app", 0, 20), kind: "client" };
 
@@ -241,6 +242,8 @@ describe.each([
     ["a callee whose clock is behind", asTrace(span("prices", 1, 3), web), "prices"],
     ["a long job afterward", asTrace(web, span("mail", 20, 90)), "mail"],
     ["a long consumer that overlaps it", asTrace(web, { ...span("mail", 12, 90), kind: "consumer" }), "mail"],
+    ["a consumer that starts it", asTrace(webConsumer, prices), "prices"],
+    ["two overlapping consumers", asTrace({ ...span("mail", 1, 3), kind: "consumer" }, webConsumer), "mail"],
     ["two roots in one service", asTrace(web, span("web", 4, 5)), "web"],
     ["a disconnected caller", asTrace(caller, web), "app"],
     ["an unexported parent", [...asTrace(prices), { ...web, trace: "a", id: "b", parent: "c" }], "prices"],

@@ -68,9 +68,8 @@ function chooseRoot(topSpans: readonly Span[]): Span | undefined {
     .filter((span) => span.parent === "" || enclosesRoots(span))
     .toSorted((a, b) => a.start - b.start);
   // A consumer often starts before the request that sent its message has ended, and runs for longer.
-  const overlapping = candidates.filter(
-    ({ start, kind }, index) => index === 0 || (start <= candidates[0]!.end && kind !== "consumer"),
-  );
+  const followsRequest = ({ kind }: Span): boolean => kind === "consumer" && candidates[0]!.kind !== "consumer";
+  const overlapping = candidates.filter((span) => span.start <= candidates[0]!.end && !followsRequest(span));
   return rankBy(overlapping, ({ start, end }) => end - start)[0];
 }
 
