@@ -66,7 +66,7 @@ export class CallLog {
   }
 }
 
-/** Whether two runs' calls are the same one. */
+/** Matches a call across runs by its label and occurrence, such as the second `update orders`. */
 export const isSameCall = (one: Call, other?: Call): boolean => one.label === other?.label && one.nth === other.nth;
 
 export const listStatements = ({ decoded }: Outgoing) => ("statements" in decoded ? decoded.statements : []);

@@ -42,7 +42,7 @@ function differsFromAll(actual: unknown, clean: readonly unknown[], hints: DataH
   }
   const usual = new Set(clean.map((value) => maskGenerated(value, hints)));
   const isGenerated = usual.size > 1 || usual.has("*") || usual.has('"*"');
-  // A swallowed error leaves the ID absent or null, so neither counts as a report.
+  // A swallowed error leaves the ID absent or null, so neither tells the client that the write failed.
   if (isGenerated && isAbsent) return false;
   if (usual.size === 1) return !usual.has(maskGenerated(actual, hints));
   return clean.every((value) => typeof value !== typeof actual);

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Response } from "../types.ts";
-import { mayBeDeliberateNoOp } from "./no-op-write.ts";
+import { isKnownSuccess, mayBeDeliberateNoOp } from "./no-op-write.ts";
 import { add, createNormalizer, createQuery, createRun } from "./runs.fixture.ts";
 
 const read = "select * from orders";
@@ -20,4 +20,10 @@ it.each<[string, Response | number, boolean, string?]>([
   expect(mayBeDeliberateNoOp(createRun(add(), response), [{ ...createQuery(sql), sqlState }], normalizer)).toBe(
     expected,
   );
+});
+
+it("only recognizes a successful write's body if the status matches too", () => {
+  const created = { status: 201, body: {} };
+  expect(isKnownSuccess({ status: 201, body: {} }, [created])).toBe(true);
+  expect(isKnownSuccess({ status: 200, body: {} }, [created])).toBe(false);
 });

@@ -7,7 +7,7 @@ import type { Normalizer } from "../data/normalizer.ts";
 import type { Response } from "../types.ts";
 import type { Run } from "./runs.ts";
 
-/** PostgreSQL's and MySQL's. */
+/** The SQLSTATE codes for a duplicate key in PostgreSQL and MySQL. */
 const duplicateKeyStates = new Set(["23505", "23000"]);
 
 export const noChangeReason =
@@ -21,11 +21,13 @@ export type CleanResponse = Pick<Response, "status" | "body">;
  * hold a rejection. If no request changed data, nothing is known to work.
  *
  * Example: a webhook that's applied and one that's late both get `{"received":true}`.
+ *
+ * @param writeResponses The responses to the requests that changed data.
  */
-export const isKnownSuccess = (response: CleanResponse, afterChanges: readonly CleanResponse[]): boolean =>
+export const isKnownSuccess = (response: CleanResponse, writeResponses: readonly CleanResponse[]): boolean =>
   (response.body ?? "") === ""
-    ? afterChanges.length > 0
-    : afterChanges.some((other) => isDeepStrictEqual(response, other));
+    ? writeResponses.length > 0
+    : writeResponses.some((other) => isDeepStrictEqual(response, other));
 
 /**
  * A write that changes nothing may be right if it looked at the compared data and reported no error.

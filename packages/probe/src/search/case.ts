@@ -52,4 +52,7 @@ export async function sendCopies(tools: Tools, target: Target, count: number): P
 }
 
 /** Directs a request to the second instance, if there is one. */
-export const onOtherInstance = (step: Step, count: number): Target => ({ ...step, instance: count > 1 ? 1 : 0 });
+export const onOtherInstance = (step: Step, instances: number): Target => ({
+  ...step,
+  instance: instances > 1 ? 1 : 0,
+});

@@ -19,13 +19,13 @@ function formatList(label: string, given: readonly string[]): string[] {
 
 const hasVerdict = ({ outcome }: CaseTask): boolean => outcome?.unknown.length === 0 && outcome.skipped.length === 0;
 
-function hasSucceeded(taskList: TaskList, request: RequestEntry): boolean {
+function hasKnownSuccessResponse(taskList: TaskList, request: RequestEntry): boolean {
   const response = request.batches[0]!.listing?.response;
-  const afterChanges = taskList.requests
+  const writeResponses = taskList.requests
     .flatMap(({ batches }) => batches[0]!.listing ?? [])
     .filter(({ baseline }) => baseline !== undefined && baseline.tables.length > 0)
     .flatMap((listing) => listing.response ?? []);
-  return response !== undefined && isKnownSuccess(response, afterChanges);
+  return response !== undefined && isKnownSuccess(response, writeResponses);
 }
 
 function listRemarks(taskList: TaskList, request: RequestEntry, kind: keyof Remarks): string[] {
@@ -35,7 +35,7 @@ function listRemarks(taskList: TaskList, request: RequestEntry, kind: keyof Rema
   ];
   const reasons = all.flatMap((remarks) => remarks?.[kind] ?? []);
   const isNoOp = all.some((remarks) => remarks?.skipped.includes(noChangeReason));
-  if (!isNoOp || hasSucceeded(taskList, request)) return reasons;
+  if (!isNoOp || hasKnownSuccessResponse(taskList, request)) return reasons;
   // It may have been rejected, so it has no verdict after all.
   return kind === "unknown" ? [noChangeReason, ...reasons] : reasons.filter((reason) => reason !== noChangeReason);
 }

@@ -34,7 +34,7 @@ export interface Listing extends Remarks {
   readonly wasAccepted: boolean;
   /** It's missing if the request has no clean run to compare with. */
   readonly baseline?: { readonly tables: readonly string[]; readonly canRace: boolean; readonly hasCalls: boolean };
-  /** It isn't part of `baseline`, which has to match between runners, because it may have new IDs. */
+  /** The fault-free response. Its IDs may differ between runners, so it can't go in `baseline`, which must match. */
   readonly response?: CleanResponse;
 }
 
