@@ -18,11 +18,11 @@ export type CleanResponse = Pick<Response, "status" | "body">;
 
 /**
  * Whether a 2xx response is known to mean success: a request that changed data got the same one, or it has no body to
- * hold a rejection. If no request changed data, nothing is known to work.
+ * hold a rejection. A route that never changed data may be rejecting every request, whatever the other routes return.
  *
  * Example: a webhook that's applied and one that's late both get `{"received":true}`.
  *
- * @param writeResponses The responses to the requests that changed data.
+ * @param writeResponses The same route's responses to the requests that changed data.
  */
 export const isKnownSuccess = (response: CleanResponse, writeResponses: readonly CleanResponse[]): boolean =>
   (response.body ?? "") === ""

@@ -304,5 +304,8 @@ it.each([
       response: { status: 200, body: order.request === 0 ? body : { seat: "4A" } },
     }),
   });
-  expect((await search({ change })).result.coverage[0]!.unknown).toEqual(unknown);
+  const sameRoute = await search({ change, steps: steps.with(2, { ...steps[2]!, route: steps[0]!.route }) });
+  expect(sameRoute.result.coverage[0]!.unknown).toEqual(unknown);
+  const differentRoutes = await search({ change });
+  expect(differentRoutes.result.coverage[0]!.unknown).toEqual([noChangeReason]);
 });

@@ -22,6 +22,7 @@ const hasVerdict = ({ outcome }: CaseTask): boolean => outcome?.unknown.length =
 function hasKnownSuccessResponse(taskList: TaskList, request: RequestEntry): boolean {
   const response = request.batches[0]!.listing?.response;
   const writeResponses = taskList.requests
+    .filter(({ route }) => route === request.route)
     .flatMap(({ batches }) => batches[0]!.listing ?? [])
     .filter(({ baseline }) => baseline !== undefined && baseline.tables.length > 0)
     .flatMap((listing) => listing.response ?? []);
