@@ -10,7 +10,7 @@ import { launchChromium } from "@fieldbook/export/chromium";
 import { root } from "../../tools/shared/paths.mjs";
 
 const { values, positionals: names } = parseArgs({
-  options: { against: { type: "string", default: "9a7636525" } },
+  options: { against: { type: "string", default: "56edabdb8" } },
   allowPositionals: true,
 });
 const baseline = values.against;
@@ -108,11 +108,11 @@ async function timeCommand(cwd: string, command: string): Promise<number> {
 }
 
 const waits = [
-  { name: "start", measure: measureStart, target: 1.2 },
+  { name: "start", measure: measureStart, target: 1 },
   { name: "build", measure: measureBuild, target: undefined },
   { name: "edit", measure: measureEdit, target: undefined },
-  { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test"), target: 1.2 },
-  { name: "ci", measure: (commit: string) => timeCommand(clone(commit, "ci"), "bash .ci/run"), target: undefined },
+  { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test"), target: 1 },
+  { name: "ci", measure: (commit: string) => timeCommand(clone(commit, "ci"), "bash .ci/run"), target: 1.1 },
 ];
 
 /** Two CI runs take two hours, so `ci` is only measured when it's named. */
