@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
+import { parseRequests } from "../requests/requests-file.ts";
 import type { Response } from "../types.ts";
-import { isKnownSuccess, mayBeDeliberateNoOp } from "./no-op-write.ts";
+import { isKnownSuccess, isSameEndpoint, mayBeDeliberateNoOp } from "./no-op-write.ts";
 import { add, createNormalizer, createQuery, createRun } from "./runs.fixture.ts";
 
 const read = "select * from orders";
@@ -26,4 +27,16 @@ it("only recognizes a successful write's body if the status matches too", () => 
   const created = { status: 201, body: {} };
   expect(isKnownSuccess({ status: 201, body: {} }, [created])).toBe(true);
   expect(isKnownSuccess({ status: 200, body: {} }, [created])).toBe(false);
+});
+
+it.each([
+  ["POST localhost:3000/orders/2?action=pay", true],
+  ["PUT localhost:3000/orders/1?action=pay", false],
+  ["POST localhost:4000/orders/1?action=pay", false],
+  ["POST localhost:3000/carts/1?action=pay", false],
+  ["POST localhost:3000/orders/1?action=refund", false],
+])("decides whether %s has the same endpoint as order 1's payment: %s", (request, expected) => {
+  const file = `curl -X POST localhost:3000/orders/1?action=pay\ncurl -X ${request}`;
+  const [payment, other] = parseRequests(file, "requests.http");
+  expect(isSameEndpoint(payment!, other!)).toBe(expected);
 });

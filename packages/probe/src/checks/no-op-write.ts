@@ -4,7 +4,7 @@ import { isErrorBody } from "@fieldbook/harness/traffic";
 import { mayTouch, overwritesKey, writesTo } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import type { Normalizer } from "../data/normalizer.ts";
-import type { Response } from "../types.ts";
+import type { Response, Step } from "../types.ts";
 import type { Run } from "./runs.ts";
 
 /** The SQLSTATE codes for a duplicate key in PostgreSQL and MySQL. */
@@ -16,13 +16,19 @@ export const noChangeReason =
 /** A fault-free response, without the headers that differ each time. */
 export type CleanResponse = Pick<Response, "status" | "body">;
 
+const getQuery = ({ path }: Step): string => path.replace(/^[^?]*/, "");
+
+/** The port picks the server, and the query may pick the handler, as in `/api?action=refund`. */
+export const isSameEndpoint = (a: Step, b: Step): boolean =>
+  a.route === b.route && a.port === b.port && getQuery(a) === getQuery(b);
+
 /**
- * Whether a 2xx response is known to mean success: a request that changed data got the same one, or it has no body to
- * hold a rejection. A route that never changed data may be rejecting every request, whatever the other routes return.
+ * Whether a no-op's 2xx response counts as success: another request to its endpoint changed data, and this response is
+ * empty or identical to that request's. An endpoint that never changed data may be rejecting every request.
  *
  * Example: a webhook that's applied and one that's late both get `{"received":true}`.
  *
- * @param writeResponses The same route's responses to the requests that changed data.
+ * @param writeResponses The same endpoint's responses to the requests that changed data.
  */
 export const isKnownSuccess = (response: CleanResponse, writeResponses: readonly CleanResponse[]): boolean =>
   (response.body ?? "") === ""

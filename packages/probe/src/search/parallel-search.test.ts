@@ -295,7 +295,7 @@ it.each([
   [{ seat: null }, ["seats"], [noChangeReason]],
   [{ ignored: true }, ["seats"], [noChangeReason]],
   ["<form>", ["seats"], [noChangeReason]],
-])("compares a no-op's response %j with that of a request that changes %j", async (body, tables, unknown) => {
+])("compares a no-op's response %j only within its route, which changes %j", async (body, tables, unknown) => {
   const change: Scenario["change"] = (runner) => ({
     list: async (order) => ({
       ...(await runner.list(order))!,

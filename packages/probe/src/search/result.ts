@@ -1,7 +1,7 @@
 // Turns the task list into a result, at any point of a run.
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Summary } from "../backend.ts";
-import { isKnownSuccess, noChangeReason } from "../checks/no-op-write.ts";
+import { isKnownSuccess, isSameEndpoint, noChangeReason } from "../checks/no-op-write.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { TaskList, CaseTask, RequestEntry } from "./task-list.ts";
 import { obstacles } from "./race-cases.ts";
@@ -20,9 +20,10 @@ function formatList(label: string, given: readonly string[]): string[] {
 const hasVerdict = ({ outcome }: CaseTask): boolean => outcome?.unknown.length === 0 && outcome.skipped.length === 0;
 
 function hasKnownSuccessResponse(taskList: TaskList, request: RequestEntry): boolean {
+  const { steps } = taskList.plan;
   const response = request.batches[0]!.listing?.response;
   const writeResponses = taskList.requests
-    .filter(({ route }) => route === request.route)
+    .filter(({ index }) => isSameEndpoint(steps[index]!, steps[request.index]!))
     .flatMap(({ batches }) => batches[0]!.listing ?? [])
     .filter(({ baseline }) => baseline !== undefined && baseline.tables.length > 0)
     .flatMap((listing) => listing.response ?? []);
