@@ -40,3 +40,12 @@ it.each([
   const [payment, other] = parseRequests(file, "requests.http");
   expect(isSameEndpoint(payment!, other!)).toBe(expected);
 });
+
+it("doesn't assume that URLs from two responses lead to the same endpoint", () => {
+  const file = ["cart", "order"]
+    .map((name) => `# @name ${name}\nPOST /${name}\n###\nPOST {{${name}.response.headers.location}}`)
+    .join("\n###\n");
+  const [, cart, , order] = parseRequests(file, "requests.http");
+  expect(isSameEndpoint(cart!, order!)).toBe(false);
+  expect(isSameEndpoint(cart!, { ...cart! })).toBe(true);
+});

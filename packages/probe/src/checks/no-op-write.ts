@@ -16,11 +16,15 @@ export const noChangeReason =
 /** A fault-free response, without the headers that differ each time. */
 export type CleanResponse = Pick<Response, "status" | "body">;
 
-const getQuery = ({ path }: Step): string => path.replace(/^[^?]*/, "");
+const getQueryString = ({ path }: Step): string => path.replace(/^[^?]*/, "");
 
-/** The port picks the server, and the query may pick the handler, as in `/api?action=refund`. */
-export const isSameEndpoint = (a: Step, b: Step): boolean =>
-  a.route === b.route && a.port === b.port && getQuery(a) === getQuery(b);
+/** Whether two requests share a route, a port, and a query string, which may pick the handler: `/api?action=refund`. */
+export function isSameEndpoint(a: Step, b: Step): boolean {
+  // A URL from an earlier response, such as a Location header, could lead anywhere.
+  const hasUnknownUrl = [a, b].some(({ path }) => path.startsWith("{{"));
+  if (hasUnknownUrl && a.path !== b.path) return false;
+  return a.route === b.route && a.port === b.port && getQueryString(a) === getQueryString(b);
+}
 
 /**
  * Whether a no-op's 2xx response counts as success: another request to its endpoint changed data, and this response is

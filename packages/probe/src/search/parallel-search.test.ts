@@ -295,7 +295,7 @@ it.each([
   [{ seat: null }, ["seats"], [noChangeReason]],
   [{ ignored: true }, ["seats"], [noChangeReason]],
   ["<form>", ["seats"], [noChangeReason]],
-])("compares a no-op's response %j only within its route, which changes %j", async (body, tables, unknown) => {
+])("checks a no-op's response %j when another request to its endpoint changes %j", async (body, tables, unknown) => {
   const change: Scenario["change"] = (runner) => ({
     list: async (order) => ({
       ...(await runner.list(order))!,
@@ -304,8 +304,8 @@ it.each([
       response: { status: 200, body: order.request === 0 ? body : { seat: "4A" } },
     }),
   });
-  const sameRoute = await search({ change, steps: steps.with(2, { ...steps[2]!, route: steps[0]!.route }) });
-  expect(sameRoute.result.coverage[0]!.unknown).toEqual(unknown);
-  const differentRoutes = await search({ change });
-  expect(differentRoutes.result.coverage[0]!.unknown).toEqual([noChangeReason]);
+  const sameEndpoint = await search({ change, steps: steps.with(2, steps[0]!) });
+  expect(sameEndpoint.result.coverage[0]!.unknown).toEqual(unknown);
+  const otherPort = await search({ change, steps: steps.with(2, { ...steps[0]!, port: 4000 }) });
+  expect(otherPort.result.coverage[0]!.unknown).toEqual([noChangeReason]);
 });
