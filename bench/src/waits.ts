@@ -1,7 +1,7 @@
 // Measures how long a contributor waits, in fresh clones of HEAD and of an earlier commit.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, mkdtempSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, chmodSync, mkdtempSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -19,6 +19,8 @@ const chapter = "robust/caching";
 const url = `http://127.0.0.1:${port}/${chapter}/`;
 const marker = "This sentence was just added.";
 const dir = mkdtempSync(join(tmpdir(), "fieldbook-waits-"));
+// Under root, tests run the clone's PostgreSQL binaries as another user.
+chmodSync(dir, 0o755);
 
 /** The clones must not find this checkout's tools. */
 const searchPath = (process.env["PATH"] ?? "").split(delimiter).filter((entry) => !entry.includes("node_modules"));
