@@ -19,7 +19,7 @@ const chapter = "robust/caching";
 const url = `http://127.0.0.1:${port}/${chapter}/`;
 const marker = "This sentence was just added.";
 const dir = mkdtempSync(join(tmpdir(), "fieldbook-waits-"));
-// Under root, tests run the clone's PostgreSQL binaries as another user.
+// mkdtemp's directory is private, but tests running as root start the clone's PostgreSQL as `nobody`.
 chmodSync(dir, 0o755);
 
 /** The clones must not find this checkout's tools. */
