@@ -48,6 +48,15 @@ export const createTooLargeResponse = (maxBytes: number): ErrorResponse => ({
 
 const databaseRetrySeconds = 30;
 
+/** A publish failed partway, so some pages may already have new IDs. */
+export const unfinishedPublish: ErrorResponse = {
+  status: 503,
+  title: "Changes are paused",
+  says: `The server hasn't finished publishing a new version. Earlier changes are safe. Try again in ${formatSeconds(databaseRetrySeconds)}.`,
+  retrySeconds: databaseRetrySeconds,
+  operatorHint: markup`It finishes as soon as the database is available. The server's output has the cause.`,
+};
+
 const diskFull: ErrorResponse = {
   status: 503,
   title: "The disk is full",

@@ -8,7 +8,9 @@ export interface ReloadableServer extends StartedServer, Pick<Publishing, "repor
    * Switches to the site that has just replaced the served directory. Until its comments have moved to the new text,
    * reads get the previous site. Writes wait, so that a comment can't land on a page that has just been renamed.
    *
-   * @param previousDir The replaced site, which can be deleted once this returns.
+   * @param previousDir The replaced site, which can be deleted once this succeeds.
+   * @throws If the new site can't be opened, such as during a database outage. Reads still get the previous site, and
+   * writes get a 503, until another call with the same directory succeeds.
    */
   reload(previousDir: string): Promise<void>;
 }
@@ -61,8 +63,9 @@ export async function startReloadable(
     reload: async (previousDir) => {
       if (publishing === undefined) return;
       switchTo({ ...site, folder: previousDir });
-      writable = drain(writes).then(async () => switchTo(await publishing.reopenSite()));
-      await writable;
+      const reopened = drain(writes).then(async () => switchTo(await publishing.reopenSite()));
+      writable = Promise.allSettled([reopened]);
+      await reopened;
       await drain(reads);
     },
   };

@@ -1,3 +1,4 @@
+import { isUserError } from "@fieldbook/kernel";
 import { Hono } from "hono";
 import { localUser } from "./accounts/actor.ts";
 import type { Users } from "./accounts/open-team.ts";
@@ -5,18 +6,20 @@ import type { TeamSettings } from "./accounts/team-settings.ts";
 import { AnchorResolver } from "./anchors/anchor-resolver.ts";
 import { readPublishedText } from "./anchors/published-text.ts";
 import type { PublishedText } from "./anchors/published-text.ts";
+import { BackgroundJob, startJob } from "./background-job.ts";
 import { Counterexamples } from "./counterexamples/counterexamples.ts";
 import { createDisputeMarkLoader } from "./counterexamples/dispute-marks.ts";
 import { Replayer } from "./counterexamples/replayer.ts";
-import { tableHasRows } from "./data/store.ts";
+import { tableHasRows, toOpenError } from "./data/store.ts";
 import type { Store } from "./data/store.ts";
 import { createDiscussion } from "./discussion.ts";
 import type { ServicesFeature } from "./discussion.ts";
 import { BuildStatus } from "./edition/build-status.ts";
+import { sendError, unfinishedPublish } from "./error-responses.ts";
 import { createHeaderRoutes } from "./header/header-routes.ts";
 import { describeTeamData } from "./local-data.ts";
 import { openFieldbookStore } from "./open-fieldbook-store.ts";
-import { createHealthRoutes } from "./operations/health-routes.ts";
+import { createHealthRoutes, findReadinessProblem } from "./operations/health-routes.ts";
 import type { Log } from "./operations/log.ts";
 import { startSweeping } from "./personal-data/sweep.ts";
 import { withAccountMark } from "./saved-work/mark-pages.ts";
@@ -24,13 +27,17 @@ import { isLoopback, serve } from "./serve.ts";
 import type { RunningServer, ServeOptions } from "./serve.ts";
 import { withServicesLink } from "./services/link-to-services.ts";
 import type { Settings } from "./settings.ts";
+import { readSiteTheme } from "./threads/pages/site-theme.ts";
 import type { Subjects } from "./threads/submit-thread.ts";
 import { createPageRedirects } from "./edition/moved-pages.ts";
 import { startReminders } from "./edition/review-reminders.ts";
 
 /** The operations for a site that's rebuilt while the server runs. */
 export interface Publishing {
-  /** Reads the site's directory again, moves comments to its text, and returns its routes. */
+  /**
+   * Reads the site's directory again, moves comments to its text, and returns its routes. If it fails, the earlier
+   * routes reject writes until a later call succeeds.
+   */
   reopenSite(): Promise<ServeOptions>;
   /** Records the latest build's errors, or `undefined` if it succeeded. */
   reportBuild(failure: string | undefined): Promise<void>;
@@ -96,6 +103,11 @@ export async function start(
     const server = await listen(site.options);
     let jobs = Promise.resolve(site.startJobs());
     const stopSweeping = startSweeping(store, teamSettings?.sessionLimits, log.error);
+    const notices = new BackgroundJob(() => builds.saveNotices(), log.error);
+    const reportBuild = (failure: string | undefined): Promise<void> => {
+      builds.record(failure);
+      return notices.run();
+    };
     const reopenSite = async (): Promise<ServeOptions> => {
       await site.retire();
       site = await openSite(options, context, site.text);
@@ -104,23 +116,24 @@ export async function start(
         .then((stopJobs) => stopJobs())
         .catch(log.error)
         .then(site.startJobs);
-      await builds.report(undefined).catch(log.error);
+      await reportBuild(undefined);
       return site.options;
     };
     return {
       server,
-      publishing: { reopenSite, reportBuild: (failure) => builds.report(failure).catch(log.error) },
+      publishing: { reopenSite, reportBuild },
       stop: async () => {
         await server.close();
         await site.retire();
         await jobs.then((stopJobs) => stopJobs());
-        await stopSweeping();
+        await Promise.all([stopSweeping(), notices.stop()]);
         await store.close();
       },
     };
   } catch (error) {
+    const isDatabaseDown = !isUserError(error) && (await findReadinessProblem(store)) !== undefined;
     await store.close();
-    throw error;
+    throw isDatabaseDown ? toOpenError(error, settings) : error;
   }
 }
 
@@ -147,7 +160,7 @@ async function openSite(
         await (
           await import("./accounts/open-team.ts")
         ).openTeam(store, { settings, teamSettings, siteDir: folder, log, builds });
-  const { counterexamples, replayed, ...subjects } = await openSubjects(store, folder, replaced, log.error);
+  const { counterexamples, ...subjects } = await openSubjects(store, folder, replaced);
   const services = await openServices(settings, folder, store);
   const discussion = createDiscussion({
     store,
@@ -165,7 +178,12 @@ async function openSite(
   const text = subjects.resolver?.text;
   const redirects = await createPageRedirects(store, text);
   const header = createHeaderRoutes({ store, identify: people.identify, text, builds, onError: log.error });
-  const routes = new Hono().route("/", header).route("/", people.routes).route("/", redirects).route("/", discussion);
+  const theme = readSiteTheme(folder);
+  let isRetired = false;
+  const routes = new Hono().use(async (context, next) =>
+    isRetired && !["GET", "HEAD"].includes(context.req.method) ? sendError(context, unfinishedPublish, theme) : next(),
+  );
+  routes.route("/", header).route("/", people.routes).route("/", redirects).route("/", discussion);
   const marks = createDisputeMarkLoader(counterexamples, log.error);
   const linked = services === undefined ? marks : withServicesLink(marks);
   const additions = teamSettings === undefined ? linked : withAccountMark(linked);
@@ -173,35 +191,33 @@ async function openSite(
   return {
     text,
     options: { ...options, discussion: routes, additions },
-    /** Starts sending email. Returns a function that stops it and waits for dispute replays. */
+    /** Sends email, and replays disputes in case the engine or a claim has changed. Returns a function that stops both. */
     startJobs: () => {
       const stopMailing = people.start(services, text);
-      return async (): Promise<void> => void (await Promise.all([replayed, stopMailing()]));
+      const stopReplaying = text && startJob(() => counterexamples.replayAll(), log.error);
+      return async (): Promise<void> => void (await Promise.all([stopReplaying?.(), stopMailing()]));
     },
     /** Stops the writes that use this build's page IDs, which the next build may change. */
     retire: async (): Promise<void> => {
+      isRetired = true;
       await subjects.resolver?.retire();
       await stopReminders();
     },
   };
 }
 
-/**
- * Locates all threads in the published text and replays disputes in the background in case the engine or a claim has
- * changed.
- */
+/** Locates all threads in the published text. */
 async function openSubjects(
   store: Store,
   siteDir: string,
   replaced: PublishedText | undefined,
-  onError: (error: unknown) => void,
-): Promise<Subjects & { readonly counterexamples: Counterexamples; readonly replayed: Promise<void> }> {
+): Promise<Subjects & { readonly counterexamples: Counterexamples }> {
   const text = readPublishedText(siteDir);
   const counterexamples = new Counterexamples(store, new Replayer());
-  if (text === undefined) return { resolver: undefined, counterexamples, replayed: Promise.resolve() };
+  if (text === undefined) return { resolver: undefined, counterexamples };
   const resolver = new AnchorResolver(store, text);
   await resolver.publish(replaced);
-  return { resolver, counterexamples, replayed: counterexamples.replayAll().then(() => undefined, onError) };
+  return { resolver, counterexamples };
 }
 
 /** Opens the organization's services, if configured. The code is imported lazily because it's large. */

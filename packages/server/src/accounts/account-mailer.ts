@@ -2,6 +2,7 @@ import { MailError } from "../mail/mail-error.ts";
 import type { MailFailure } from "../mail/mail-error.ts";
 import type { Deliver, Mail } from "../mail/mail-server.ts";
 import { stopsRound, tryToSend } from "../mail/retry.ts";
+import { isRejectedStatement } from "../data/dialects.ts";
 import type { Store } from "../data/store.ts";
 import { RateLimiter } from "../security/rate-limiter.ts";
 import { getAccountDatabase } from "./account-tables.ts";
@@ -55,6 +56,8 @@ export class AccountMailer {
   #inFlight = Promise.resolve();
   /** Held only in memory because the links are secret. After a restart, users request a new one. */
   readonly #unsent: { readonly mail: Mail; readonly until: number; readonly retryAt: number }[] = [];
+  /** Reset requests that have no link yet, because the database was down. Their deadlines, by address. */
+  readonly #interrupted = new Map<string, number>();
 
   constructor(options: AccountMailerOptions) {
     this.#options = options;
@@ -108,7 +111,9 @@ export class AccountMailer {
    * account exists.
    */
   requestPasswordReset(email: string): void {
-    this.#inFlight = this.#inFlight.then(() => this.#sendPasswordReset(email)).catch(this.#options.onError);
+    if (this.#resetLimiter.take(email) > 0) return;
+    const deadline = this.#options.store.now() + resetTtlMs;
+    this.#inFlight = this.#inFlight.then(() => this.#tryPasswordReset(email, deadline));
   }
 
   /** Waits for background work to finish. */
@@ -116,8 +121,17 @@ export class AccountMailer {
     await this.#inFlight;
   }
 
+  async #tryPasswordReset(email: string, deadline: number): Promise<void> {
+    try {
+      await this.#sendPasswordReset(email);
+    } catch (error) {
+      this.#options.onError(error);
+      // The user has already been told to check their inbox.
+      if (!isRejectedStatement(error)) this.#interrupted.set(email, deadline);
+    }
+  }
+
   async #sendPasswordReset(email: string): Promise<void> {
-    if (this.#resetLimiter.take(email) > 0) return;
     const { store, publicUrl } = this.#options;
     const db = getAccountDatabase(store);
     const user = await db
@@ -142,6 +156,9 @@ export class AccountMailer {
     const { store, deliver, publicUrl } = this.#options;
     if (deliver === undefined) return;
     const now = store.now();
+    const interrupted = [...this.#interrupted].filter(([, deadline]) => deadline > now);
+    this.#interrupted.clear();
+    for (const [email, deadline] of interrupted) await this.#tryPasswordReset(email, deadline);
     const valid = this.#unsent.splice(0).filter(({ until }) => until > now);
     const waiting = valid.filter(({ retryAt }) => retryAt <= now);
     this.#unsent.push(...valid.filter(({ retryAt }) => retryAt > now));

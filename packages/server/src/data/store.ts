@@ -100,7 +100,7 @@ export async function openStore(
 const connect = async ({ dataDir, databaseUrl, connections }: StoreSettings): Promise<Handle> =>
   databaseUrl === undefined ? openSqlite(dataDir) : openPostgres(databaseUrl, connections);
 
-function toOpenError(error: unknown, settings: StoreSettings): StoreError {
+export function toOpenError(error: unknown, settings: StoreSettings): StoreError {
   const location = settings.databaseUrl === undefined ? settings.dataDir : withoutPassword(settings.databaseUrl);
   const reason = error instanceof Error ? error.message || (error as NodeJS.ErrnoException).code : String(error);
   const hint = settings.databaseUrl === undefined ? "FIELDBOOK_DATA" : "DATABASE_URL";

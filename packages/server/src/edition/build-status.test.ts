@@ -76,7 +76,8 @@ describeEachStore(({ open, migratedSettings }) => {
     const restartAndBuild = async (errors: string | undefined, isMailDown = false) => {
       now += 3_600_000;
       const builds = new BuildStatus(store);
-      await builds.report(errors);
+      builds.record(errors);
+      await builds.saveNotices();
       const sent: string[] = [];
       const deliver = async ({ to, text }: Mail) => {
         if (isMailDown) throw new Error("The mail server is down.");

@@ -26,6 +26,8 @@ export async function listEditors(store: Store): Promise<readonly { readonly id:
 export class BuildStatus {
   readonly #store: Store;
   #failure: string | undefined;
+  /** Whether a build has succeeded since the stored notices were created. */
+  #hasStaleNotices = false;
 
   constructor(store: Store) {
     this.#store = store;
@@ -36,18 +38,23 @@ export class BuildStatus {
   }
 
   /** @param failure The build's errors, or `undefined` if it succeeded. */
-  async report(failure: string | undefined): Promise<void> {
-    const store = this.#store;
-    const db = toNoticeDatabase(store.db);
-    if (failure === undefined) {
-      this.#failure = undefined;
-      await db.transaction().execute((tx) => tx.deleteFrom("build_notice").execute());
-      return;
-    }
+  record(failure: string | undefined): void {
+    this.#hasStaleNotices ||= failure === undefined;
     this.#failure =
-      failure.length > maxFailureLength
+      failure !== undefined && failure.length > maxFailureLength
         ? `${failure.slice(0, maxFailureLength)}…\nThe rest is in the server's output.`
         : failure;
+  }
+
+  /** Brings the stored notices up to date with the recorded builds. Call it again if it fails. */
+  async saveNotices(): Promise<void> {
+    const store = this.#store;
+    const db = toNoticeDatabase(store.db);
+    if (this.#hasStaleNotices) {
+      await db.transaction().execute((tx) => tx.deleteFrom("build_notice").execute());
+      this.#hasStaleNotices = false;
+    }
+    if (this.#failure === undefined) return;
     const rows = (await listEditors(store)).map(({ id }) => ({
       id: store.newId(),
       person_id: id,

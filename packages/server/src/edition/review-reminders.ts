@@ -1,6 +1,7 @@
 /** Reminds a page's owner of an overdue review. A reminder is a thread, so it's delivered and retried like any other. */
 import { reminderAuthor } from "../accounts/actor.ts";
 import type { PublishedPage, PublishedText } from "../anchors/published-text.ts";
+import { startJob } from "../background-job.ts";
 import type { Store } from "../data/store.ts";
 import { listReviews } from "../reviews/reviews.ts";
 import { ThreadError } from "../threads/thread-error.ts";
@@ -74,14 +75,9 @@ export function startReminders(
   onError: (error: unknown) => void,
 ): () => Promise<void> {
   if (pages.length === 0 && outdatedAnswers.length === 0) return async () => {};
-  const check = (): Promise<void> =>
-    sendReminders(store, pages)
-      .then(() => announceOutdatedAnswers(store, outdatedAnswers))
-      .catch(onError);
-  let inFlight = check();
-  const timer = setInterval(() => void (inFlight = inFlight.then(check)), hourMs).unref();
-  return () => {
-    clearInterval(timer);
-    return inFlight;
+  const check = async (): Promise<void> => {
+    await sendReminders(store, pages);
+    await announceOutdatedAnswers(store, outdatedAnswers);
   };
+  return startJob(check, onError, hourMs);
 }

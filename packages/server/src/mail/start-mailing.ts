@@ -39,7 +39,8 @@ export function startMailing(store: Store, { mail }: Pick<Settings, "mail">, opt
   }
   const { lookUpEmail, site, company, text, extraRound, onError, intervalMs = 10_000 } = options;
   const { deliver, close } = openMailServer({ ...mail, publicUrl: site, company });
-  let inFlight = cancelLegacyBacklog(store).catch(onError);
+  let inFlight = Promise.resolve();
+  let hasCanceledBacklog = false;
   let lastProblem: string | undefined;
   /** Logs an outage once instead of once per email. */
   const onAttempt = (problem: string | undefined): void => {
@@ -48,6 +49,8 @@ export function startMailing(store: Store, { mail }: Pick<Settings, "mail">, opt
   };
   const delivery = { site, deliver, onAttempt, onGiveUp: onError };
   const sendAllNotifications = async (): Promise<void> => {
+    if (!hasCanceledBacklog) await cancelLegacyBacklog(store);
+    hasCanceledBacklog = true;
     const dropped = await dropExpired(store);
     if (dropped > 0) {
       onError(

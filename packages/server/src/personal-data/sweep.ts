@@ -2,6 +2,7 @@ import { getAccountDatabase } from "../accounts/account-tables.ts";
 import { pruneFailedSignIns } from "../accounts/failed-sign-ins.ts";
 import { defaultSessionLimits, isExpired } from "../accounts/session-limits.ts";
 import type { SessionLimits } from "../accounts/session-limits.ts";
+import { startJob } from "../background-job.ts";
 import type { Store } from "../data/store.ts";
 import { idempotencyTtlMs } from "../threads/idempotency.ts";
 import { purgeDelayed, purgeRemoved, truncateLog } from "./purge.ts";
@@ -39,10 +40,5 @@ export function startSweeping(
     await sweep(store, limits);
     if (!(await purgeRemoved(store))) onError(purgeDelayed);
   };
-  let running = run().catch(onError);
-  const timer = setInterval(() => void (running = running.then(run).catch(onError)), intervalMs).unref();
-  return () => {
-    clearInterval(timer);
-    return running;
-  };
+  return startJob(run, onError, intervalMs);
 }

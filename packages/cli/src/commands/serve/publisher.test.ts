@@ -29,10 +29,12 @@ async function serveOnce() {
   const site = locateState(environment, "site");
   /** Each line of output, after the site that was in place when it was printed. */
   const printed: string[] = [];
+  const errors: string[] = [];
   const out = (line: string) => void printed.push(`${existsSync(site) ? readSite(site) : "none"}: ${line.trim()}`);
-  /** Runs a server until its builds have had these results, and returns what happened. */
-  const serve = async (results: (string | Error)[], edition = ours): Promise<string> => {
+  /** Runs a server until its builds have had these results and its reloads these errors, and returns what happened. */
+  const serve = async (results: (string | Error)[], edition = ours, reloadErrors: Error[] = []): Promise<string> => {
     const events: string[] = [];
+    let isBehind = reloadErrors.length > 0;
     const build = async (output: string) => {
       events.push("build");
       const result = results.shift()!;
@@ -46,16 +48,21 @@ async function serveOnce() {
       events.push(`serve ${readSite(site)}`);
       return {
         url: "URL",
-        reload: async (previous: string) => void events.push(`${readSite(previous)} to ${readSite(site)}`),
+        reload: async (previous: string) => {
+          events.push(`${readSite(previous)} to ${readSite(site)}${reloadErrors.length > 0 ? " failed" : ""}`);
+          if (reloadErrors.length > 0) throw reloadErrors.shift()!;
+          isBehind = false;
+        },
         reportBuild: async (failure = "ok") => void events.push(failure),
         stop: async () => {},
       };
     };
     const waitForChange = async (_: AbortSignal, timeoutMs = Infinity) => {
       if (timeoutMs < Infinity) events.push(`wait ${timeoutMs / 1_000} s`);
+      if (results.length === 0) await vi.waitUntil(() => !isBehind, 60_000);
       return results.length > 0;
     };
-    const [terminal, { signal }] = [{ out, err: () => {} }, new AbortController()];
+    const [terminal, { signal }] = [{ out, err: (text: string) => void errors.push(text) }, new AbortController()];
     const publisher = new Publisher({
       edition,
       environment,
@@ -69,7 +76,7 @@ async function serveOnce() {
     return events.join(", ");
   };
   expect(await serve(["v1"])).toBe("build, serve v1, ok");
-  return { environment, site, serve, printed, stamp: join(site, ".built-for") };
+  return { environment, site, serve, printed, errors, stamp: join(site, ".built-for") };
 }
 
 it("serves the last site before it builds, and retries a failed build with backoff", async () => {
@@ -81,6 +88,37 @@ it("serves the last site before it builds, and retries a failed build with backo
   expect(await serve([new MissingInstallError("Reinstall"), "v3"])).toBe(
     "serve v2, build, Reinstall, wait 2 s, build, v2 to v3, ok",
   );
+});
+
+const outage = new Error("The database is down.");
+
+it("keeps serving if a reload fails, and retries it without another build", async () => {
+  const { site, serve, printed, errors } = await serveOnce();
+  expect(await serve(["v2"], ours, [outage, outage])).toBe(
+    "serve v1, build, v1 to v2 failed, ok, v1 to v2 failed, v1 to v2",
+  );
+  expect(errors.join("")).toBe(`Can't publish yet: ${outage.message}\nServing the previous build, and retrying.\n`);
+  expect(printed.at(-1)).toBe(`v2: Published the new version of ${ours}.`);
+  expect(readdirSync(dirname(site))).toEqual(["site"]);
+});
+
+it("keeps the served site through the builds of an outage, and reports the last one's failure", async () => {
+  const { site, serve } = await serveOnce();
+  const failed = "edition.yaml:2: Unknown key.";
+  expect(await serve(["v2", "v3", invalid], ours, [outage, outage, outage])).toBe(
+    "serve v1, build, v1 to v2 failed, ok, build, v1 to v3 failed, ok, " +
+      `build, v1 to v3 failed, ${failed}, wait 30 s, v1 to v3, ${failed}`,
+  );
+  expect(readdirSync(dirname(site))).toEqual(["site"]);
+});
+
+it("only announces a fallback that it can serve", async () => {
+  const { site, serve, errors } = await serveOnce();
+  await serve([invalid]);
+  expect(errors.splice(0).join("")).toBe(`${invalid.message}\nServing the previous build instead.\n`);
+  writeFileSync(join(site, "index.html"), "");
+  expect(await serve([invalid])).toBe("build, exit");
+  expect(errors.at(-1)).toBe(`${invalid.message}\n`);
 });
 
 it("never serves another edition's site, even if a crash left the wrong edition on record", async () => {

@@ -1,4 +1,5 @@
 import type { ReloadableServer } from "@fieldbook/server/run";
+import { setTimeout as wait } from "node:timers/promises";
 import type { Environment } from "../../command-line.ts";
 import { createStaging, recoverFromCrash, removeStaging, swapIntoPlace } from "../../replace-dir.ts";
 import type { Staging } from "../../replace-dir.ts";
@@ -22,8 +23,10 @@ export interface PublisherOptions {
 }
 
 const installPollMs = 2_000;
+const reloadRetryMs = 2_000;
 const firstRetryMs = 30_000;
 const maxRetryMs = 15 * 60_000;
+const fallbackNotice = "Serving the previous build instead.\n";
 
 /** Serves an edition's last good site, and replaces it after each successful build. */
 export class Publisher {
@@ -32,6 +35,8 @@ export class Publisher {
   readonly #name: string;
   /** The latest build's error, if it failed. */
   #failure: Error | undefined;
+  /** Set while the server hasn't switched to the latest build. It's still serving `staging.previous`. */
+  #pendingReload: { readonly staging: Staging; printedError?: string } | undefined;
 
   constructor(options: PublisherOptions) {
     this.#options = options;
@@ -52,8 +57,10 @@ export class Publisher {
     try {
       if (server !== undefined) terminal.out(`Serving the last site at ${server.url} during the build.\n`);
       for (const staging of abandoned) await this.#cleanUp(staging);
-      await this.#publish(server, lastSite !== "unusable");
+      await this.#build(server, lastSite !== "unusable");
       server ??= await listen();
+      if (this.#failure !== undefined) terminal.err(fallbackNotice);
+      await this.#reload(server);
       // Scripts wait for this line, so it comes after the first build attempt.
       terminal.out(`Fieldbook is open at ${server.url}\n`);
       await this.#watch(server);
@@ -81,13 +88,51 @@ export class Publisher {
       const needsInstall = this.#failure instanceof MissingInstallError;
       failures = this.#failure === undefined || needsInstall ? 0 : failures + 1;
       const backoffMs = failures === 0 ? Infinity : Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs);
-      if (!(await watcher.waitForChange(signal, needsInstall ? installPollMs : backoffMs))) return;
-      await this.#publish(server, true);
-      if (this.#failure === undefined) terminal.out(`Published the new version of ${this.#name}.\n`);
+      const isDue = watcher.waitForChange(signal, needsInstall ? installPollMs : backoffMs);
+      await this.#retryReload(server, isDue);
+      if (!(await isDue)) return;
+      await this.#build(server, true);
+      const isStillAwaitingInstall = needsInstall && this.#failure instanceof MissingInstallError;
+      if (this.#failure !== undefined && !isStillAwaitingInstall) terminal.err(fallbackNotice);
+      await this.#publish(server);
     }
   }
 
-  async #publish(server: Server | undefined, hasFallback: boolean): Promise<void> {
+  /** Retries until the next build is due, since an edit may be the fix. */
+  async #retryReload(server: Server, isBuildDue: Promise<boolean>): Promise<void> {
+    while (this.#pendingReload !== undefined) {
+      if ((await Promise.race([isBuildDue, wait(reloadRetryMs, undefined, { ref: false })])) !== undefined) return;
+      await this.#publish(server);
+    }
+  }
+
+  async #publish(server: Server): Promise<void> {
+    if (await this.#reload(server)) this.#options.terminal.out(`Published the new version of ${this.#name}.\n`);
+  }
+
+  /** Switches the server to the latest build, if it's on an older one. Returns whether it switched. */
+  async #reload(server: Server): Promise<boolean> {
+    const pending = this.#pendingReload;
+    if (pending === undefined) return false;
+    try {
+      await server.reload(pending.staging.previous);
+    } catch (error) {
+      const reason = describeError(error);
+      if (reason !== pending.printedError) {
+        this.#options.terminal.err(`Can't publish yet: ${reason}\nServing the previous build, and retrying.\n`);
+      }
+      pending.printedError = reason;
+      return false;
+    }
+    this.#pendingReload = undefined;
+    // A reload clears the failure, but a later build than this one may have failed.
+    if (this.#failure !== undefined) await server.reportBuild(extractErrors(this.#failure));
+    await this.#cleanUp(pending.staging);
+    return true;
+  }
+
+  /** Builds the site, and moves it into place. */
+  async #build(server: Server | undefined, hasFallback: boolean): Promise<void> {
     const { edition, terminal, signal, build } = this.#options;
     const isAwaitingInstall = this.#failure instanceof MissingInstallError;
     if (!isAwaitingInstall) terminal.out(`Building ${this.#name}...\n`);
@@ -102,12 +147,13 @@ export class Publisher {
       if (signal.aborted || !hasFallback) throw error;
       this.#failure = toError(error);
       if (isAwaitingInstall && error instanceof MissingInstallError) return;
-      terminal.err(`${this.#failure.message}\nServing the previous build instead.\n`);
+      terminal.err(`${this.#failure.message}\n`);
       return;
     }
     this.#failure = undefined;
-    await server?.reload(staging.previous);
-    await this.#cleanUp(staging);
+    // With a reload pending, the site that this build replaced was never served.
+    if (server === undefined || this.#pendingReload !== undefined) await this.#cleanUp(staging);
+    else this.#pendingReload = { staging };
   }
 
   /** Removal can fail while a crashed server's builder is still writing. The next start tries again. */
@@ -124,5 +170,8 @@ function extractErrors({ message }: Error): string {
   const start = Math.max(0, output.search(/^\S.*:\d+: /m));
   return output.slice(start).trim() || "The build stopped without an error message.";
 }
+
+/** When every address of a host refuses the connection, the error only has a code. */
+const describeError = (error: unknown): string => toError(error).message || String((error as { code?: string }).code);
 
 const toError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)));
