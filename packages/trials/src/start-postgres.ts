@@ -15,6 +15,8 @@ export interface TestPostgres {
    * connections.
    */
   newDatabase(sourceUrl?: string): Promise<string>;
+  /** Shuts the server down, and starts it on the same port once `whileDown` has finished. */
+  restart(whileDown: () => Promise<void>): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -84,8 +86,16 @@ export async function startPostgres(settings: Readonly<Record<string, string>> =
     supervisor.start({ initdb, postgres }[program], args, { ...options, cwd: data });
   await createCluster(start, data);
   const overrides = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
-  const { server, port } = await launchPostgres(start, data, overrides);
-  await server.waitUntil("PostgreSQL is ready", () => server.log().includes("ready to accept connections"));
+  const launch = async (extra: readonly string[] = []) => {
+    const launched = await launchPostgres(start, data, [...overrides, ...extra]);
+    const isReady = () => launched.server.log().includes("ready to accept connections");
+    await launched.server.waitUntil("PostgreSQL is ready", isReady);
+    return launched;
+  };
+  let running = await launch();
+  const { port } = running;
+  // SIGINT triggers a fast shutdown, which closes open connections.
+  const shutDown = () => running.server.stop("SIGINT");
   const getUrl = (name: string): string => `postgres://fieldbook:fieldbook@127.0.0.1:${port}/${name}`;
   let databases = 0;
   return {
@@ -98,9 +108,13 @@ export async function startPostgres(settings: Readonly<Record<string, string>> =
       await client.end();
       return getUrl(name);
     },
+    restart: async (whileDown) => {
+      await shutDown();
+      await whileDown();
+      running = await launch([`port=${port}`]);
+    },
     stop: async () => {
-      // SIGINT triggers a fast shutdown, which closes open connections.
-      await server.stop("SIGINT");
+      await shutDown();
       await supervisor.close();
     },
   };
