@@ -1,5 +1,6 @@
 import { UserError } from "@fieldbook/kernel";
 import { escapeHtml } from "@fieldbook/kernel/internal";
+import { siteBuildCommand } from "@fieldbook/lab/installation";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import type { Token } from "parse5";
@@ -74,7 +75,7 @@ const toStaticMarkdown = (page: string, text: string): string =>
  */
 export function* readStaticFiles(dir: string, options: StaticSiteOptions): Generator<readonly [string, Uint8Array]> {
   if (!existsSync(join(dir, "index.html"))) {
-    throw new OfflineError(`There's no handbook build in ${dir}. Build it with npm run build -w packages/site.`);
+    throw new OfflineError(`There's no handbook build in ${dir}. Build it with ${siteBuildCommand}.`);
   }
   // Without this file, GitHub Pages drops `_astro/` when it publishes a branch.
   yield [".nojekyll", new Uint8Array()];

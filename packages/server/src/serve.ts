@@ -1,4 +1,5 @@
 import { UserError } from "@fieldbook/kernel";
+import { siteBuildCommand } from "@fieldbook/lab/installation";
 import { createAdaptorServer } from "@hono/node-server";
 import type { Hono, MiddlewareHandler } from "hono";
 import { existsSync } from "node:fs";
@@ -57,7 +58,7 @@ export const isLoopback = (host = "127.0.0.1"): boolean => ["127.0.0.1", "localh
 export async function serve(options: ServeOptions): Promise<RunningServer> {
   const { folder } = options;
   if (!existsSync(join(folder, "index.html"))) {
-    throw new ServeError(`There's no handbook build in ${folder}. Build it with: npm run build -w packages/site`);
+    throw new ServeError(`There's no handbook build in ${folder}. Build it with: ${siteBuildCommand}`);
   }
   return listenWith(createServeApp(options).fetch, options);
 }

@@ -54,6 +54,9 @@ export function formatInstallCommand(names: readonly string[]): string {
   return `npm install ${names.map((name) => `${name}@${versions[name]}`).join(" ")}`;
 }
 
+/** The command that builds a site, for error messages. */
+export const siteBuildCommand = isPackaged ? "fieldbook edition build EDITION_DIR" : "npm run build -w packages/site";
+
 let repositoryFiles: readonly string[] | undefined;
 
 /** Whether the repository has a file or directory, even if the package leaves it out. */

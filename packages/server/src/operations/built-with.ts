@@ -1,3 +1,4 @@
+import { siteBuildCommand } from "@fieldbook/lab/installation";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import * as v from "valibot";
@@ -40,7 +41,7 @@ export function assertMatchesBuild(siteDir: string, environment: Readonly<Record
     const value = JSON.stringify(normalize(name, requested));
     throw new SettingsError(
       `${name}: the pages were built ${built === "" ? "without it" : `with "${built}"`}. Rebuild them with ` +
-        `${name}=${value} npm run build -w packages/site, or rebuild the image, or remove the setting.`,
+        `${name}=${value} ${siteBuildCommand}, or rebuild the image, or remove the setting.`,
     );
   }
 }

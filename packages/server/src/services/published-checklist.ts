@@ -1,3 +1,4 @@
+import { siteBuildCommand } from "@fieldbook/lab/installation";
 import { readItems } from "@fieldbook/operate";
 import type { Handbook, Item } from "@fieldbook/operate";
 import { readFileSync } from "node:fs";
@@ -31,7 +32,7 @@ export function readPublishedChecklist(siteDir: string): PublishedChecklist {
   try {
     data = v.parse(schema, JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
-    const hint = "Rebuild them with npm run build -w packages/site";
+    const hint = `Rebuild them with ${siteBuildCommand}`;
     throw new SettingsError(`FIELDBOOK_READINESS: the built pages don't include the service checklists. ${hint}.`, {
       cause: error,
     });

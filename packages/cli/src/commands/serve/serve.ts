@@ -95,7 +95,7 @@ async function listen(
   else if (built !== shippedSite) writeState(environment, "edition", resolve(built));
   const { dataDir, databaseUrl, publicUrl } = readSettings(environment);
   writeState(environment, "url", publicUrl!);
-  const started = await startServer(address, environment);
+  const started = await startServer(address, environment, { rebuildsSite: built === undefined });
   terminal.out(`The data is in ${databaseUrl === undefined ? dataDir : "PostgreSQL"}.\n`);
   return { ...started, url: started.server.url };
 }
