@@ -1,6 +1,6 @@
 import { formatHeadingNotes } from "@fieldbook/content/internal";
 import { expect, it } from "vitest";
-import { readSection } from "./look-up.ts";
+import { parseId, readSection } from "./look-up.ts";
 
 it("doesn't apply a chapter's review status to a company's answer", () => {
   const markdown = [
@@ -15,4 +15,34 @@ it("doesn't apply a chapter's review status to a company's answer", () => {
   const docs = { title: "Acme's handbook", pages: new Map([["physics/queues", markdown]]) };
   expect(readSection(docs, "physics/queues#ours")).toMatch(/handbook's text only.*Includes text from:\*\* Acme$/s);
   expect(readSection(docs, "physics/queues#stock")).toMatch(/\*\*Review status:\*\* Drafted by a model\.$/);
+});
+
+const redirected = {
+  title: "Ours",
+  pages: new Map([
+    [
+      "load/queues",
+      "# Queues\n\n<!-- Renamed: backlogs load/limits#backlogs -->\n<!-- Renamed: loop load/limits#loop -->\n",
+    ],
+    [
+      "load/limits",
+      "# Limits\n\n<!-- Renamed: backlogs load/shedding#lag -->\n<!-- Renamed: loop load/queues#loop -->\n",
+    ],
+    ["load/shedding", "# Shedding\n\n## Consumer lag\n\nAdd consumers.\n\n<!-- Renamed: lag consumer-lag -->\n"],
+    ["pages/db/failover", "# Failover\n\n## Fence\n\nPower it off.\n\n<!-- Renamed: pages/old/promote _top -->\n"],
+  ]),
+};
+
+it.each([
+  ["load/queues#backlogs", "load/shedding#lag", "## Consumer lag"],
+  ["https://a.example/x/load/limits/#backlogs", "load/shedding#lag", "## Consumer lag"],
+  ["pages/old/promote", "pages/db/failover", "# Failover"],
+  ["https://a.example/x/pages/old/promote/#fence", "pages/db/failover#fence", "## Fence"],
+])("follows %s to %s", (input, id, heading) => {
+  expect(parseId(redirected, input)).toBe(id);
+  expect(readSection(redirected, id).split("\n")[0]).toBe(heading);
+});
+
+it("reports a section whose redirects form a loop as missing", () => {
+  expect(() => readSection(redirected, parseId(redirected, "load/queues#loop")!)).toThrow('has no section "loop"');
 });

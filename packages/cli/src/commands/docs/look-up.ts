@@ -56,6 +56,21 @@ function findAnswerId(pages: Docs["pages"], path: string, anchor: string): strin
   return undefined;
 }
 
+const topAnchor = "_top";
+
+/** Returns the current ID of an edition's page that was renamed, given the IDs that a URL could mean. */
+const findMovedPage = (pages: Docs["pages"], formerIds: readonly string[]): string | undefined =>
+  formerIds
+    .filter((former) => former.includes("/"))
+    .flatMap((former) => [...pages].filter(([, markdown]) => findRenamedId(markdown, former) === topAnchor))[0]?.[0];
+
+/** Follows a section to another chapter. It may have moved again in a later release. */
+function followMoves(pages: Docs["pages"], id: string, visited: readonly string[] = []): string {
+  const [page = "", anchor = topAnchor] = id.split("#");
+  const target = findRenamedId(pages.get(page) ?? "", anchor);
+  return target?.includes("/") && !visited.includes(id) ? followMoves(pages, target, [...visited, id]) : id;
+}
+
 /** Converts an ID, a Markdown link, or a URL on the site to an ID. Returns `undefined` for a question, such as "pub/sub". */
 export function parseId({ pages }: Docs, input: string): string | undefined {
   const [, path, anchor = ""] = /^([^\s?#]+)(?:\?[^\s#]*)?(?:#(\S*))?$/.exec(input) ?? [];
@@ -64,15 +79,15 @@ export function parseId({ pages }: Docs, input: string): string | undefined {
   const name = segments.slice(-2).join("/");
   // A URL may have any prefix, and an ID any depth, from "answers" to "pages/db/runbooks/failover".
   const suffixes = segments.map((_, start) => segments.slice(start).join("/"));
-  const known = suffixes.flatMap((suffix) => [suffix, `docs/${suffix}`]).find((id) => pages.has(id));
+  const known =
+    suffixes.flatMap((suffix) => [suffix, `docs/${suffix}`]).find((id) => pages.has(id)) ??
+    findMovedPage(pages, suffixes);
   if (known === undefined && name.startsWith("answers/")) return findAnswerId(pages, name, anchor) ?? name;
   const isInKnownDir = (id: string): boolean =>
     name.includes("/") && [...pages.keys()].some((page) => page.startsWith(id.replace(/[^/]*$/, "")));
   const page = known ?? [name, `docs/${name}`].find(isInKnownDir);
-  return page === undefined || anchor === "" ? page : `${page}#${anchor}`;
+  return page === undefined || anchor === "" ? page : followMoves(pages, `${page}#${anchor}`);
 }
-
-const topAnchor = "_top";
 
 const formatIds = (items: readonly { readonly id: string }[]): string => items.map(({ id }) => `\n  ${id}`).join("");
 

@@ -1,12 +1,13 @@
-import { getChapterSubject, listAnswerPages, renderChapterMarkdown } from "@fieldbook/content";
+import { getChapterSubject, renderChapterMarkdown } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { addQuestions, formatFormerId } from "@fieldbook/content/internal";
+import { addQuestions } from "@fieldbook/content/internal";
 import { describeEditionClaim } from "../../features/claim/edition-claim.ts";
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { formatLeadersNumbers } from "../sections/leaders-section.ts";
 import { formatRehearsalNote } from "../sections/rehearsal-note.ts";
 import { answersSummary, formatAnswersMarkdown } from "./answers.ts";
 import { groupChaptersByUnit } from "./course.ts";
+import { formatRedirects } from "./docs-redirects.ts";
 import { groupManuals } from "./manuals.ts";
 import type { Manual } from "./manuals.ts";
 import { formatRetiredMarkdown, listRetiredPages } from "./retired-pages.ts";
@@ -53,12 +54,7 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
       facts,
     );
   const markdown = reuseForChapter(chapter, book, ["markdown", facts], render, "text");
-  const renames = [...chapter.formerIds].map(([former, current]) => formatFormerId(former, current));
-  // `fieldbook docs` follows an answer page's path to its section, as it follows a former ID.
-  const paths = listAnswerPages(book)
-    .filter((page) => page.chapter.id === chapter.id)
-    .map(({ id, heading }) => formatFormerId(id, heading.id));
-  return addQuestions(chapter.id, markdown, addOwnQuestions(chapter, book)) + [...renames, ...paths].join("");
+  return addQuestions(chapter.id, markdown, addOwnQuestions(chapter, book)) + formatRedirects(chapter, book);
 }
 
 const listChapters = (book: SiteBook): readonly Chapter[] =>
