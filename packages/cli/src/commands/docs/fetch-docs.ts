@@ -5,6 +5,12 @@ import type { Copy } from "./saved-copy.ts";
 /** The server responded, and doesn't let this user read the handbook. */
 export class SignInError extends UserError {}
 
+/** The site is down or out of reach for now, so a saved copy may stand in for it. */
+export class UnreachableError extends UserError {}
+
+/** Like a 5xx, these come from a proxy or an overloaded host, and say nothing about the user's access to the site. */
+const transientStatuses = new Set([407, 408, 425, 429]);
+
 /** With a copy to fall back on, a query doesn't wait long for the response to start. */
 const revalidateTimeoutMs = 3_000;
 const downloadTimeoutMs = 30_000;
@@ -12,6 +18,7 @@ const downloadTimeoutMs = 30_000;
 function describeStatus({ status, headers }: Response): string {
   const target = headers.get("Location")?.split("?")[0];
   if (target !== undefined) return `redirects to ${target}. If the handbook has moved, use its new URL.`;
+  if (status === 403) return "returned 403. Ask the site's administrator for access.";
   const hint = status === 404 ? " Check the URL. A site from Fieldbook 0.6.0 or earlier needs an upgrade." : "";
   return `returned ${status}.${hint}`;
 }
@@ -21,6 +28,14 @@ function createSignInError(site: string, hasToken: boolean): SignInError {
   return new SignInError(
     `${site} ${problem}. Create one with the read scope at ${site}account/, and run \`fieldbook docs --login ${site}\`.`,
   );
+}
+
+/** A redirect or a 404 may mean lost access or only a move, so the saved copy is neither used nor deleted. */
+function createStatusError(url: string, response: Response): UserError {
+  const message = `${url} ${describeStatus(response)}`;
+  if (response.status === 403) return new SignInError(message);
+  const isTransient = response.status >= 500 || transientStatuses.has(response.status);
+  return isTransient ? new UnreachableError(message) : new UserError(message);
 }
 
 /**
@@ -42,16 +57,17 @@ export async function fetchDocs(site: string, token: string | undefined, saved?:
     const response = await fetch(url, { headers, redirect: "manual", signal: request.signal });
     if (response.status === 304 && saved !== undefined) return saved;
     if (response.status === 401) throw createSignInError(site, token !== undefined);
-    if (!response.ok) throw new UserError(`${url} ${describeStatus(response)}`);
+    if (!response.ok) throw createStatusError(url, response);
     clearTimeout(timer);
     timer = abortAfter(downloadTimeoutMs);
     const docs = parseDocsBundle(await response.text());
-    if (docs === undefined) throw new UserError(`${url} didn't return a handbook. Check the URL and any proxy.`);
+    // A captive portal and a truncated download both look like this.
+    if (docs === undefined) throw new UnreachableError(`${url} didn't return a handbook. Check the URL and any proxy.`);
     return { docs, version: response.headers.get("ETag") ?? "" };
   } catch (error) {
     if (error instanceof UserError) throw error;
     const { message, code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-    throw new UserError(`Can't reach ${site}: ${message || code}.`);
+    throw new UnreachableError(`Can't reach ${site}: ${message || code}.`);
   } finally {
     clearTimeout(timer);
     // An unread body would keep the process running.

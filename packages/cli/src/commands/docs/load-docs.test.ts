@@ -1,56 +1,17 @@
 import { formatDocsBundle } from "@fieldbook/content/internal";
-import { once } from "node:events";
-import { existsSync, mkdtempSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
-import type { IncomingHttpHeaders, ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
+import { existsSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
 import { readEditionDocs } from "./edition-docs.ts";
 import { findSource } from "./find-source.ts";
 import { locatePrivateFile } from "./private-files.ts";
 import { writeCopy } from "./saved-copy.ts";
+import { createDocs, createUser, startSite } from "./site.fixture.ts";
+import type { Respond } from "./site.fixture.ts";
 import { findToken, logIn } from "./tokens.ts";
 
 const { dir, writeTempFile } = useTempDir();
-const createDocs = (advice: string) => ({
-  title: "Acme Handbook",
-  pages: new Map([["pages/retries", `# Retries\n\n<!-- Company: Acme -->\n\nRetry ${advice}.\n`]]),
-});
-
-function createUser(settings = {}) {
-  const home = mkdtempSync(join(dir, "home-"));
-  const environment = { XDG_CACHE_HOME: home, XDG_CONFIG_HOME: home, ...settings };
-  return {
-    environment,
-    docs: (from: string, ...args: string[]) => runFieldbookWith(environment, "docs", "--from", from, ...args),
-    locateCopy: (from: string) => locatePrivateFile("docs", from, environment),
-  };
-}
-
-type Respond = (response: ServerResponse) => unknown;
-
-async function startSite() {
-  const site = {
-    url: "",
-    advice: "twice",
-    requests: [] as IncomingHttpHeaders[],
-    respond: undefined as Respond | undefined,
-  };
-  const server = createServer(({ headers, url }, response) => {
-    site.requests.push(headers);
-    const ETag = `"${site.advice}"`;
-    if (site.respond !== undefined) site.respond(response);
-    else if (url !== "/handbook/docs.json") response.writeHead(404).end();
-    else if (headers["if-none-match"] === ETag) response.writeHead(304).end();
-    else response.writeHead(200, { ETag }).end(formatDocsBundle(createDocs(site.advice)));
-  }).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  onTestFinished(() => server.close().closeAllConnections());
-  site.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/handbook/`;
-  return site;
-}
 
 it("prefers --from, then the environment, then the nearest file", () => {
   writeTempFile("repo/.fieldbook.yaml", "edition: ../ours\n");
@@ -79,7 +40,7 @@ it.each([
 });
 
 it("makes one conditional request per query, and replaces an outdated or damaged copy", async () => {
-  const [site, { docs, locateCopy }] = [await startSite(), createUser()];
+  const [site, { docs, locateCopy }] = [await startSite(), createUser(dir)];
   expect((await docs(site.url, "retry")).out).toMatch(/\[Acme\] Retries.*twice.*Edition: Acme Handbook/s);
   utimesSync(locateCopy(site.url), 0, 0);
   expect((await docs(site.url, "retry")).out).toContain("twice");
@@ -101,7 +62,7 @@ it.each<[string, Respond]>([
   ["returned 503", (response) => response.writeHead(503).end()],
   ["didn't return a handbook", (response) => response.end("<html>")],
 ])("uses the last copy and prints its age, or fails without one: %s", async (problem, fail) => {
-  const [site, { docs, locateCopy }] = [await startSite(), createUser()];
+  const [site, { docs, locateCopy }] = [await startSite(), createUser(dir)];
   await docs(site.url);
   const checkedAt = new Date(Math.floor(Date.now() / 1000 - 50 * 3_600) * 1000);
   utimesSync(locateCopy(site.url), checkedAt, checkedAt);
@@ -111,15 +72,15 @@ it.each<[string, Respond]>([
   expect(JSON.parse((await docs(site.url, "--json")).out)).toMatchObject({
     stale: { checkedAt: checkedAt.toISOString(), reason },
   });
-  expect(await createUser().docs(site.url, "retry")).toEqual({ code: 2, out: "", err: reason });
+  expect(await createUser(dir).docs(site.url, "retry")).toEqual({ code: 2, out: "", err: reason });
 });
 
 it("only sends a token to the origin that it's paired with", async () => {
   const [ours, other] = [await startSite(), await startSite()];
-  const saved = createUser({ FIELDBOOK_TOKEN: "unpaired" });
+  const saved = createUser(dir, { FIELDBOOK_TOKEN: "unpaired" });
   await logIn(ours.url, "paired", saved.environment);
   ours.respond = (response) => response.writeHead(302, { Location: `${other.url}docs.json` }).end();
-  for (const { docs } of [saved, createUser({ FIELDBOOK_TOKEN: "paired", FIELDBOOK_DOCS: ours.url })]) {
+  for (const { docs } of [saved, createUser(dir, { FIELDBOOK_TOKEN: "paired", FIELDBOOK_DOCS: ours.url })]) {
     expect((await docs(ours.url, "--json")).err).toContain("redirects to");
     await docs(other.url);
   }
@@ -133,7 +94,7 @@ it("only sends a token to the origin that it's paired with", async () => {
 });
 
 it("deletes only that server's copy when it rejects the token, and doesn't save a rejected token", async () => {
-  const [ours, other, { docs, environment, locateCopy }] = [await startSite(), await startSite(), createUser()];
+  const [ours, other, { docs, environment, locateCopy }] = [await startSite(), await startSite(), createUser(dir)];
   for (const { url } of [ours, other]) await logIn(url, "first", environment);
   ours.respond = (response) => response.writeHead(401).end();
   expect(await docs(ours.url)).toEqual({ code: 2, out: "", err: expect.stringContaining("--login") as string });
@@ -143,14 +104,14 @@ it("deletes only that server's copy when it rejects the token, and doesn't save 
 });
 
 it("answers with a warning if it can't save a copy", async () => {
-  const { docs } = createUser({ XDG_CACHE_HOME: writeTempFile("not-a-directory", "") });
+  const { docs } = createUser(dir, { XDG_CACHE_HOME: writeTempFile("not-a-directory", "") });
   const { out, err } = await docs((await startSite()).url, "retry");
   expect(out + err).toMatch(/twice.*can't update the saved copy/s);
 });
 
 it("names the edition in the skill and in each of its commands", async () => {
   const { url } = await startSite();
-  const { out } = await createUser().docs(url, "--skill");
+  const { out } = await createUser(dir).docs(url, "--skill");
   expect(out).toContain('"Acme Handbook"');
   expect(new Set(out.match(/fieldbook docs +\S+ \S+/g))).toEqual(new Set([`fieldbook docs --from ${url}`]));
 });
@@ -176,7 +137,7 @@ it("renders an edition again only after it or its base changes", async () => {
 
 it("fails if it can't read an edition's directory, even with a saved copy", async () => {
   const edition = join(dir, "gone");
-  const { environment, locateCopy } = createUser({ FIELDBOOK_EDITION: edition });
+  const { environment, locateCopy } = createUser(dir, { FIELDBOOK_EDITION: edition });
   writeCopy(locateCopy(edition), { version: "", docs: createDocs("twice") });
   expect(await runFieldbookWith(environment, "docs", "retry")).toMatchObject({ code: 2, out: "" });
 });
@@ -186,7 +147,7 @@ it.each([
   [{ FIELDBOOK_DOCS: "no-site" }, "fieldbook docs --from no-site "],
   [{ FIELDBOOK_DOCS: "http://me:secret@127.0.0.1" }, 'fieldbook docs "'],
 ])("prints the skill with a warning if it can't read %j", async (settings, command) => {
-  const { code, out, err } = await runFieldbookWith(createUser(settings).environment, "docs", "--skill");
+  const { code, out, err } = await runFieldbookWith(createUser(dir, settings).environment, "docs", "--skill");
   expect(code).toBe(0);
   expect(out).toContain(command);
   expect(err).toContain("can't read the edition");
@@ -199,7 +160,7 @@ it("doesn't ignore a .fieldbook.yml", () => {
 });
 
 it("notices a rollback on a host without ETags", async () => {
-  const [site, { docs }] = [await startSite(), createUser()];
+  const [site, { docs }] = [await startSite(), createUser(dir)];
   for (const [advice, day] of [
     ["twice", "2026-02-01"],
     ["once", "2026-01-01"],

@@ -4,7 +4,7 @@ import type { Environment } from "../../command-line.ts";
 import { isUserError, UserError } from "../../terminal.ts";
 import type { Terminal } from "../../terminal.ts";
 import { readEditionDocs } from "./edition-docs.ts";
-import { fetchDocs, SignInError } from "./fetch-docs.ts";
+import { fetchDocs, SignInError, UnreachableError } from "./fetch-docs.ts";
 import type { Source } from "./find-source.ts";
 import { readOwnDocs } from "./own-docs.ts";
 import { locatePrivateFile } from "./private-files.ts";
@@ -12,7 +12,7 @@ import { readDocs } from "./read-docs.ts";
 import type { Docs } from "./read-docs.ts";
 import { markChecked, readCopy, writeCopy } from "./saved-copy.ts";
 import type { Copy } from "./saved-copy.ts";
-import { findToken } from "./tokens.ts";
+import { explainWithheldToken, findToken } from "./tokens.ts";
 
 interface Staleness {
   /** When the copy last matched its source, in ISO 8601. */
@@ -58,9 +58,13 @@ export async function loadDocs(source: Source, environment: Environment, termina
   try {
     current = await (kind === "url" ? fetchDocs(location, token, saved) : readEditionDocs(location, saved));
   } catch (error) {
-    // Someone who has lost access shouldn't get it back by going offline.
-    if (error instanceof SignInError) updateCopy(() => rmSync(file, { force: true }));
-    if (kind === "edition" || error instanceof SignInError || !isUserError(error)) throw error;
+    if (error instanceof SignInError) {
+      const hint = explainWithheldToken(location, environment);
+      if (hint !== undefined) throw new UserError(`${error.message}\n${hint}`);
+      // Someone who has lost access shouldn't get it back by going offline.
+      updateCopy(() => rmSync(file, { force: true }));
+    }
+    if (!(error instanceof UnreachableError)) throw error;
     if (saved === undefined)
       throw new UserError(`${error.message}\nThere's no saved copy of this edition, which ${namedBy} selects.`);
     const ageSeconds = Math.max(0, Math.round((Date.now() - saved.checkedAt.getTime()) / 1000));

@@ -29,6 +29,12 @@ export function findToken(site: string, environment: Environment): string | unde
   return existsSync(file) ? parseToken(readTextFile(file), file) : undefined;
 }
 
+/** Returns a hint if FIELDBOOK_TOKEN is set, but no token was sent to the site. */
+export function explainWithheldToken(site: string, environment: Environment): string | undefined {
+  if (!environment["FIELDBOOK_TOKEN"] || findToken(site, environment) !== undefined) return undefined;
+  return `FIELDBOOK_TOKEN wasn't sent, because it only goes to the server in FIELDBOOK_DOCS. If the token is for this server, set FIELDBOOK_DOCS=${site} too.`;
+}
+
 /** Reads a line from stdin without echoing it. */
 export async function promptForToken(site: string, terminal: Terminal): Promise<string> {
   const { isTTY } = process.stdin;

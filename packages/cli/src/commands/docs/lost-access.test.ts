@@ -1,0 +1,41 @@
+import { existsSync } from "node:fs";
+import { expect, it } from "vitest";
+import { useTempDir } from "../../fieldbook.fixture.ts";
+import { createUser, startSite } from "./site.fixture.ts";
+
+const { dir } = useTempDir();
+
+/** Saves copies of two sites, and then makes the first one return a status. */
+async function failWith(status: number, settings = {}) {
+  const [site, bystander, user] = [await startSite(), await startSite(), createUser(dir, settings)];
+  for (const { url } of [site, bystander]) await user.docs(url);
+  site.respond = (response) =>
+    response.writeHead(status, status < 400 ? { Location: `${bystander.url}sign-in` } : {}).end();
+  const result = await user.docs(site.url, "retry");
+  expect(existsSync(user.locateCopy(bystander.url))).toBe(true);
+  return { ...result, site, hasCopy: existsSync(user.locateCopy(site.url)) };
+}
+
+it.each([401, 403])("deletes the copy when %i denies access", async (status) => {
+  expect(await failWith(status)).toMatchObject({ code: 2, out: "", hasCopy: false });
+});
+
+it.each([301, 302, 303, 307, 404])("keeps the copy after %i, but doesn't print it", async (status) => {
+  expect(await failWith(status)).toMatchObject({ code: 2, out: "", hasCopy: true });
+});
+
+it.each([407, 408, 429, 500, 502, 504])("prints the copy when %i makes the site unreachable", async (status) => {
+  const { code, out } = await failWith(status);
+  expect([code, out]).toEqual([0, expect.stringMatching(/^Warning: using a saved copy.*twice/s)]);
+});
+
+it.each([
+  [401, {}],
+  [401, { FIELDBOOK_DOCS: "https://other.example/" }],
+  [403, {}],
+])("explains a withheld token after %i, and keeps the copy: %j", async (status, settings) => {
+  const { site, err, ...result } = await failWith(status, { FIELDBOOK_TOKEN: "secret", ...settings });
+  expect(result).toEqual({ code: 2, out: "", hasCopy: true });
+  expect(err).toContain(`FIELDBOOK_DOCS=${site.url}`);
+  expect(JSON.stringify([err, site.requests])).not.toContain("secret");
+});
