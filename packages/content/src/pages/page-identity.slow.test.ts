@@ -78,6 +78,33 @@ it("follows a page through renames, with its reviews, its date, and the links to
   expect(findPageId("a", book.records!)).toBe("pages/d");
 });
 
+it.each([
+  ["a YAML comment", (name: string) => `---\n# Copied from the template\ntitle: ${name}\n---\n\nRestart ${name}.`],
+  ["an HTML comment", (name: string) => `<!--\n# Copied from the template\n-->\n\n# ${name}\n\nRestart ${name}.`],
+  [
+    "a shell comment",
+    (name: string) => `~~~sh\n${"true\n".repeat(40)}# Run as root\n~~~\n\n# ${name}\n\nRestart ${name}.`,
+  ],
+  ["a config key", (name: string) => `Restart ${name}.\n\n~~~yaml\ntitle: Maintenance\n~~~`],
+])("doesn't take %s for the title that two runbooks share", (_, intro) => {
+  start({ ...ledger, "pages/a.md": `${intro("Redis")}\n\n${template}`, "pages/links.md": "[Redis](a.md)" });
+  move("a.md", "b.md", `${intro("Kafka")}\n\n${template}`);
+  commit("03");
+  const { moves, reviewed, warnings } = read();
+  expect({ moves, reviewed }).toEqual({ moves: [], reviewed: [] });
+  expect(warnings).toContain("links.md:1");
+});
+
+it.each([
+  ["---\n# Draft\ntitle: Kafka\n---", '---\n# Reviewed\ntitle: "Kafka"\n---'],
+  [`<!--\n${"# Draft\n".repeat(40)}-->\n\n# Kafka`, "Kafka\n====="],
+])("follows an edited page by its parsed title (%#)", (before, after) => {
+  start({ ...ledger, "pages/a.md": `${before}\n\nRestart it.\n\n${template}` });
+  move("a.md", "b.md", `${after}\n\nRestart the brokers.\n\n${template}`);
+  commit("03");
+  expect(read().moves).toEqual(["pages/a > pages/b"]);
+});
+
 it("follows a rename in a merged branch", () => {
   start();
   git(["switch", "-c", "patch-1"]);

@@ -1,10 +1,17 @@
 /** Decides whether a rename that Git reports is one page moving. Only the commit's own files count. */
 import { createHash } from "node:crypto";
+import type { Heading } from "mdast";
 import { posix } from "node:path";
 import type { EditionDir } from "../editions/edition-dir.ts";
+import { toCanonicalText } from "../parse/canonical-text.ts";
+import { translateDialects } from "./dialects.ts";
+import { sanitizeHtml, toBlocks } from "./embedded-html.ts";
 import { readBlobs } from "./git-log.ts";
 import type { FileChange } from "./git-log.ts";
 import { sizeLimits } from "./page-files.ts";
+import { splitPage } from "./page-front-matter.ts";
+import { readPageMarkdown } from "./page-markdown.ts";
+import { PageSource } from "./page-source.ts";
 
 /** Hashes of a page's title and of the rest, so that a long history's texts don't stay in memory. Absent if empty. */
 interface Fingerprint {
@@ -15,12 +22,28 @@ interface Fingerprint {
 const hashUnlessEmpty = (text = ""): string | undefined =>
   text === "" ? undefined : createHash("sha256").update(text).digest("base64");
 
+/** Parses only as much of a page as it takes, since one rename reads every page in its commit. */
+function findFirstHeading(lines: readonly string[], source: PageSource): Heading | undefined {
+  for (let count = 16; ; count *= 4) {
+    const tree = readPageMarkdown(lines.slice(0, count).join("\n"));
+    sanitizeHtml(tree, source);
+    const heading = toBlocks(tree.children).find((node) => node.type === "heading");
+    if (heading !== undefined || count >= lines.length) return heading;
+  }
+}
+
 function toFingerprint(text: string): Fingerprint {
-  const titleLine = /^\uFEFF?(?:title:|#) +(.+)$/m;
-  const body = text.replace(/^\uFEFF?---[^]*?^---/my, "").replace(titleLine, "");
+  // A page's warnings are reported when it's built.
+  const source = new PageSource("", "", []);
+  const { frontMatter, body } = splitPage(text, source);
+  const translated = translateDialects(body, source);
+  const first = findFirstHeading(translated.text.split("\n"), source);
+  const heading = first?.depth === 1 ? first : undefined;
+  const titleLine = heading?.position && translated.lines[heading.position.start.line - 1];
+  const rest = body.split("\n").filter((_, index) => index + 1 !== titleLine);
   return {
-    title: hashUnlessEmpty(titleLine.exec(text)?.[1]?.trim()),
-    body: hashUnlessEmpty(body.replaceAll(/\s+/g, " ").trim()),
+    title: hashUnlessEmpty(frontMatter.title || (heading && toCanonicalText(heading))),
+    body: hashUnlessEmpty(rest.join(" ").replaceAll(/\s+/g, " ").trim()),
   };
 }
 
