@@ -3,6 +3,7 @@ import type { Revision, Sentence } from "./revision.ts";
 import { Similarity } from "./similarity.ts";
 import { scoreContextAgreement, getContext } from "./source-sentence.ts";
 import type { SourceSentence } from "./source-sentence.ts";
+import type { Steps } from "./steps.ts";
 
 /** A sentence's match in the new revision. */
 export interface SentenceMatch {
@@ -55,6 +56,8 @@ interface Pair {
   readonly context: number;
 }
 
+type ScoredPair = Pair & { readonly score: number };
+
 /** Matches sentences against a revision: exact matches first, then the most similar sentence above a threshold. */
 export class Alignment {
   readonly #sources: readonly SourceSentence[];
@@ -77,11 +80,11 @@ export class Alignment {
   }
 
   /** Returns each source's match, or `undefined` if it has none. */
-  run(): readonly (SentenceMatch | undefined)[] {
-    this.#takeExact("unique");
-    this.#takeExact("any");
+  *run(): Steps<readonly (SentenceMatch | undefined)[]> {
+    yield* this.#takeExact("unique");
+    yield* this.#takeExact("any");
     // Take the most confident matches first, because they give their neighbors more context.
-    for (const margin of [0.15, 0, 0]) this.#takeSimilar(margin);
+    for (const margin of [0.15, 0, 0]) yield* this.#takeSimilar(margin);
     return this.#matches;
   }
 
@@ -152,7 +155,7 @@ export class Alignment {
     );
   }
 
-  #takeExact(mode: "unique" | "any"): void {
+  *#takeExact(mode: "unique" | "any"): Steps {
     const byPlain = new Map<string, number[]>();
     for (const [source, { plain }] of this.#sources.entries()) {
       if (this.#matches[source] !== undefined) continue;
@@ -164,31 +167,39 @@ export class Alignment {
       const occurrences = this.#revision.byPlain.get(plain) ?? [];
       if (this.#hasFullText) {
         const unique = occurrences.length === 1 && sources.length === 1;
-        if (unique === (mode === "unique")) this.#matchIdentical(sources, occurrences);
+        if (unique === (mode === "unique")) yield* this.#matchIdentical(sources, occurrences);
       } else {
-        for (const source of sources) this.#matchIdentical([source], occurrences);
+        for (const source of sources) yield* this.#matchIdentical([source], occurrences);
       }
     }
   }
 
   /** Assigns each of several identical sentences to a separate match, best score first. */
-  #matchIdentical(sources: readonly number[], occurrences: readonly Sentence[]): void {
+  *#matchIdentical(sources: readonly number[], occurrences: readonly Sentence[]): Steps {
     const remaining = new Set(occurrences.filter((candidate) => !this.#hasFullText || !this.#claimed.has(candidate)));
     const waiting = new Set(sources);
     while (remaining.size > 0 && waiting.size > 0) {
-      let best: (Pair & { readonly score: number }) | undefined;
+      let best: ScoredPair | undefined;
       for (const source of waiting) {
-        for (const candidate of remaining) {
-          const context = this.#context(source, candidate);
-          const score = this.#positionScore(source, candidate, context);
-          if (best === undefined || score > best.score) best = { source, candidate, similarity: 1, context, score };
-        }
+        yield;
+        best = this.#findBetterPair(source, remaining, best);
       }
       if (best === undefined || !this.#isTrustworthy(best)) return;
       this.#take(best, true);
       waiting.delete(best.source);
       remaining.delete(best.candidate);
     }
+  }
+
+  /** Returns a source's best pair if it beats `best`. This hot loop is slower inside a generator. */
+  #findBetterPair(source: number, candidates: ReadonlySet<Sentence>, best: ScoredPair | undefined) {
+    let result = best;
+    for (const candidate of candidates) {
+      const context = this.#context(source, candidate);
+      const score = this.#positionScore(source, candidate, context);
+      if (result === undefined || score > result.score) result = { source, candidate, similarity: 1, context, score };
+    }
+    return result;
   }
 
   /** Whether an exact match can be trusted. A short sentence could appear elsewhere by coincidence. */
@@ -199,10 +210,11 @@ export class Alignment {
     return this.#hasFullText || getBlockAt(this.#revision, candidate).section === section;
   }
 
-  #takeSimilar(margin: number): void {
+  *#takeSimilar(margin: number): Steps {
     const pairs: Pair[] = [];
     for (const source of this.#sources.keys()) {
       if (this.#matches[source] !== undefined) continue;
+      yield;
       for (const candidate of this.#candidates(source)) {
         const pair = this.#compare(source, candidate);
         if (pair.similarity >= this.#threshold(pair) + margin) pairs.push(pair);

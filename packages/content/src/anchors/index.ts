@@ -2,9 +2,11 @@ export { AnchorError, chapterOfSource, fragmentOf, quoteOf, readAnchor } from ".
 export type { Anchor } from "./anchor.ts";
 export type { MeaningChange } from "./meaning.ts";
 export type { AnchorLocation, AnchorState, ResolvedAnchor } from "./resolve-anchors.ts";
+export { resolveInSteps } from "./resolve-anchors.ts";
 export { anchorChapter, indexInSteps, indexRevision } from "./revision.ts";
 export type { AnchorChapter, Revision } from "./revision.ts";
 export { selectorsFor } from "./selectors-for.ts";
 export type { Selection } from "./selectors-for.ts";
+export type { Steps } from "./steps.ts";
 export type { DiffPart } from "./word-diff.ts";
 export * from "../released/anchors.ts";

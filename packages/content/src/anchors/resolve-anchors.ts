@@ -10,6 +10,8 @@ import type { BlockLocation, Revision, Sentence } from "./revision.ts";
 import type { Span } from "./sentences.ts";
 import { listSourceSentences } from "./source-sentence.ts";
 import type { SourceSentence } from "./source-sentence.ts";
+import { runAllSteps } from "./steps.ts";
+import type { Steps } from "./steps.ts";
 import { diffWords } from "./word-diff.ts";
 import type { DiffPart } from "./word-diff.ts";
 
@@ -196,20 +198,28 @@ export interface ResolveOptions {
  * @param previous The revision the anchors were created on. It prevents a different, existing sentence from being mistaken
  *   for an edit, which allows lower thresholds. Anchors that aren't found in it are resolved by their quote alone.
  */
-export function resolveAnchors(
+export const resolveAnchors = (
+  anchors: readonly Anchor[],
+  current: Revision,
+  previous?: Revision,
+  options: ResolveOptions = {},
+): readonly ResolvedAnchor[] => runAllSteps(resolveInSteps(anchors, current, previous, options));
+
+/** Does the same as `resolveAnchors`, with pauses. Aligning many pages that share a template takes seconds. */
+export function* resolveInSteps(
   anchors: readonly Anchor[],
   current: Revision,
   previous?: Revision,
   { thresholds }: ResolveOptions = {},
-): readonly ResolvedAnchor[] {
+): Steps<readonly ResolvedAnchor[]> {
   const resolver = new Resolver(current);
   const covered = anchors.map((anchor) =>
     previous === undefined ? undefined : findAnchoredSentences(anchor, previous),
   );
   const oldSentences =
-    previous !== undefined && covered.some((item) => item !== undefined) ? listSourceSentences(previous) : [];
+    previous !== undefined && covered.some((item) => item !== undefined) ? yield* listSourceSentences(previous) : [];
   const fullAlignment = new Alignment(oldSentences, current, true, thresholds);
-  const fullMatches = fullAlignment.run();
+  const fullMatches = yield* fullAlignment.run();
   const quoted: SourceSentence[] = [];
   const quotedAt = anchors.map((anchor, index) => {
     const quote = quoteOf(anchor);
@@ -220,8 +230,8 @@ export function resolveAnchors(
     return sources.map((_, offset) => first + offset);
   });
   const quoteAlignment = new Alignment(quoted, current, false, thresholds);
-  const quoteMatches = quoteAlignment.run();
-  return anchors.map((anchor, index) => {
+  const quoteMatches = yield* quoteAlignment.run();
+  const resolve = (anchor: Anchor, index: number): ResolvedAnchor => {
     const claim = findClaimId(anchor);
     if (claim !== undefined) return resolver.claim(anchor, claim);
     const sentences = covered[index];
@@ -236,7 +246,13 @@ export function resolveAnchors(
     }
     const at = quotedAt[index]!;
     return resolver.passage(anchor, { alignment: quoteAlignment, matches: quoteMatches, sources: quoted, indexes: at });
-  });
+  };
+  const resolved: ResolvedAnchor[] = [];
+  for (const [index, anchor] of anchors.entries()) {
+    yield;
+    resolved.push(resolve(anchor, index));
+  }
+  return resolved;
 }
 
 /** Returns the anchor's claim ID, or `undefined` for a text anchor. */

@@ -2,6 +2,8 @@ import type { Block, Chapter } from "../chapter.ts";
 import { toPlainText, extractStems } from "./plain-text.ts";
 import { splitSentences } from "./sentences.ts";
 import type { Span } from "./sentences.ts";
+import { runAllSteps } from "./steps.ts";
+import type { Steps } from "./steps.ts";
 
 /** The block data needed for anchoring. Boxes are flattened, so no two blocks share text. */
 export interface AnchorBlock {
@@ -90,15 +92,10 @@ function addTo<Key, Value>(map: Map<Key, Value[]>, key: Key, value: Value): void
 }
 
 /** Indexes chapters for `resolveAnchors`. Pass the whole book so that text that moved between chapters can be found. */
-export function indexRevision(chapters: readonly AnchorChapter[]): Revision {
-  const steps = indexInSteps(chapters);
-  let step = steps.next();
-  while (step.done !== true) step = steps.next();
-  return step.value;
-}
+export const indexRevision = (chapters: readonly AnchorChapter[]): Revision => runAllSteps(indexInSteps(chapters));
 
-/** Builds the same index, but pauses before each chapter, so that a server can handle requests in between. */
-export function* indexInSteps(chapters: readonly AnchorChapter[]): Generator<void, Revision> {
+/** Builds the same index, but pauses before each block. */
+export function* indexInSteps(chapters: readonly AnchorChapter[]): Steps<Revision> {
   const sentences: Sentence[] = [];
   const byPlain = new Map<string, Sentence[]>();
   const byStem = new Map<string, Sentence[]>();
@@ -106,8 +103,8 @@ export function* indexInSteps(chapters: readonly AnchorChapter[]): Generator<voi
   const claims = new Map<string, BlockLocation>();
   const hashes = new Map<string, BlockLocation[]>();
   for (const [chapter, { blocks }] of chapters.entries()) {
-    yield;
     for (const [block, content] of blocks.entries()) {
+      yield;
       addTo(hashes, content.hash, { chapter, block });
       if (content.kind === "claim") {
         for (const id of [content.text, ...(content.formerly ?? [])])

@@ -1,5 +1,6 @@
 import { getBlockAt } from "./revision.ts";
 import type { Revision, Sentence } from "./revision.ts";
+import type { Steps } from "./steps.ts";
 
 /** A sentence to search for, with whatever is known about its old location. */
 export interface SourceSentence {
@@ -37,18 +38,22 @@ export function getContext(
 }
 
 /** Converts every sentence of an old revision to a source, in order. */
-export const listSourceSentences = (revision: Revision): readonly SourceSentence[] =>
-  revision.sentences.map((sentence) => {
+export function* listSourceSentences(revision: Revision): Steps<readonly SourceSentence[]> {
+  const sources: SourceSentence[] = [];
+  for (const sentence of revision.sentences) {
+    yield;
     const { hash, section } = getBlockAt(revision, sentence);
-    return {
+    sources.push({
       plain: sentence.plain,
       stems: sentence.stems,
       chapter: revision.chapters[sentence.chapter]!.id,
       section,
       hash,
       ...getContext(revision, sentence),
-    };
-  });
+    });
+  }
+  return sources;
+}
 
 /** Returns the fraction of the shorter context that matches, comparing outward from the sentence. */
 export function scoreContextAgreement(oldContext: string, newContext: string, side: "before" | "after"): number {

@@ -3,7 +3,7 @@ import {
   chapterOfSource,
   fragmentOf,
   readAnchor,
-  resolveAnchors,
+  resolveInSteps,
   selectorsFor,
 } from "@fieldbook/content/anchors";
 import type {
@@ -13,6 +13,7 @@ import type {
   ResolvedAnchor,
   Revision,
   Selection,
+  Steps,
 } from "@fieldbook/content/anchors";
 import type { PageSelection } from "@fieldbook/content/discussion";
 import type { Kysely, Transaction } from "kysely";
@@ -28,6 +29,7 @@ import { findLocationToConfirm, readChange, serializeChange } from "./anchor-cha
 import { indexGradually, readChapters } from "./published-text.ts";
 import type { PublishedText } from "./published-text.ts";
 import { keepOnPage } from "./page-anchors.ts";
+import { runGradually } from "./run-gradually.ts";
 import { followMovedPages } from "../edition/moved-pages.ts";
 
 type Tx = Transaction<AnchorTables>;
@@ -136,10 +138,7 @@ export class AnchorResolver {
   async #resolve(bases: readonly BaseAnchor[], previous: Revision | undefined): Promise<void> {
     const current = await this.text.loadIndex();
     const anchors = bases.map(({ anchor }) => readAnchor(JSON.parse(anchor)));
-    const resolved = resolveAnchors(anchors, current, previous).map((found, index) => {
-      const { chapter } = bases[index]!;
-      return chapter.startsWith("pages/") ? keepOnPage(chapter, anchors[index]!, found, current, previous) : found;
-    });
+    const resolved = await runGradually(locateThreads(bases, anchors, current, previous));
     for (let start = 0; start < bases.length; start += batchSize) {
       await this.#db.transaction().execute(async (tx) => {
         for (const [offset, base] of bases.slice(start, start + batchSize).entries()) {
@@ -212,15 +211,25 @@ export class AnchorResolver {
     return withFieldError("selection", () => selectorsFor(content, selection, this.text.revision));
   }
 
-  /** Stores a thread's anchor, in the transaction that creates the thread. */
-  async add(tx: Kysely<unknown>, threadId: string, anchor: Anchor): Promise<void> {
+  /** Locates a new thread's anchor. This can be slow, so call it before the thread's transaction. */
+  async locate(anchor: Anchor): Promise<ResolvedAnchor> {
+    if (anchor.state?.revision === this.text.revision) {
+      // The text hasn't changed since it was selected, so there's no need to index other chapters.
+      const index = await indexGradually(this.text.chapters.filter(({ id }) => id === chapterOfSource(anchor.source)));
+      const [inChapter] = await runGradually(resolveInSteps([anchor], index, index));
+      if (inChapter!.state === "exact") return inChapter!;
+    }
+    const [resolved] = await runGradually(resolveInSteps([anchor], await this.text.loadIndex()));
+    return resolved!;
+  }
+
+  /** Stores a thread's anchor and its location, in the transaction that creates the thread. */
+  async add(tx: Kysely<unknown>, threadId: string, anchor: Anchor, resolved: ResolvedAnchor): Promise<void> {
     const anchorTx = tx as unknown as Tx;
     const revision = anchor.state?.revision ?? null;
-    const isCurrent = revision === this.text.revision;
-    const [resolved] = resolveAnchors([anchor], this.text.index, isCurrent ? this.text.index : undefined);
     const base = { thread_id: threadId, revision, anchor: JSON.stringify(anchor), refused: 0 };
     await anchorTx.insertInto("anchor_base").values(base).execute();
-    await this.#saveLocation(anchorTx, { ...base, chapter: chapterOfSource(anchor.source) }, anchor, resolved!);
+    await this.#saveLocation(anchorTx, { ...base, chapter: chapterOfSource(anchor.source) }, anchor, resolved);
   }
 
   /**
@@ -311,6 +320,20 @@ export class AnchorResolver {
         .execute();
     });
   }
+}
+
+function* locateThreads(
+  bases: readonly BaseAnchor[],
+  anchors: readonly Anchor[],
+  current: Revision,
+  previous: Revision | undefined,
+): Steps<readonly ResolvedAnchor[]> {
+  const resolved = [...(yield* resolveInSteps(anchors, current, previous))];
+  for (const [index, { chapter }] of bases.entries()) {
+    if (!chapter.startsWith("pages/")) continue;
+    resolved[index] = yield* keepOnPage(chapter, anchors[index]!, resolved[index]!, current, previous);
+  }
+  return resolved;
 }
 
 /** @throws ThreadError if the text differs from what the user saw. */

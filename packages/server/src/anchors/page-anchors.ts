@@ -1,6 +1,6 @@
 /** Locates the threads on an edition's pages. Runbooks share whole sentences, so a match on another page proves little. */
-import { chapterOfSource, indexRevision, resolveAnchors } from "@fieldbook/content/anchors";
-import type { Anchor, AnchorChapter, ResolvedAnchor, Revision } from "@fieldbook/content/anchors";
+import { chapterOfSource, indexInSteps, resolveInSteps } from "@fieldbook/content/anchors";
+import type { Anchor, AnchorChapter, ResolvedAnchor, Revision, Steps } from "@fieldbook/content/anchors";
 
 const findChapter = (revision: Revision | undefined, id: string): AnchorChapter | undefined =>
   revision?.chapters[revision.chapterIndex.get(id) ?? -1];
@@ -21,21 +21,21 @@ function hasMoved({ state, place }: ResolvedAnchor, current: Revision, previous:
  * @param page The page's current ID. The anchor has the ID from `previous`.
  * @param found The best match in the whole handbook.
  */
-export function keepOnPage(
+export function* keepOnPage(
   page: string,
   anchor: Anchor,
   found: ResolvedAnchor,
   current: Revision,
   previous: Revision | undefined,
-): ResolvedAnchor {
+): Steps<ResolvedAnchor> {
   if (found.place?.chapter === page) return found;
   const own = findChapter(current, page);
   if (own !== undefined && hasMoved(found, current, previous)) return found;
   const before = findChapter(previous, chapterOfSource(anchor.source));
-  const [resolved] = resolveAnchors(
+  const [resolved] = yield* resolveInSteps(
     [{ ...anchor, source: `/${page}/` }],
-    indexRevision(own === undefined ? [] : [own]),
-    before && indexRevision([{ ...before, id: page }]),
+    yield* indexInSteps(own === undefined ? [] : [own]),
+    before && (yield* indexInSteps([{ ...before, id: page }])),
   );
   return resolved!;
 }

@@ -34,7 +34,6 @@ export function buildPublishedText(chapters: Readonly<Record<string, string>>): 
   return {
     revision: computeHash(JSON.stringify(parsed)),
     chapters: parsed,
-    index,
     loadIndex: async () => index,
     titles: new Map(parsed.map(({ id }) => [id, `The chapter ${id}`])),
     claims: new Map(

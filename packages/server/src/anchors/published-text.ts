@@ -1,18 +1,17 @@
-import { indexInSteps, indexRevision } from "@fieldbook/content/anchors";
+import { indexInSteps } from "@fieldbook/content/anchors";
 import type { AnchorChapter, Revision } from "@fieldbook/content/anchors";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { setImmediate } from "node:timers/promises";
 import * as v from "valibot";
 import { StoreError } from "../data/store-error.ts";
+import { runGradually } from "./run-gradually.ts";
 
 /** The text the site serves, with its index. */
 export interface PublishedText {
   /** A hash of the content. */
   readonly revision: string;
   readonly chapters: readonly AnchorChapter[];
-  readonly index: Revision;
-  /** Returns `index`, and builds it without holding up requests if this is its first use. */
+  /** Returns the index, and builds it without holding up requests if this is its first use. */
   readonly loadIndex: () => Promise<Revision>;
   /** Chapter titles by ID, in book order. */
   readonly titles: ReadonlyMap<string, string>;
@@ -95,15 +94,9 @@ const textSchema = v.object({
 const withSections = (chapters: v.InferOutput<typeof chaptersSchema>): readonly AnchorChapter[] =>
   chapters.map(({ id, blocks }) => ({ id, blocks: blocks.map((block) => ({ ...block, section: block.section })) }));
 
-/** Indexes one chapter per turn of the event loop. The whole handbook takes several hundred milliseconds. */
-export async function indexGradually(chapters: readonly AnchorChapter[]): Promise<Revision> {
-  const steps = indexInSteps(chapters);
-  for (;;) {
-    await setImmediate();
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
-}
+/** Builds an index without holding up requests. The whole handbook takes several hundred milliseconds. */
+export const indexGradually = (chapters: readonly AnchorChapter[]): Promise<Revision> =>
+  runGradually(indexInSteps(chapters));
 
 /** Parses stored chapters. */
 export const readChapters = (json: string): readonly AnchorChapter[] =>
@@ -128,16 +121,12 @@ export function readPublishedText(siteDir: string): PublishedText | undefined {
     const { revision, chapters, titles, claims, ...edition } = v.parse(textSchema, JSON.parse(json));
     const parsed = withSections(chapters);
     let indexing: Promise<Revision> | undefined;
-    let index: Revision | undefined;
     return {
       revision,
       chapters: parsed,
       ...edition,
-      // Built lazily. It adds 20% to startup, and isn't needed without new threads or text.
-      get index() {
-        return (index ??= indexRevision(parsed));
-      },
-      loadIndex: async () => (index ??= await (indexing ??= indexGradually(parsed))),
+      // Built lazily, because it's rarely needed unless the text has changed.
+      loadIndex: () => (indexing ??= indexGradually(parsed)),
       titles: new Map(Object.entries(titles)),
       claims: new Map(Object.entries(claims)),
     };

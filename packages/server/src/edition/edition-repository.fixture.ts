@@ -72,7 +72,6 @@ export class EditionRepository {
     const resolver = new AnchorResolver(store, {
       revision: createHash("sha256").update(JSON.stringify(chapters)).digest("hex").slice(0, 12),
       chapters,
-      index,
       loadIndex: async () => index,
       titles: new Map(pages.map(({ id, title }) => [id, title])),
       claims: new Map(),

@@ -66,9 +66,10 @@ export async function submitThread(
   }
   // Untitled threads would be indistinguishable in lists.
   const title = fields.title ?? toTitle(fields.body);
+  const location = anchor && (await resolver?.locate(anchor));
   const addRelated: Parameters<typeof startThread>[3] = async (tx, threadId) => {
     const untyped = tx as unknown as Kysely<unknown>;
-    if (anchor !== undefined) await resolver?.add(untyped, threadId, anchor);
+    if (anchor !== undefined && location !== undefined) await resolver?.add(untyped, threadId, anchor, location);
     if (replayed !== undefined) await counterexamples?.add(untyped, threadId, replayed);
   };
   return startThread(
