@@ -1,0 +1,32 @@
+import { startPostgres } from "@fieldbook/trials";
+import { readFileSync } from "node:fs";
+import pg from "pg";
+import { expect, it, onTestFinished } from "vitest";
+
+const runbook = readFileSync(
+  new URL("../answers/the-database-has-too-many-connections-what-do-i-do-now.md", import.meta.url),
+  "utf8",
+);
+const headroomQuery = /^sql "(SELECT 'slots are free'[^"]+)"$/mu.exec(runbook)![1]!;
+
+// The rehearsal runs the system's PostgreSQL, which may be older than 16, where reserved_connections was added.
+it("the connections runbook doesn't count reserved slots as free", async () => {
+  const server = await startPostgres({ max_connections: "13", reserved_connections: "5" });
+  const clients: pg.Client[] = [];
+  onTestFinished(async () => {
+    await Promise.all(clients.map((client) => client.end()));
+    await server.stop();
+  });
+  const url = await server.newDatabase();
+  const connect = async (): Promise<pg.Client> => {
+    const client = new pg.Client(url);
+    await client.connect();
+    clients.push(client);
+    return client;
+  };
+  const operator = await connect();
+  expect((await operator.query(headroomQuery)).rowCount).toBe(1);
+  // Three more slots are reserved for superusers, so five sessions leave none for the application.
+  while (clients.length < 5) await connect();
+  expect((await operator.query(headroomQuery)).rowCount).toBe(0);
+});
