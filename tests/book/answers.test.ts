@@ -1,4 +1,4 @@
-import { listAnswers } from "@fieldbook/content";
+import { listAnswerPages, listAnswers } from "@fieldbook/content";
 import { expect, it } from "vitest";
 import retired from "../../book/retired-pages.json" with { type: "json" };
 import { chapters } from "../../tools/book/snippets.ts";
@@ -31,9 +31,11 @@ it("every row of a retired table leads to a section", () => {
   ).toEqual([]);
 });
 
+const answerPages = listAnswerPages({ parts: [{ chapters }] });
+
 const listTexts = (page: string, question: string): readonly string[] =>
-  listAnswers(chapters.find(({ id }) => id === page)!)
-    .find(({ heading }) => heading.text.includes(question))!
+  answerPages
+    .find(({ chapter, heading }) => chapter.id === page && heading.text.includes(question))!
     .body.map(({ text }) => text);
 
 /** Matches text that has all these phrases, in this order. */
@@ -69,6 +71,21 @@ it.each([
     ["Grow the full volumes", "Check that the WAL can move", "Move the WAL", "Start PostgreSQL"],
   ],
   ["operate/ducks-in-a-row", "disk is full", ["Find the cause", "Restart a slot", "Drop an abandoned slot"]],
+  ["secure/people-and-agents", "Ransomware", ["Evict", "fix the flaw", "replace the images", "Only then restore"]],
+  [
+    "secure/how-a-breach-spreads",
+    "access key leaked",
+    ["cut off whatever issued it", "revoke its role", "AWSReservedSSO_", "Deactivate it"],
+  ],
+  ["physics/consensus", "Replacing an etcd member", ["--config-file", "unstarted", "member promote"]],
+  ["robust/rate-limiting", "DDoS", ["Undo", "that provider.s DS record", "Never restore the old record"]],
+  ["operate/progressive-delivery", "release is failing", ["don.t run kubectl rollout pause", "kubectl rollout undo"]],
 ])("the steps of %s's answer on %s don't cause a second outage", (page, question, phrases) => {
   expect(listTexts(page, question).slice(1).join("\n")).toMatch(inOrder(...phrases));
+});
+
+// Pasting an error leads to the answer that lists it, and choosing a key type doesn't get inserts working again.
+it("the answer on choosing a primary key doesn't list an outage's error", () => {
+  const answer = answerPages.find(({ heading }) => heading.text.includes("be a UUID"));
+  expect(answer?.errors).toEqual([]);
 });

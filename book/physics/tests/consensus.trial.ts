@@ -130,6 +130,10 @@ async function addVoter(cluster: Cluster, context: TrialContext, name: string): 
     "existing",
     cluster.members.filter(({ peer }) => printed.includes(peer)),
   );
+  await eventually(
+    async () => (await run("etcdctl member list")).includes(`, started, ${name},`),
+    `${name} is unstarted`,
+  );
   await run("etcdctl member promote NEW_ID", { NEW_ID: /Member +(\w+) added/u.exec(printed)![1]! });
   await eventually(() => cluster.acceptsWrites(name), `${name} didn't join`);
 }
