@@ -1,8 +1,10 @@
 // Builds the `fieldbook` package into dist/, and packs it. npm runs this with --prepare, which only builds, when it
 // installs from a Git URL. It has to start on Node 20, and without dev dependencies.
 import * as fs from "node:fs";
+import { prepare } from "./install/install.mjs";
 import { repoPath, pinnedNode } from "./shared/paths.mjs";
 import { runProgram } from "./shared/run-program.mjs";
+import { runCommand } from "./shared/user-error.mjs";
 
 const repository = process.env["FIELDBOOK_REPOSITORY_URL"] ?? "";
 
@@ -50,10 +52,19 @@ async function pack() {
   process.stdout.write(`Packed: ${archive}\n`);
 }
 
-const preparing = process.argv.includes("--prepare");
 // A clone runs from source, so `npm ci` and `npx fieldbook` don't need a build. An install without dev dependencies
 // can't build at all.
 const runsSources = ["ci", "exec"].includes(process.env.npm_command ?? "") || "SKIP_PACKAGE_BUILD" in process.env;
-const shouldBuild = !runsSources && fs.existsSync(repoPath("node_modules", "rolldown"));
-if (!preparing || shouldBuild) await build();
-if (!preparing) await pack();
+const buildsOnInstall = !runsSources && fs.existsSync(repoPath("node_modules", "rolldown"));
+
+await runCommand(async () => {
+  if (process.argv.includes("--prepare")) {
+    if (buildsOnInstall) await build();
+    return 0;
+  }
+  // `npm start` doesn't install the build's tools.
+  await prepare();
+  await build();
+  await pack();
+  return 0;
+});
