@@ -20,7 +20,7 @@ const runbook = join(editionDir, "pages", "runbooks", "db", "Fail_Over.md");
 const runbookUrl = "/pages/runbooks/db/fail-over/";
 const runbookText = `# Fail over
 
-At 09:12, promote the samarkand replica.[^1]
+At 09:12, promote the samarkand replica.[^1][^2]
 
 > [!WARNING]
 > Fence the primary first.
@@ -34,7 +34,14 @@ graph LR
 
 ::claim{id=dip-with-naive-retries}
 
+![By day](errors.png#gh-light-mode-only)
+![By night](errors.png#gh-dark-mode-only)
+
+??? warning "Before you start"
+    Tell the support desk.
+
 [^1]: It takes 47 minutes.
+[^2]: Or less.
 `;
 
 function runFieldbook(...args: string[]) {
@@ -137,6 +144,31 @@ describe.skipIf(whyNoChromium !== undefined)("an edition of the handbook", () =>
       expect(await findViolations(page)).toEqual([]);
       await page.close();
     }
+  });
+
+  it("shows each theme its own image, and prints the light one", async () => {
+    await visit(runbookUrl, async (page) => {
+      const listShown = async (media: Parameters<Page["emulateMedia"]>[0]) => {
+        await page.emulateMedia(media);
+        return Promise.all(["By day", "By night"].map((name) => page.getByAltText(name).isVisible()));
+      };
+      expect(await listShown({ colorScheme: "light" })).toEqual([true, false]);
+      expect(await listShown({ colorScheme: "dark" })).toEqual([false, true]);
+      expect(await listShown({ media: "print" })).toEqual([true, false]);
+      await page.locator("html").evaluate((root) => root.setAttribute("data-colours", "light"));
+      expect(await listShown({ media: "screen" })).toEqual([true, false]);
+    });
+  });
+
+  it("prints a closed section's text, and a comma between footnotes", async () => {
+    await visit(runbookUrl, async (page) => {
+      const isShown = () => page.getByText("Tell the support desk.").evaluate((text) => text.checkVisibility());
+      expect(await isShown()).toBe(false);
+      await page.emulateMedia({ media: "print" });
+      expect(await isShown()).toBe(true);
+      const second = page.locator("sup", { has: page.getByLabel("Footnote 2") });
+      expect(await second.evaluate((sup) => getComputedStyle(sup, "::before").content)).toBe('", "');
+    });
   });
 
   it("draws an ordinary page, finds it, and takes comments on it", async () => {

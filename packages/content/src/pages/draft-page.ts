@@ -61,13 +61,11 @@ export class PageReader {
     const { source } = context;
     const anchors = new Map<string, string>();
     const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|_?index))?\.\w+$/i, ""));
-    const isFrontPage = /^pages\/(?:readme|index)\.\w+$/i.test(file);
-    const knownTitle = frontMatter.title || (!isFrontPage && startsWithSection(tree, name) ? name : "");
-    const heading = takeTitle(tree, knownTitle, anchors);
+    const heading = takeTitle(tree, frontMatter.title, anchors);
     resolveDirectives(tree, context);
     const links = collectTargets(tree, anchors);
     this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors });
-    const title = knownTitle || heading || name;
+    const title = frontMatter.title || heading || name;
     return {
       id,
       path: source.path,
@@ -100,6 +98,7 @@ export class PageReader {
     tree.children = tree.children.map((node) => readFigure(node, context));
     rewriteNodes(tree, (node, parent) => {
       adaptNode(node);
+      if (node.type === "image") readImageTheme(node, parent);
       if (node.type === "text") checkText(node, parent, source);
       if (node.data?.isDiagram === true) this.hasDiagrams = true;
       if (node.type === "code") return [...readCodeTitle(node), node];
@@ -172,6 +171,15 @@ function readFigure(node: RootContent, { source, vocabulary, chapterId }: Direct
   return node;
 }
 
+/** Reads the URL fragment that limits an image to one theme, as GitHub and Material for MkDocs write it. */
+function readImageTheme(image: Image, parent: Nodes): void {
+  const urls = parent.type === "link" ? [image.url, parent.url] : [image.url];
+  const theme = (["light", "dark"] as const).find((name) =>
+    urls.some((url) => url.endsWith(`#gh-${name}-mode-only`) || url.endsWith(`#only-${name}`)),
+  );
+  if (theme !== undefined) image.data = { ...image.data, theme };
+}
+
 /** Marks the images that don't already respond to a click. An SVG is inlined, so it has no file to open. */
 function markFullSizeImages(tree: Root): void {
   visit(tree, (node) => {
@@ -226,26 +234,9 @@ function readHeadingId(heading: Heading): void {
 function adaptNode(node: RootContent): void {
   if (node.type === "heading") readHeadingId(node);
   if (node.type === "blockquote") readAlert(node);
+  if (node.type === "htmlElement" && node.tagName === "details") node.properties["className"] = ["page-details"];
   if (node.type === "code" && node.lang === "mermaid") node.data = { ...node.data, isDiagram: true };
   if (node.type === "listItem" && node.checked === true) node.data = { ...node.data, hProperties: { dataChecked: "" } };
-}
-
-/**
- * Whether a page uses `#` for its sections, so that the first isn't its title: "Quick start" and then "Alerts" in
- * redis.md. It's still the title if it has a word of the page's name, or no text before the next.
- */
-function startsWithSection({ children }: Root, name: string): boolean {
-  // A numbered name, such as rb-12.md, would make a worse title than any heading.
-  if (/\d/.test(name)) return false;
-  const [first, second] = children.filter((node) => node.type === "heading" && node.depth === 1);
-  if (first === undefined || second === undefined || children[children.indexOf(first) + 1] === second) return false;
-  const letters = toCanonicalText(first).toLowerCase().replaceAll(/\P{L}/gu, "");
-  return (
-    name
-      .toLowerCase()
-      .match(/\p{L}{2,}/gu)
-      ?.every((word) => !letters.includes(word)) ?? false
-  );
 }
 
 /** Removes the heading that's the page's title, and fits the others under it. Returns its text. */

@@ -4,6 +4,7 @@ import { frontMatterKeys, readFrontMatter } from "../parse/front-matter.ts";
 import type { FrontMatter } from "../parse/front-matter.ts";
 import type { PageSource } from "./page-source.ts";
 import { checkForeignKey } from "./foreign-keys.ts";
+import { repairYaml } from "./repair-yaml.ts";
 
 /** The front matter that only an edition's pages have. */
 export interface PageFacts {
@@ -76,20 +77,12 @@ export const isFrontMatter = ({ contents }: Document): boolean => contents === n
 /** Splits off a page's front matter, if it has any. Other tools' keys are ignored, and an invalid value is a warning. */
 export function splitPage(original: string, source: PageSource): SplitPage {
   const text = original.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n");
-  const [block = "", yaml = ""] = /^---[ \t]*\n([^]*?)^---[ \t]*$/my.exec(text) ?? [];
-  const document = parseDocument(yaml, { logLevel: "silent" });
-  const hasFrontMatter = isFrontMatter(document);
-  const [error] = hasFrontMatter ? document.errors : [];
-  if (error !== undefined) {
-    const line = 1 + (error.linePos?.[0].line ?? 1);
-    source.warn(
-      line,
-      "The front matter isn't valid YAML, so it's ignored.",
-      "Put values that contain a colon in quotes.",
-    );
-  }
-  const get = (key: string): unknown =>
-    isMap(document.contents) && error === undefined ? document.get(key) : undefined;
+  const [block = "", written = ""] = /^---[ \t]*\n([^]*?)^---[ \t]*$/my.exec(text) ?? [];
+  const parsed = parseDocument(written, { logLevel: "silent" });
+  const hasFrontMatter = isFrontMatter(parsed);
+  const yaml = hasFrontMatter && parsed.errors.length > 0 ? repairYaml(written, source) : written;
+  const document = yaml === written ? parsed : parseDocument(yaml, { logLevel: "silent" });
+  const get = (key: string): unknown => (isMap(document.contents) ? document.get(key) : undefined);
   const getText = (key: string): string => {
     const value = get(key);
     return typeof value === "string" || typeof value === "number" ? String(value).replaceAll(/\s+/g, " ").trim() : "";
@@ -108,7 +101,7 @@ export function splitPage(original: string, source: PageSource): SplitPage {
     readFrontMatter([...lines, ...textKeys.map((key) => `${key}: unset`)], source.path);
   const checked = known.some((line) => line !== "") ? source.attempt(() => read(known)) : undefined;
   const summary = getText("summary") || getText("description");
-  if (hasFrontMatter && error === undefined) checkOtherKeys(document, yaml, source);
+  if (hasFrontMatter) checkOtherKeys(document, yaml, source);
   return {
     facts: { status: getText("status"), date: getText("date"), movedFrom: readMovedFrom(get("movedFrom"), source) },
     frontMatter: {

@@ -35,6 +35,7 @@ describe("a page renders", () => {
       "At 09:12, redis:6379 and a:b[link](https://a.example).",
       'At 09:12, redis:6379 and a:b<a href="https://a.example">link</a>.',
     ],
+    ["a closed MkDocs section", '??? note "More"\n    One.', '<details class="page-details"><summary>More'],
     ["an unknown directive", "::before", "<p>::before</p>"],
     ["a reference link", "[this][a]\n\n[a]: https://a.example", '<a href="https://a.example">this</a>'],
     ["a footnote", "Text.[^n]\n\n[^n]: Note.", '<li id="footnote-1">Note. <a href="#footnote-ref-1"'],
@@ -51,7 +52,7 @@ describe("a page renders", () => {
     [
       "a GitBook tab",
       '{% tabs %}\n{% tab title="Go" %}\n```\n{% x %}\n```\n{% endtab %}\n{% endtabs %}',
-      "<details open><summary>Go</summary><pre",
+      '<details open class="page-details"><summary>Go</summary><pre',
     ],
     [
       "an MkDocs admonition",
@@ -289,6 +290,46 @@ describe("an imported page", () => {
     },
   );
 
+  it.each([
+    ["![Map](map.png#gh-light-mode-only)", "light"],
+    ["![Map](map.png#only-dark)", "dark"],
+    ['<img alt="Map" src="map.png#gh-dark-mode-only">', "dark"],
+    ["[![Map](map.png)](https://a.example#gh-dark-mode-only)", "dark"],
+    ["![Map](map.png#dark)", undefined],
+  ])("limits %s to the theme %s", (markdown, theme) => {
+    const { html, warnings } = publish(markdown, { "pages/map.png": "png" });
+    expect([/<img [^>]*data-only-theme="(\w+)"/.exec(html)?.[1], warnings]).toEqual([theme, []]);
+  });
+
+  it("separates adjacent footnotes, and no others", () => {
+    const { html } = publish("A[^a][^b][^c], and B[^a].\n\n[^a]: One.\n[^b]: Two.\n[^c]: Three.");
+    const separated = '<sup class="next-footnote">';
+    expect(html.match(/<sup[^>]*>/g)).toEqual(["<sup>", separated, separated, "<sup>"]);
+  });
+
+  it.each([
+    ["purge.html", "purge.html.md", "/pages/purge-html/"],
+    ["/purge.html#undo", "purge.html.md", "/pages/purge-html/#undo"],
+    ["purge", "purge.html.markdown", "/pages/purge-html/"],
+    ["/cdn/", "cdn/index.html.md", "/pages/cdn/index-html/"],
+    ["purge.html", "purge.markdown", "/pages/purge/"],
+  ])("follows the link %s to %s, at %s", (link, file, url) => {
+    const { html, warnings } = publish(`[x](${link})`, { [`pages/${file}`]: "# Purge\n\n## Undo" });
+    expect([html, warnings]).toEqual([expect.stringContaining(`<a href="${url}">x</a>`), []]);
+  });
+
+  it.each([
+    ["title: Runbook: restart", "Runbook: restart", /a\.md:3: warning: The value of title isn't valid YAML/],
+    ["title: [WIP] Restart\n\n# A comment", "[WIP] Restart", /a\.md:3: warning: The value of title/],
+    ['title: "Now" or never', '"Now" or never', /a\.md:3: warning: The value of title/],
+    ["title: Restart\ntitle: Other", "Restart", /a\.md:4: warning: title is set twice/],
+    ["tags:\n  - [a\n  - b\ntitle: Restart", "Restart", /a\.md:3: warning: This isn't valid YAML/],
+  ])("keeps the rest of the front matter around %j", (yaml, title, warning) => {
+    const { page, warnings } = publish(`---\nsummary: Slowly.\n${yaml}\nowner: Platform\n---\nText.`);
+    expect(page).toMatchObject({ title, summary: "Slowly.", owner: "Platform" });
+    expect(warnings).toEqual([expect.stringMatching(warning)]);
+  });
+
   it("links an image to its file, unless it's already a link", () => {
     const files = { "pages/map.png": "png" };
     expect(publish("![Map](map.png)", files).html).toMatch(/<a href="([^"]+)" title="[^"]+"><img src="\1"/);
@@ -296,8 +337,8 @@ describe("an imported page", () => {
   });
 
   it.each([
-    ["redis.md", "# Quick start\n\nText.\n\n# Alerts", "Redis", "Quick start"],
-    ["redis/README.md", "# Quick start\n\nText.\n\n# Alerts", "Redis", "Quick start"],
+    ["failover.md", "# Promote the standby\n\nText.\n\n# Undo", "Promote the standby", "Text."],
+    ["redis/README.md", "# Our cache\n\nText.\n\n# Alerts", "Our cache", "Text."],
     ["failover.md", "# Fail over the ledger\n\nText.\n\n# Alerts", "Fail over the ledger", "Text."],
     ["redis.md", "# Our cache\n\n# Alerts", "Our cache", "Alerts"],
     ["rb-12.md", "# Our cache\n\nText.\n\n# Alerts", "Our cache", "Text."],

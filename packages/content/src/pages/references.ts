@@ -1,4 +1,5 @@
-import type { Definition, FootnoteDefinition, ListItem, Root, RootContent } from "mdast";
+import type { Definition, FootnoteDefinition, ListItem, Nodes, Root, RootContent } from "mdast";
+import { visit } from "unist-util-visit";
 import { htmlElement, rewriteNodes } from "./page-source.ts";
 import type { PageSource } from "./page-source.ts";
 
@@ -11,6 +12,17 @@ function toFootnoteItem({ children, position }: FootnoteDefinition, number: numb
   const last = children.at(-1);
   if (last?.type === "paragraph") (last.children as RootContent[]).push({ type: "text", value: " " }, back);
   return { type: "listItem", children, position, data: { hProperties: { id: `footnote-${number}` } } };
+}
+
+/** Lists the footnote references that directly follow another, where 1 and 2 would read as 12. */
+function listAdjacentReferences(roots: readonly Nodes[]): ReadonlySet<Nodes> {
+  const adjacent = new Set<Nodes>();
+  for (const root of roots) {
+    visit(root, "footnoteReference", (node, index = 0, parent) => {
+      if (parent?.children[index - 1]?.type === "footnoteReference") adjacent.add(node);
+    });
+  }
+  return adjacent;
 }
 
 /**
@@ -26,6 +38,7 @@ export function inlineReferences(tree: Root, source: PageSource): void {
     return node.type === "definition" || node.type === "footnoteDefinition" ? [] : [node];
   });
   const numbers = new Map<FootnoteDefinition, number>();
+  const adjacent = listAdjacentReferences([tree, ...notes.values()]);
   // The parser only creates a reference if its definition exists.
   const convert = (node: RootContent): RootContent[] => {
     const { position } = node;
@@ -35,7 +48,9 @@ export function inlineReferences(tree: Root, source: PageSource): void {
       const number = numbers.get(note) ?? numbers.size + 1;
       numbers.set(note, number);
       const properties = { ariaLabel: `Footnote ${number}`, ...(isFirst && { id: `footnote-ref-${number}` }) };
-      return [htmlElement("sup", {}, [linkWithin(`footnote-${number}`, String(number), properties)])];
+      // CSS adds the comma, because a comma in the text would change the paragraph's ID.
+      const className = adjacent.has(node) ? ["next-footnote"] : undefined;
+      return [htmlElement("sup", { className }, [linkWithin(`footnote-${number}`, String(number), properties)])];
     }
     if (node.type !== "linkReference" && node.type !== "imageReference") return [node];
     const { url, title } = links.get(node.identifier)!;

@@ -19,8 +19,16 @@ export interface SiteLink {
 }
 
 const safeUrl = /^(?:(?:https?|ftp|ssh|slack|msteams|zoommtg):\/\/|mailto:|tel:|\/\/)/i;
-/** The files that a path without `.md` can mean, on GitHub or on a site made from the same files. */
-const pageSuffixes = ["", ".md", "/README.md", "/readme.md", "/Readme.md", "/index.md"];
+/**
+ * The files that a path without `.md` can mean, on GitHub or on a site made from the same files. Middleman builds
+ * `purge.html` from `purge.html.md`.
+ */
+const pageSuffixes = [
+  "",
+  ...[".md", ".markdown", ".html.md", ".html.markdown"].flatMap((extension) =>
+    ["", "/README", "/readme", "/Readme", "/index"].map((name) => name + extension),
+  ),
+];
 
 /** Tools derive different anchors from one heading, but they agree on its letters and digits. */
 const toLetters = (name: string): string => name.toLowerCase().replaceAll(/\band\b|[^\p{L}\p{N}]/gu, "");
