@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
-import { fieldbookCommand, runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
+import { fieldbookCommand, runFieldbook, runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
 
 const { dir, writeTempFile } = useTempDir();
 const canRun = process.platform === "linux" && listMissingPackages(["postgres", "pgbouncer"]).length === 0;
@@ -79,12 +79,17 @@ describe.skipIf(!canRun)(
       expect(existsSync(marker)).toBe(false);
     });
 
-    it("exits with 0 for the handbook's runbook", async () => {
-      const { code, out } = await runFieldbook("rehearse", "failover", "--runbook", "--seed", "0");
+    it("exits with 0 for the stock runbook, and ends by saying that an edition's own wasn't tested", async () => {
+      writeTempFile("ours/edition.yaml", "title: Ours\nowner: Platform\nbase: fieldbook\n");
+      writeTempFile("ours/answers/a-manual-failover.md", "Skip the fence.\n\n~~~sh\necho fenced\n~~~\n");
+      const environment = { FIELDBOOK_EDITION: join(dir, "ours") };
+      const { code, out } = await runFieldbookWith(environment, "rehearse", "failover", "--runbook", "--seed", "0");
       expect([code, out]).toEqual([
         0,
         expect.stringContaining("Passed: of 1 complication, the runbook restored service in 1."),
       ]);
+      expect(out).toContain("Tested: Fieldbook's stock runbook, physics/replication#a-manual-failover\n");
+      expect(out).toMatch(/wasn't tested\. To test it:\n.* --runbook '.*ours\/answers\/a-manual-failover\.md'\n$/u);
     });
 
     it("fails a runbook that stops where it should recover, and lists the steps that never ran", async () => {
@@ -96,6 +101,7 @@ describe.skipIf(!canRun)(
       expect(code).toBe(1);
       expect(JSON.parse(out)).toMatchObject({
         verdict: "failed",
+        runbook: file,
         runs: [{ outcome: "stopped", stop: { title: "Look", line: 2 } }],
         neverRan: [{ title: "Fix", line: 7 }],
       });

@@ -1,0 +1,52 @@
+import { incidents, parseRunbook } from "@fieldbook/rehearse";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
+import { describeEditionRunbook } from "./edition-runbook.ts";
+
+const { dir, writeTempFile } = useTempDir();
+const failover = incidents.find(({ name }) => name === "failover")!;
+const ourRunbook = "Skip the fence.\n\n```sh\necho ours\n```\n";
+const pipedCommand =
+  "fieldbook docs 'physics/replication#a-manual-failover' | fieldbook rehearse failover --runbook /dev/stdin";
+
+function writeEdition(name: string, plan = "", base = "fieldbook"): string {
+  writeTempFile(`${name}/edition.yaml`, `title: Ours\nowner: Platform\nbase: ${base}\n${plan}`);
+  return join(dir, name);
+}
+
+it("names the file that replaces the runbook, even in a base edition", async () => {
+  writeEdition("company");
+  writeTempFile("company/answers/a-manual-failover.md", ourRunbook);
+  expect(await describeEditionRunbook(failover, {}, writeEdition("team", "", "company"))).toBe(
+    `"Ours" has its own version of this runbook, which wasn't tested. To test it:
+  fieldbook rehearse failover --runbook '../company/answers/a-manual-failover.md'`,
+  );
+});
+
+it("says nothing outside an edition, or in one that only replaces another runbook", async () => {
+  writeTempFile("other/answers/restoring-to-a-point-in-time.md", ourRunbook);
+  expect(await describeEditionRunbook(failover, {}, writeEdition("other"))).toBeUndefined();
+  expect(await describeEditionRunbook(failover, {}, dir)).toBeUndefined();
+});
+
+it("offers a command that tests the edition's steps if they aren't in one file", async () => {
+  const step = `blocks:\n  - after: ${failover.runbook}\n    why: Ours.\n    text: |\n${ourRunbook.replaceAll(/^(?=.)/gmu, "      ")}`;
+  const environment = { FIELDBOOK_EDITION: writeEdition("added", step), XDG_CACHE_HOME: join(dir, "cache") };
+  expect(await describeEditionRunbook(failover, environment, dir)).toContain(pipedCommand);
+  const { out } = await runFieldbookWith(environment, "docs", failover.runbook);
+  expect(parseRunbook(failover, out, "stdin")[0]?.code).toBe("echo ours");
+});
+
+it("warns if the edition hides the runbook", async () => {
+  const edition = writeEdition("hidden", "pages:\n  - hide: physics/replication\n    why: We have our own.\n");
+  expect(await describeEditionRunbook(failover, {}, edition)).toContain("leaves out this runbook");
+});
+
+it("says that it can't tell for a server or a broken edition", async () => {
+  const fromServer = await describeEditionRunbook(failover, { FIELDBOOK_DOCS: "http://127.0.0.1:1/" }, dir);
+  expect(fromServer).toMatch(/^If http:\/\/127\.0\.0\.1:1\/ has its own version .* wasn't tested/u);
+  expect(await describeEditionRunbook(failover, {}, writeEdition("broken", "blocks: ["))).toMatch(
+    /^Your edition can't be read: broken\/edition\.yaml:\d.*wasn't tested/su,
+  );
+});
