@@ -254,6 +254,31 @@ describe.each([
     expect(unknown).toEqual([expect.stringMatching(`extra root spans.*: ${extra}`)]);
   });
 
+  const attempt = (from: number, to: number, rest: Partial<Tree> = {}): Tree => ({ ...span("web", from, to), ...rest });
+  const failed = attempt(0, 1, { name: "GET", tags: { error: "true" } });
+
+  it.each([
+    ["a proxy's retry", [attempt(0, 1), web]],
+    ["two retries", [attempt(0, 1), attempt(1, 2), web]],
+    ["a retry while the first attempt still runs", [attempt(0, 25), web]],
+    ["a client span for each attempt", [attempt(0, 1), web].map((item) => ({ ...caller, children: [item] }))],
+    ["an attempt that never arrived", [{ ...caller, to: 1, name: "GET", tags: { "peer.service": "web" } }, web]],
+    ["an attempt that failed before it was routed", [failed, web]],
+  ])("with %s", (_, attempts) => {
+    const traces = [...repeat(19, { ...caller, children: [web] }), { ...caller, children: attempts }];
+    const { text, latency, omitted } = importGraph(serialize(flatten(traces)), "traces.json");
+    const { services, sources } = readServiceGraph(text, "graph.yaml");
+    expect([Object.keys(sources), Object.keys(services)]).toEqual([["users"], ["web"]]);
+    expect(latency).toMatchObject([{ requests: 20, tracesMs: 12 }]);
+    expect(omitted).toContainEqual(expect.stringMatching(/retried.*: web/));
+  });
+
+  it("with a client that calls two operations of one service", () => {
+    const children = [attempt(0, 1, { name: "GET /login" }), web];
+    const { latency } = importGraph(serialize(asTrace({ ...caller, children })), "traces.json");
+    expect(latency).toMatchObject([{ requests: 1, tracesMs: 20 }]);
+  });
+
   it("with a client that makes several calls", () => {
     const { latency } = importGraph(serialize(asTrace({ ...caller, children: [web, prices] })), "traces.json");
     expect(latency).toMatchObject([{ requests: 1, tracesMs: 20 }]);

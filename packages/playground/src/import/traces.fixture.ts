@@ -46,6 +46,7 @@ export function buildResource({
     startTimeUnixNano: `${epochMs + from}000000`,
     endTimeUnixNano: `${epochMs + to}000000`,
     attributes: toAttributes(tags),
+    ...(tags["error"] === "true" && { status: { code: "STATUS_CODE_ERROR" } }),
   };
   return { resource: { attributes: toAttributes({ "service.name": service }) }, scopeSpans: [{ spans: [span] }] };
 }

@@ -43,9 +43,21 @@ interface Findings {
   readonly extraRoots: Span[];
   readonly asynchronous: Span[];
   readonly unnamed: Span[];
+  /** The services that a user's request reached more than once. */
+  readonly retried: string[];
   /** Calls that either weren't awaited or have clock skew, such as "shop → mailer". */
   readonly ambiguous: string[];
 }
+
+const createFindings = (ledger: Ledger<Span>): Findings => ({
+  ledger,
+  detached: [],
+  extraRoots: [],
+  asynchronous: [],
+  unnamed: [],
+  retried: [],
+  ambiguous: [],
+});
 
 /** The visit that a span belongs to. */
 interface Scope {
@@ -71,6 +83,30 @@ function chooseRoot(topSpans: readonly Span[]): Span | undefined {
   const followsRequest = ({ kind }: Span): boolean => kind === "consumer" && candidates[0]!.kind !== "consumer";
   const overlapping = candidates.filter((span) => span.start <= candidates[0]!.end && !followsRequest(span));
   return rankBy(overlapping, ({ start, end }) => end - start)[0];
+}
+
+const hasFailed = ({ spans }: Visit): boolean => spans[0]?.isError === true;
+
+/** Whether two calls are attempts at one request. A failed attempt may have another name, or go to another service. */
+function isSameRequest(attempt: Visit, last: Visit): boolean {
+  const isSameOperation = attempt.operation === last.operation;
+  if (attempt.service !== last.service) return isSameOperation && hasFailed(attempt);
+  return isSameOperation || hasFailed(attempt) || attempt.spans.length === 0;
+}
+
+/**
+ * Returns the user's request for a trace that starts with a client span. If the client made several different calls,
+ * it stays in the graph so that they're still one request.
+ */
+function unwrapClient(client: Visit, { ledger, retried }: Findings): readonly Visit[] {
+  const last = client.calls.findLast((call) => !hasFailed(call)) ?? client.calls.at(-1);
+  if (last === undefined) return [];
+  const others = client.calls.filter((call) => call !== last);
+  if (!others.every((attempt) => isSameRequest(attempt, last))) return [client];
+  if (others.length > 0) retried.push(last.service);
+  for (const span of flattenVisits(others).flatMap(({ spans }) => spans))
+    ledger.record(span, omitted("in an extra attempt"));
+  return [last];
 }
 
 /** Turns one trace's spans into at most one request, and records how each span was handled. */
@@ -141,8 +177,7 @@ function readTrace(spans: readonly Span[], findings: Findings): readonly Visit[]
   const isCaller =
     root.kind === "client" &&
     children.get(root.id)?.some(({ kind, service }) => kind === "server" && service === root.service) !== true;
-  // A client that makes one call is the user. With several, it stays in the graph so that they're still one request.
-  return isCaller && visit.calls.length <= 1 ? visit.calls : [visit];
+  return isCaller ? unwrapClient(visit, findings) : [visit];
 }
 
 /** Lists visits breadth first. A callback can remove a visit's calls before they're listed. */
@@ -172,7 +207,7 @@ export function readVisits(unlinked: readonly Span[]): Visits {
     .map(getKey)
     .toSorted()
     .map((key) => unique.get(key)!);
-  const findings: Findings = { ledger, detached: [], extraRoots: [], asynchronous: [], unnamed: [], ambiguous: [] };
+  const findings = createFindings(ledger);
   const traces = [...groupBy(sorted, ({ trace }) => trace).values()]
     .map((trace) => readTrace(trace, findings))
     .filter((visits) => visits.length > 0);
@@ -196,6 +231,7 @@ export function readVisits(unlinked: readonly Span[]): Visits {
     input: [ledger.close()],
     omitted: [
       ...formatNote("Asynchronous work", listServices(findings.asynchronous)),
+      ...formatNote("Extra attempts of users' retried requests", findings.retried),
       ...formatNote("Calls that would form a cycle, whose time counts as the caller's own", graph.rejected),
       ...count(
         sorted.filter(({ isError }) => isError).length,
