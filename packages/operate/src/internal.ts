@@ -1,3 +1,3 @@
 /** Helpers for other Fieldbook packages. They can change in any release. */
-export { accountForSeries } from "./objectives/history-warnings.ts";
+export { accountForSeries, listTableDoubts } from "./objectives/history-warnings.ts";
 export { applyColumnRoles } from "./what-if/column-roles.ts";

@@ -1,7 +1,7 @@
 import type { Labels, ServiceObjective, TimeSeries } from "@fieldbook/slo";
 import { metricsIn, parseQuery } from "@fieldbook/slo";
 import type { NumberKind } from "./number-kinds.ts";
-import { detectKind, toCounter } from "./number-kinds.ts";
+import { detectKind, findBusiest, toCounter } from "./number-kinds.ts";
 
 type Matchers = Extract<ReturnType<typeof parseQuery>, { readonly kind: "selector" }>["matchers"];
 
@@ -33,8 +33,7 @@ export function completeLabels(
   );
   if (!common.some(({ label }) => label === "__name__")) return undefined;
   const dropped: Labels = Object.fromEntries(common.map(({ label, value }) => [label, value]));
-  const busiest = series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
-  const numbers = requested ?? detectKind(busiest);
+  const numbers = requested ?? detectKind(findBusiest(series));
   return {
     series: series.map((item) => ({ ...toCounter(item, numbers), labels: { ...dropped, ...item.labels } })),
     numbers,

@@ -97,7 +97,7 @@ export function readValueTable(
       const cell = cells[column] ?? "";
       if (textColumns.size < otherColumns.length && textColumns.has(column)) continue;
       if (emptyCell.test(cell)) {
-        series.expect();
+        series.addBlank(time, { path, line });
         continue;
       }
       const hint = 'Write it as 1234.5, without a unit. In Grafana, disable "Formatted data" before you download it.';

@@ -6,14 +6,17 @@ import { classifyUnusedColumn } from "../input/unread.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import { nameSeries } from "./named-series.ts";
 import type { Replay } from "./replay.ts";
+import type { RawSeries } from "./series-builder.ts";
 
 interface Backtest {
-  readonly series: readonly TimeSeries[];
+  readonly series: readonly RawSeries[];
   readonly objectives: readonly ServiceObjective[];
   readonly replays: readonly Replay[];
   readonly groups: readonly RuleGroup[];
   readonly incidents: readonly ListedIncident[];
 }
+
+const maxBlankWarnings = 5;
 
 const formatExamples = (names: readonly string[]): string =>
   `${names.slice(0, 3).join(", ")}${names.length > 3 ? `, and ${names.length - 3} more` : ""}`;
@@ -45,6 +48,31 @@ export function accountForSeries(backtest: Backtest, skipped: readonly SkippedSe
       : omitted("not selected by any query");
   };
   return accountFor("series", [...backtest.series, ...skipped], classify, ({ labels }) => seriesText(labels));
+}
+
+function describeBlanks({ labels, blanks: [first, ...rest] = [] }: RawSeries): readonly string[] {
+  if (first === undefined) return [];
+  const lines = rest.map(({ path, line }) => (path === first.path ? String(line) : `${path}:${line}`));
+  const others = rest.length === 0 ? "" : ` or on ${rest.length === 1 ? "line" : "lines"} ${formatExamples(lines)}`;
+  const name = seriesText(labels) || "The series";
+  return [
+    `${first.path}:${first.line}: ${name} has no number here${others}, so the result may be wrong. Fill in the value, or 0 if there were no events.`,
+  ];
+}
+
+/** Returns the warnings about tables that may have been measured wrongly. They fail `--strict`. */
+export function listTableDoubts(backtest: Backtest): readonly string[] {
+  const unused = new Set(listUnused(backtest));
+  const blanks = backtest.series.filter((item) => !unused.has(item)).flatMap(describeBlanks);
+  const reset =
+    "One column drops while another keeps rising, which was read as a counter reset. Confirm that with --numbers counters, or add --numbers counts or rates.";
+  return [
+    ...blanks.slice(0, maxBlankWarnings),
+    ...(blanks.length > maxBlankWarnings
+      ? [`Cells have no number in ${blanks.length - maxBlankWarnings} more series.`]
+      : []),
+    ...(backtest.replays.some(({ assumesReset }) => assumesReset === true) ? [reset] : []),
+  ];
 }
 
 /** Returns a warning for each part of the metrics and incidents that a backtest ignored or had to interpret. */

@@ -26,18 +26,56 @@ export function detectKind({ values, isRate = false }: RawSeries): NumberKind {
 const listDropTimes = ({ times, values }: TimeSeries): readonly number[] =>
   Array.from(times).filter((_, index) => index > 0 && values[index]! < values[index - 1]!);
 
-/**
- * Whether a table that looks like counters may hold counts of steadily rising traffic. A restart resets every counter,
- * so errors of 1, 300, 1 next to totals of 1000, 1010, 1020 are unlikely to be one.
- */
-export function mayBeRisingCounts(series: readonly TimeSeries[]): boolean {
-  const busiest = series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
-  if (listDropTimes(busiest).length > 0) return false;
+export const findBusiest = (series: readonly TimeSeries[]): TimeSeries =>
+  series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
+
+/** Lists the columns that drop while the busiest one keeps rising, unless an instance's restart explains it. */
+export function listDroppingColumns(series: readonly TimeSeries[]): readonly TimeSeries[] {
+  if (listDropTimes(findBusiest(series)).length > 0) return [];
   // A table with more than two columns may cover several instances, which restart separately.
   const counters = series.length > 2 ? series.filter((item) => detectKind(item) === "counters") : [];
   const restarts = new Set(counters.flatMap(listDropTimes));
-  return series.flatMap(listDropTimes).some((time) => !restarts.has(time));
+  return series.filter((item) => listDropTimes(item).some((time) => !restarts.has(time)));
 }
+
+/** Reads a series as a counter, and returns its events in total and per ms at its peak. */
+function countEvents({ times, values }: TimeSeries): { total: number; peakRate: number } {
+  let [total, peakRate] = [0, 0];
+  for (let index = 1; index < values.length; index += 1) {
+    const increase = values[index]! - (values[index]! < values[index - 1]! ? 0 : values[index - 1]!);
+    total += increase;
+    peakRate = Math.max(peakRate, increase / (times[index]! - times[index - 1]!));
+  }
+  return { total, peakRate };
+}
+
+/** Counters from two sources aren't scraped at the same moment, so one can briefly outpace the other. */
+const maxScrapeSkew = 1.5;
+
+/** Rising counts that are misread as counters usually have a higher error rate than this. Real services rarely do. */
+const maxLikelyErrorRate = 0.05;
+
+/** Whether a column's drops are counter resets, as when an application restarts and its load balancer doesn't. */
+function isReset(column: TimeSeries, busiest: TimeSeries, isDeclared: boolean): boolean {
+  const [own, all] = [countEvents(column), countEvents(busiest)];
+  if (own.peakRate > maxScrapeSkew * all.peakRate) return false;
+  const { values } = column;
+  const drops = listDropTimes(column).length;
+  const rises = values.filter((value, index) => value > (values[index - 1] ?? Infinity)).length;
+  if (drops > Math.max(1, rises / 3)) return false;
+  // Counts return to their usual level after an outage, but a counter starts over from below its first value.
+  if (isDeclared || values.some((value) => value < values[0]!)) return true;
+  return detectKind(column) === "counters" && own.total <= maxLikelyErrorRate * all.total;
+}
+
+/**
+ * Whether a table that looks like counters may hold counts of steadily rising traffic. For example, errors of 1, 300, 1
+ * next to totals of 1000, 1010, 1020 would be 299 errors in 10 requests.
+ *
+ * @param isDeclared Whether the SLO says that its metrics are counters. The export may still hold counts.
+ */
+export const mayBeRisingCounts = (series: readonly TimeSeries[], isDeclared = false): boolean =>
+  listDroppingColumns(series).some((column) => !isReset(column, findBusiest(series), isDeclared));
 
 /** Returns the median interval between samples, in ms. */
 export function computeTypicalStep({ times }: TimeSeries): number {

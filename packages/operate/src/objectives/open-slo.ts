@@ -27,14 +27,11 @@ export function readOpenSlo(document: Entry, lookup: ObjectLookup): readonly Ser
     const alpha = objective.at("ratioMetrics");
     if (owner === undefined && !alpha.exists)
       spec.reject("The SLO has no indicator.", "Add indicator: or indicatorRef:.");
+    const sli =
+      owner && (owner.at("indicator").exists ? owner.at("indicator") : lookup.find("SLI", owner.at("indicatorRef")));
     const indicator =
-      owner === undefined
-        ? parseRatio(alpha, "increase", lookup)
-        : parseIndicator(
-            owner.at("indicator").exists ? owner.at("indicator") : lookup.find("SLI", owner.at("indicatorRef")),
-            objective,
-            lookup,
-          );
+      sli === undefined ? parseRatio(alpha, "increase", lookup) : parseIndicator(sli, objective, lookup);
+    const hasCounters = (sli?.at("spec", "ratioMetric") ?? alpha).at("counter").value === true;
     const fullName =
       objectives.length === 1
         ? name
@@ -47,6 +44,7 @@ export function readOpenSlo(document: Entry, lookup: ObjectLookup): readonly Ser
       days,
       indicator: indicator === namedSeries ? indicator : toTimeSlices(indicator, slices),
       ...(slices === undefined ? {} : { slices }),
+      ...(hasCounters && { hasCounters }),
       alerts: parseAlerts(spec, lookup, fullName, target, days),
     };
   });

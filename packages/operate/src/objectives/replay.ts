@@ -16,7 +16,7 @@ import { completeLabels } from "./complete-labels.ts";
 import { partitionIncidents } from "./known-incidents.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import type { NumberKind } from "./number-kinds.ts";
-import { mayBeRisingCounts } from "./number-kinds.ts";
+import { listDroppingColumns, mayBeRisingCounts } from "./number-kinds.ts";
 import { namedSeries, nameSeries } from "./named-series.ts";
 import { toTimeSlices } from "./time-slices.ts";
 
@@ -33,6 +33,8 @@ export interface Replay {
   readonly hasIncidents: boolean;
   /** How the history's numbers were interpreted. Undefined if the SLO's own queries matched the series. */
   readonly numbers: NumberKind | undefined;
+  /** Whether a drop in only some of a table's columns was taken for a counter reset. */
+  readonly assumesReset?: boolean;
   readonly results: readonly TargetResult[];
   /** Error selectors that match no series. */
   readonly emptySelectors: readonly string[];
@@ -52,6 +54,7 @@ export interface ReplayOptions {
 
 interface Measurement {
   readonly measured: readonly Measured[];
+  readonly assumesReset?: boolean;
   readonly numbers: NumberKind | undefined;
   readonly emptySelectors: readonly string[];
   readonly unknownReason: MissingEvents | undefined;
@@ -84,7 +87,7 @@ function measureObjective(
     return createUnknownResult(message, "Remove or rename all but one of them.");
   }
   const adapted = { ...objective, indicator: toTimeSlices(namedHistory.indicator, objective.slices, true) };
-  return measureTable(namedHistory, options, () => {
+  return measureTable(objective, namedHistory, options, () => {
     const { missing } = canJudge(adapted, namedHistory.series, options.release);
     const common = { numbers: namedHistory.numbers, emptySelectors: [] };
     if (missing !== undefined) return { ...common, measured: [], unknownReason: missing };
@@ -94,16 +97,18 @@ function measureObjective(
 
 /** Measures a table. If its kind of numbers was guessed, an unknown verdict says so, since that may be the cause. */
 function measureTable(
+  { hasCounters }: ServiceObjective,
   { series, numbers }: { readonly series: readonly TimeSeries[]; readonly numbers: NumberKind },
   options: ReplayOptions,
   run: () => Measurement,
 ): Measurement {
   const isGuessed = options.numbers === undefined;
-  if (isGuessed && numbers === "counters" && mayBeRisingCounts(series)) {
+  const hasLoneDrop = isGuessed && numbers === "counters" && listDroppingColumns(series).length > 0;
+  if (hasLoneDrop && mayBeRisingCounts(series, hasCounters)) {
     const message = "One column only rises, like a counter, but another also falls, like counts per row.";
     return { ...createUnknownResult(message, "Add --numbers counts, rates, or counters."), numbers };
   }
-  const measurement = { ...measureOrUnknown(run), numbers };
+  const measurement = { ...measureOrUnknown(run), numbers, ...(hasLoneDrop && { assumesReset: true }) };
   const { unknownReason } = measurement;
   if (!isGuessed || unknownReason === undefined) return measurement;
   const hint = `${unknownReason.mend} Values were read as ${numbers}. Use --numbers to override this.`.trim();
@@ -148,7 +153,7 @@ function queryHistory(
   const completed = completeLabels(objective, history, options.numbers);
   return completed === undefined
     ? querySeries(objective, history, options)
-    : measureTable(completed, options, () => querySeries(objective, completed.series, options));
+    : measureTable(objective, completed, options, () => querySeries(objective, completed.series, options));
 }
 
 function querySeries(objective: ServiceObjective, series: readonly TimeSeries[], options: ReplayOptions): Measurement {

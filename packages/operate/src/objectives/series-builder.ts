@@ -9,6 +9,8 @@ import { seriesText } from "@fieldbook/slo";
 export interface RawSeries extends TimeSeries {
   /** Whether its unit marks the values as per-second rates. */
   readonly isRate?: boolean;
+  /** The table cells that should have had one of its samples, but have no number. */
+  readonly blanks?: readonly FileLocation[];
 }
 
 /** Receives the samples for one series. */
@@ -16,6 +18,8 @@ export interface SeriesWriter {
   readonly add: (time: number, value: number, isRate?: boolean) => void;
   /** Marks the series as exported, even if it has no samples. */
   readonly expect: () => void;
+  /** Records a table cell that has no number. */
+  readonly addBlank: (time: number, location: FileLocation) => void;
 }
 
 interface SeriesBuffer {
@@ -23,6 +27,8 @@ interface SeriesBuffer {
   readonly times: number[];
   readonly values: number[];
   readonly location: FileLocation;
+  /** The cells with no number, by time. */
+  readonly blanks: Map<number, FileLocation>;
   isExpected: boolean;
   isRate: boolean;
   step: number | undefined;
@@ -72,7 +78,7 @@ export class SeriesBuilder {
   series(labels: Labels, location: FileLocation): SeriesWriter {
     const key = getKey(labels);
     const empty = { labels, times: [], values: [], location, isExpected: false, isRate: false, step: undefined };
-    const buffer: SeriesBuffer = this.#series.get(key) ?? empty;
+    const buffer: SeriesBuffer = this.#series.get(key) ?? { ...empty, blanks: new Map() };
     this.#series.set(key, buffer);
     if (this.#batch?.has(buffer) === false) this.#batch.set(buffer, buffer.times.length);
     return {
@@ -83,6 +89,10 @@ export class SeriesBuilder {
       },
       expect: () => {
         buffer.isExpected = true;
+      },
+      addBlank: (time, cell) => {
+        buffer.isExpected = true;
+        buffer.blanks.set(time, cell);
       },
     };
   }
@@ -128,11 +138,15 @@ export class SeriesBuilder {
     );
     const series = buffers.flatMap((buffer): readonly RawSeries[] => {
       const { labels, times, location, isRate, step } = buffer;
-      if (times.length > 0) return [{ ...sortSamples(buffer), isRate, ...(step === undefined ? {} : { step }) }];
+      // An overlapping file may have the missing value.
+      for (const time of times) buffer.blanks.delete(time);
+      const blanks = buffer.blanks.size > 0 && { blanks: [...buffer.blanks.values()] };
+      if (times.length > 0)
+        return [{ ...sortSamples(buffer), ...blanks, isRate, ...(step === undefined ? {} : { step }) }];
       if (!buffer.isExpected || start === Infinity) return [];
       // Exported but empty means that nothing was counted, which isn't the same as not exported.
       this.warn(location, `${seriesText(labels)} is empty, so it's counted as zero.`);
-      return [{ labels, times: Float64Array.of(start), values: Float64Array.of(0) }];
+      return [{ labels, times: Float64Array.of(start), values: Float64Array.of(0), ...blanks }];
     });
     const skipped = [...this.#skipped.values()];
     const notes = [...groupBy(skipped, ({ reason }) => reason)].map(([reason, [first, ...others]]) => {

@@ -44,6 +44,8 @@ export interface ServiceObjective extends Objective {
   readonly alerts: readonly BudgetAlert[];
   /** Set if the budget counts time slices rather than events. `indicator` already accounts for it. */
   readonly slices?: TimeSlices;
+  /** Set if the SLO declares that its metrics are counters. */
+  readonly hasCounters?: true;
 }
 
 /** OpenSLO's Timeslices and RatioTimeslices budgeting methods. */

@@ -1,0 +1,92 @@
+import { describe, expect, it } from "vitest";
+import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
+
+const { writeTempFile } = useTempDir();
+type Column = (minute: number) => number | string;
+
+const source = (name: string): string => `{ metricSource: { type: Prometheus, spec: { query: sum(${name}) } } }`;
+
+function backtest(columns: Readonly<Record<string, Column>>, declaration: string, ...flags: string[]) {
+  const slo = `apiVersion: openslo/v1
+kind: SLO
+metadata: { name: checkout }
+spec:
+  service: checkout
+  indicator:
+    spec:
+      ratioMetric: { bad: ${source("app_errors")}, total: ${source("lb_requests")}, ${declaration} }
+  timeWindow: [{ duration: 30d }]
+  objectives: [{ target: 0.999 }]`;
+  const rows = Array.from({ length: 120 }, (_, minute) => [
+    1_796_083_200 + 60 * minute,
+    ...Object.values(columns).map((get) => get(minute)),
+  ]);
+  const history = writeTempFile("history.csv", [["time", ...Object.keys(columns)], ...rows].join("\n"));
+  return runFieldbook("slo", "backtest", writeTempFile("slo.yaml", slo), "--history", history, ...flags);
+}
+
+describe("counters of which only one resets", () => {
+  const total: Column = (minute) => 5_000_000 + 6_000 * minute;
+  const restarted: Column = (minute) => (minute < 60 ? 900 + minute : minute - 59);
+
+  it.each<[string, Record<string, Column>, string]>([
+    ["once", { errors: restarted }, "99.983%"],
+    ["twice", { errors: (minute) => (minute % 50) + 1 }, "99.983%"],
+    ["with no errors since", { errors: (minute) => (minute < 60 ? 900 : 0) }, "100%"],
+    ["in the successes", { good: (minute) => 5_999 * (minute < 60 ? 900 + minute : minute - 59) }, "99.983%"],
+  ])("are measured after a reset %s", async (_, columns, measured) => {
+    const { code, out } = await backtest({ total, ...columns }, "");
+    expect([code, out]).toEqual([0, expect.stringContaining(`measured: ${measured}`)]);
+    expect(out).toMatch(/Warning: .* counter reset.*--numbers/);
+  });
+
+  it("only pass --strict with --numbers", async () => {
+    const columns = { total, errors: restarted };
+    expect((await backtest(columns, "", "--strict")).code).toBe(2);
+    const { code, out } = await backtest(columns, "", "--strict", "--numbers", "counters");
+    expect([code, out]).toEqual([0, expect.not.stringContaining("Warning")]);
+  });
+
+  it("need counter: true if they could be counts that climb and recover", async () => {
+    const columns = { total: (minute: number) => 1_000 + 10 * minute, errors: (minute: number) => minute % 80 };
+    expect((await backtest(columns, "")).code).toBe(2);
+    expect((await backtest(columns, "counter: true")).out).toContain("measured: 90.");
+  });
+
+  it.each<[string, Column]>([
+    ["a spike", (minute) => (minute >= 20 && minute < 25 ? 300 : 1)],
+    ["an outage at the start", (minute) => [50, 300, 400][minute] ?? 1],
+    ["noise", (minute) => 3 - (minute % 3)],
+  ])("aren't confused with rising counts that have %s", async (_, errors) => {
+    const { code, out } = await backtest({ total: (minute) => 1_000 + 10 * minute, errors }, "counter: true");
+    expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
+  });
+});
+
+describe("a cell with no number", () => {
+  const columns = { total: (minute: number) => 6_000 + (minute % 3), errors: (minute: number) => minute % 2 };
+
+  it.each([
+    ["total", ""],
+    ["total", "n/a"],
+    ["total", "NaN"],
+    ["errors", "-"],
+  ] as const)("in %s, written as '%s', warns and only fails --strict", async (name, cell) => {
+    const table = { ...columns, [name]: (minute: number) => (minute === 10 ? cell : columns[name](minute)) };
+    const warning = `history.csv:12: ${name} has no number`;
+    const { code, out } = await backtest(table, "");
+    expect([code, out]).toEqual([0, expect.stringContaining(warning)]);
+    const strict = await backtest(table, "", "--strict", "--json");
+    expect([strict.code, strict.out]).toEqual([2, expect.stringContaining(warning)]);
+  });
+
+  it("lists the later lines in the same warning", async () => {
+    const { out } = await backtest({ ...columns, errors: (minute) => (minute < 6 ? "" : 0) }, "");
+    expect(out.match(/has no number.*/g)).toEqual([expect.stringContaining("lines 3, 4, 5, and 2 more")]);
+  });
+
+  it("doesn't matter in a column that isn't used", async () => {
+    const { code, out } = await backtest({ ...columns, cpu: (minute) => (minute === 10 ? "" : 1) }, "", "--strict");
+    expect([code, out]).toEqual([0, expect.not.stringContaining("has no number")]);
+  });
+});
