@@ -7,7 +7,7 @@ import type { FactKind } from "./item.ts";
 import type { ItemResult, Result } from "./item-result.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { startOfDay, formatDate } from "../input/timestamp.ts";
-import { groupByWorkload, toPossibleOverride } from "./workloads.ts";
+import { formatWorkload, groupByWorkload, toPossibleOverride } from "./workloads.ts";
 
 export type CheckResult = Omit<ItemResult, "item">;
 
@@ -21,6 +21,12 @@ export const toResult = (result: Result, says: string, overrides: Partial<CheckR
   ...overrides,
 });
 
+/** A workload that shares a Kubernetes Service with another one. It may be listed as a separate service. */
+export interface Peer {
+  readonly pod: Fact;
+  readonly facts: readonly Fact[];
+}
+
 /** The facts that are relevant to one service. */
 export interface ServiceFiles {
   /** Facts about this service. */
@@ -29,6 +35,7 @@ export interface ServiceFiles {
   readonly unmatched: readonly Fact[];
   /** The kinds of facts that the files could have contained. */
   readonly coveredKinds: ReadonlySet<Fact["kind"]>;
+  readonly findPeers?: (manifest: Fact) => readonly Peer[];
 }
 
 const formatLocation = ({ path, line }: FileLocation): string => `${path}:${line}`;
@@ -221,9 +228,40 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
   });
 }
 
+/** Checks a workload's replica count. If it's too low, it adds the replicas of workloads behind the same Service. */
+function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>, files: ServiceFiles): CheckResult {
+  const check = checkSetting("copies", own, files);
+  if (check.result === "passed") return check;
+  const shared = files.facts.filter(({ appliesTo, isForChart }) => appliesTo !== undefined || isForChart === true);
+  const peers = (files.findPeers?.(own[0]!) ?? []).flatMap(({ pod, facts: peerFacts }) => {
+    const workload = formatWorkload(pod);
+    const counts = [...peerFacts, ...shared].filter(({ kind }) => kind === "copies");
+    const facts = groups.get(workload) ?? new Map(groupByWorkload(counts)).get(workload);
+    if (facts === undefined || facts.every(({ replicas }) => replicas === 0)) return [];
+    return { name: pod.service, workload, facts, check: checkSetting("copies", facts, files) };
+  });
+  const withPeer = (result: Result, peer: (typeof peers)[number]): CheckResult => ({
+    ...check,
+    result,
+    says: `${check.says}, and shares a Service with ${peer.workload} (${peer.check.says})`,
+  });
+  const runsOne = (member: { check: CheckResult; facts: readonly Fact[] }): boolean =>
+    member.check.result === "failed" && member.facts.every(({ replicas }) => replicas !== 0);
+  const singles = peers.filter(runsOne);
+  const total = new Set(singles.map(({ name }) => name)).size + Number(runsOne({ check, facts: own }));
+  const enough = peers.find((peer) => peer.check.result === "passed") ?? (total > 1 ? singles[0] : undefined);
+  if (enough !== undefined) return withPeer("passed", enough);
+  const undecided = peers.find((peer) => peer.check.result === "unknown");
+  return undecided === undefined ? check : withPeer("unknown", undecided);
+}
+
 /** Checks a setting in each of a service's workloads, and returns the worst result. */
 function checkWorkloads(kind: FactKind, facts: readonly Fact[], files: ServiceFiles): CheckResult {
-  const checks = groupByWorkload(facts).map(([workload, own]) => ({ workload, check: checkSetting(kind, own, files) }));
+  const groups = new Map(groupByWorkload(facts));
+  const checks = [...groups].map(([workload, own]) => ({
+    workload,
+    check: kind === "copies" ? checkReplicas(own, groups, files) : checkSetting(kind, own, files),
+  }));
   const [first] = checks;
   if (first === undefined) {
     // Without a complete manifest, an override in one of several namespaces may be for another workload.

@@ -1,4 +1,4 @@
-import type { CheckResult } from "./check-files.ts";
+import type { CheckResult, Peer } from "./check-files.ts";
 import { toResult, checkFiles, listOwners } from "./check-files.ts";
 import type { Declaration } from "./declaration.ts";
 import type { Fact } from "./fact.ts";
@@ -7,6 +7,7 @@ import type { FactKind, Item } from "./item.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { msPerDay, startOfDay, formatDate } from "../input/timestamp.ts";
 import type { ReadinessRecord, SignOffRecord, WaiverRecord } from "./records.ts";
+import { isPod, isSelector, listPeers } from "./peers.ts";
 import { collectServiceFacts } from "./workloads.ts";
 
 export interface ServiceReport {
@@ -81,6 +82,12 @@ export function checkServices(
     .filter(({ appliesTo }) => appliesTo !== undefined)
     .map((fact) => (isStrict ? trustNames(fact) : fact));
   const unmatched = shared.filter(({ appliesTo }) => !names.some((name) => appliesTo!(name, names)));
+  const [selectors, pods] = [evidence.facts.filter(isSelector), evidence.facts.filter(isPod)];
+  const findPeers = (manifest: Fact): readonly Peer[] =>
+    listPeers(manifest, selectors, pods).map((pod) => ({
+      pod,
+      facts: collectServiceFacts(pod.service.toLowerCase(), facts, declared),
+    }));
   return declaration.services.map((service) => {
     const key = service.name.toLowerCase();
     const serviceRecords = records.get(key) ?? [];
@@ -99,7 +106,12 @@ export function checkServices(
         (record) => record.kind !== "expiry" && record.item === item.id && (record.at ?? 0) < now + msPerDay,
       );
       const checkServiceFiles = (kind: FactKind): CheckResult =>
-        checkFiles(kind, service, { facts: serviceFacts, unmatched, coveredKinds: evidence.coveredKinds }, now);
+        checkFiles(
+          kind,
+          service,
+          { facts: serviceFacts, unmatched, coveredKinds: evidence.coveredKinds, findPeers },
+          now,
+        );
       const signOffs = itemRecords.filter((record) => record.kind === "signed");
       const result = withHint(
         item,

@@ -5,6 +5,7 @@ import { isOverride, isSetting, precedences } from "./fact.ts";
 import type { Build } from "./kustomize/builds.ts";
 import { createBuildReader, findKustomization, listTopBuilds } from "./kustomize/builds.ts";
 import { kustomizeHint } from "./patch-facts.ts";
+import { isSelector } from "./peers.ts";
 import { formatWorkload, isFromManifest, mayShareWorkload, toPossibleOverride } from "./workloads.ts";
 
 interface ListedFile {
@@ -86,7 +87,7 @@ export function findBuilds(files: readonly ListedFile[]): readonly Build[] {
 export function listDeployedFacts(files: readonly ListedFile[], builds: readonly Build[]): readonly Fact[] {
   const listed = new Set(files.map(({ file }) => resolve(file)));
   const units: Unit[] = [];
-  const others: Fact[] = [];
+  const others = builds.flatMap(({ isComponent, selectors }) => (isComponent ? [] : selectors));
   for (const { path, isComponent, facts } of builds) {
     // Listing one manifest doesn't list its neighbors, but their overrides still apply to it.
     const relevant = facts.filter(
@@ -97,7 +98,8 @@ export function listDeployedFacts(files: readonly ListedFile[], builds: readonly
   }
   for (const { file, facts } of files) {
     const owners = builds.filter((build) => build.files.has(resolve(file)));
-    const rest = facts.filter((fact) => !isSetting(fact));
+    // A build has its own version of each Service, with its namespace and labels.
+    const rest = facts.filter((fact) => !isSetting(fact) && !(isSelector(fact) && owners.length > 0));
     if (owners.length === 0) units.push({ facts: facts.filter(isSetting), isBuild: false });
     const isUnused = owners.length > 0 && owners.every(({ isComponent }) => isComponent);
     others.push(...(isUnused ? rest.flatMap(toUnused) : rest));

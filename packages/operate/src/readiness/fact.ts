@@ -14,10 +14,19 @@ type Distance = (typeof distances)[keyof typeof distances];
 /** A patch overrides a manifest's replica count, and an autoscaler overrides both. */
 export const precedences = { patch: 1, autoscaler: 2 } as const;
 
+/** A pod's labels and ports, or the ones that a Kubernetes Service looks for. A port is a name or a number. */
+export interface Endpoint {
+  readonly labels: Readonly<Record<string, unknown>>;
+  readonly ports: readonly string[];
+}
+
 /** Something a file says about a service. */
 export interface Fact {
-  /** A component is a service in a catalog or cluster. A trait is something it has, such as data. */
-  readonly kind: FactKind | "component" | "trait";
+  /**
+   * A component is a service in a catalog or cluster. A trait is something it has, such as data. A selector is a
+   * Kubernetes Service.
+   */
+  readonly kind: FactKind | "component" | "trait" | "selector";
   /** Empty if `appliesTo` is set. */
   readonly service: string;
   /** For facts that can apply to several services. `all` lists the declared services. */
@@ -34,6 +43,10 @@ export interface Fact {
   readonly mayRemove?: boolean;
   /** A workload's containers. For a patch, those with no memory limit, which only matter if they're new. */
   readonly containers?: readonly string[];
+  /** It's set for a selector, and for the replica count in a full manifest. */
+  readonly endpoint?: Endpoint;
+  /** The replica count, if it's a number. */
+  readonly replicas?: number;
   /** The Kubernetes namespace, if the object names one. */
   readonly namespace?: string;
   /** If no workload's manifest has the setting, the closest other source wins. */

@@ -100,7 +100,9 @@ export function extractObjectFacts(data: Data, locate: Locate, isResource = fals
   const isDeployer = isUnread && data["kind"] !== "LimitRange" && asData(data["spec"])["scaleTargetRef"] === undefined;
   const namespace = isDeployer ? "" : asText(asData(data["metadata"])["namespace"]);
   const facts = [...direct.facts, ...indirect].map((fact) =>
-    (isSetting(fact) || fact.kind === "component") && namespace !== "" ? { ...fact, namespace } : fact,
+    (isSetting(fact) || fact.kind === "component" || fact.kind === "selector") && namespace !== ""
+      ? { ...fact, namespace }
+      : fact,
   );
   return { ...direct, facts };
 }

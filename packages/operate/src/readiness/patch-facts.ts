@@ -30,10 +30,17 @@ export const toPatchFacts = (
     isPatch: true,
   }));
 
-const container = ["spec", "template", "spec", "containers", "*"];
-const settingPaths: readonly (Change & { readonly path: readonly string[] })[] = [
+const pod = ["spec", "template", "spec"];
+const container = [...pod, "containers", "*"];
+const initContainer = [...pod, "initContainers", "*"];
+const memoryLimit = ["resources", "limits", "memory"];
+
+/** An optional path is in a part of the pod that a replacement for the whole pod can leave out. */
+const settingPaths: readonly (Change & { readonly path: readonly string[]; readonly isOptional?: true })[] = [
   { kind: "probe", path: [...container, "readinessProbe"] },
-  { kind: "limit", path: [...container, "resources", "limits", "memory"] },
+  { kind: "limit", path: [...container, ...memoryLimit] },
+  { kind: "limit", path: [...initContainer, ...memoryLimit], isOptional: true },
+  { kind: "limit", path: [...pod, ...memoryLimit], isOptional: true },
   { kind: "copies", path: ["spec", "replicas"], precedence: precedences.patch },
   { kind: "copies", path: ["spec", "minReplicas"] },
   { kind: "copies", path: ["spec", "scaleTargetRef", "name"] },
@@ -55,19 +62,21 @@ export function listChanges(patch: Data): readonly Change[] {
   if (patch["op"] === "move") return [patch["from"], patch["path"]].flatMap((path) => listChanges({ path }));
   const isOperation = typeof patch["path"] === "string";
   const keys = asText(patch["path"]).split("/").filter(Boolean);
-  const changes = settingPaths.flatMap(({ path, ...change }): readonly Change[] => {
+  const changes = settingPaths.flatMap(({ path, isOptional, ...change }): readonly Change[] => {
     if (!keys.every((key, index) => path[index] === key || path[index] === "*")) return [];
     // Appending a container leaves the others' probes alone, and a merge patch often restates its autoscaler's target.
     if ((change.kind === "probe" && keys.includes("-")) || (!isOperation && path.includes("scaleTargetRef"))) return [];
-    const writes = listWrites(isOperation ? patch["value"] : patch, path.slice(keys.length), isOperation);
+    const written = isOperation ? patch["value"] : patch;
+    const toPart = path.slice(keys.length, pod.length + 1);
+    if (isOptional && toPart.length > 0 && listWrites(written, toPart, false).length === 0) return [];
+    const writes = listWrites(written, path.slice(keys.length), isOperation);
     const isUnmet = (value: unknown): boolean => (change.kind === "copies" ? !(Number(value) > 1) : value === null);
     return writes.length === 0 ? [] : [{ ...change, mayRemove: writes.some(isUnmet) }];
   });
-  const containers = listWrites(patch, container, false)
+  const containers = [container, initContainer]
+    .flatMap((path) => listWrites(patch, path, false))
     .map(asData)
-    .filter(
-      (item) => item["image"] !== undefined && listWrites(item, ["resources", "limits", "memory"], false).length === 0,
-    )
+    .filter((item) => item["image"] !== undefined && listWrites(item, memoryLimit, false).length === 0)
     .map(({ name }) => asText(name));
   return containers.length === 0 ? changes : [...changes, { kind: "limit", mayRemove: true, containers }];
 }

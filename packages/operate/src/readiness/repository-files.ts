@@ -15,13 +15,14 @@ import { chooseBuilds } from "./kustomize/choose-builds.ts";
 import { isKustomization } from "./kustomize/builds.ts";
 import type { FileFacts } from "./facts.ts";
 import { readFacts } from "./facts.ts";
+import { isPod, isSelector, selects } from "./peers.ts";
 import { isPipeline } from "./pipeline-facts.ts";
+import { maxFileBytes } from "./read-dir.ts";
 import { formatWorkload, mayShareWorkload } from "./workloads.ts";
 
 const generatedDirs = new Set(["vendor", "dist", "build", "target", "testdata"]);
 const irrelevantDirs = new Set(["node_modules", ".git"]);
 const maxFiles = 20_000;
-const maxBytes = 1_000_000;
 
 const isYaml = (name: string): boolean => /\.(?:ya?ml|rules)$/i.test(name);
 
@@ -79,7 +80,7 @@ export function readTree(root: string): Tree {
       } else if (isOtherFormat(entry.name)) skip("isn't YAML");
       else if (!isYaml(entry.name)) continue;
       else if (!entry.isFile()) skip("is a symbolic link");
-      else if (statSync(join(root, path)).size > maxBytes) skip("is larger than 1 MB");
+      else if (statSync(join(root, path)).size > maxFileBytes) skip("is larger than 500 MB");
       else yamlFiles.push(path);
     }
     if (yamlFiles.length > maxFiles) {
@@ -110,7 +111,7 @@ const isDevEnvironment = ({ path, facts }: { readonly path: string; readonly fac
 
 /** Guesses which manifests to comment out in the draft. Verdicts only depend on the files that the user then lists. */
 const mayBeOutsideProduction = (path: string, facts: readonly Fact[]): boolean =>
-  facts.some(isSetting) &&
+  facts.some((fact) => isSetting(fact) || isSelector(fact)) &&
   // A service can be named "preview."
   facts.every(({ service }) => otherEnvironment.test(path.split("/").slice(-2).join("/").replaceAll(service, "")));
 
@@ -119,7 +120,7 @@ function readFile(root: string, path: string, values: readonly ValuesFile[]): Fi
   try {
     if (isChart(path)) return readChart(join(root, path), path, values);
     const text = decodeInput(readFileSync(join(root, path)), path);
-    if (/^\s*ALERT \w/m.test(text) && path.endsWith(".rules")) {
+    if (path.endsWith(".rules") && /^\s*ALERT \w/m.test(text)) {
       return { ...empty, skipped: [{ path, reason: "has alerting rules in the Prometheus 1 format" }] };
     }
     const isRelevant = /^[ \t-]*(?:(?:apiVersion|groups|services)\s*:|version\s*:\s*["']?prometheus\/v1)/m.test(text);
@@ -157,8 +158,13 @@ function readFiles(root: string, paths: readonly string[]) {
       ? facts.filter(({ location }) => posix.relative(posix.dirname(path), location.path).startsWith("../"))
       : [],
   );
+  const pods = parsed.flatMap(({ facts }) => facts.filter(isPod));
+  const joinsWorkloads = (selector: Fact): boolean =>
+    new Set(pods.filter((pod) => selects(selector, pod)).map(({ service }) => service)).size > 1;
   return parsed.map((file) => ({
     ...file,
+    // A Service only has to be listed if it can change a result.
+    facts: file.facts.filter((fact) => !isSelector(fact) || joinsWorkloads(fact)),
     hasValues: changes.some(({ location }) => location.path === file.path) && isValidYaml(join(root, file.path)),
   }));
 }

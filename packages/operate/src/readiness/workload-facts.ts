@@ -3,6 +3,7 @@ import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
 import { listChanges, toPatchFacts } from "./patch-facts.ts";
+import { extractSelectorFacts, readPod } from "./peers.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
@@ -30,6 +31,7 @@ type FactSubject = Pick<
   | "isScript"
   | "containers"
   | "precedence"
+  | "replicas"
 >;
 
 const describeReplicas = (count: number): string => `it runs ${count === 1 ? "a single replica" : `${count} replicas`}`;
@@ -37,6 +39,7 @@ const describeReplicas = (count: number): string => `it runs ${count === 1 ? "a 
 export const createReplicasFact = (count: number): FactSubject => ({
   kind: "copies",
   isMet: count > 1,
+  replicas: count,
   value: describeReplicas(count),
 });
 
@@ -48,16 +51,31 @@ const isFullManifest = ({ apiVersion, spec }: Data): boolean =>
   (asText(apiVersion).endsWith("/v1beta1") &&
     asData(asData(asData(spec)["template"])["metadata"])["labels"] !== undefined);
 
+const hasMemoryLimit = ({ resources }: Data): boolean => isSet(asData(asData(resources)["limits"])["memory"]);
+
+/** A limit on the whole pod covers every container. Otherwise, init containers and native sidecars need one too. */
+function extractLimitFact(pod: Data): FactSubject {
+  const containers = [...asList(pod["containers"]), ...asList(pod["initContainers"])].map(asData);
+  const unlimited = hasMemoryLimit(pod) ? undefined : containers.find((container) => !hasMemoryLimit(container));
+  return {
+    kind: "limit",
+    containers: containers.map(({ name }) => asText(name)),
+    isMet: unlimited === undefined,
+    value:
+      unlimited === undefined ? "it has a memory limit" : `container ${asText(unlimited["name"])} has no memory limit`,
+  };
+}
+
 /** Reads a pod template's probes and limits. */
 function extractPodFacts(spec: Data): readonly FactSubject[] {
-  const containers = asList(asData(asData(spec["template"])["spec"])["containers"]).map(asData);
+  const pod = asData(asData(spec["template"])["spec"]);
+  const containers = asList(pod["containers"]).map(asData);
   if (containers.length === 0) return [];
   const exposesPort = containers.some(({ ports }) => asList(ports).length > 0);
   const hasProbe = ({ readinessProbe }: Data): boolean => isSet(readinessProbe);
   const hasAnyProbe = containers.some(hasProbe);
   // A sidecar's probe says nothing about the container that serves requests.
   const main = containers.find(({ ports }) => asList(ports).length > 0) ?? containers[0]!;
-  const unlimited = containers.find(({ resources }) => !isSet(asData(asData(resources)["limits"])["memory"]));
   const noProbeText = exposesPort
     ? "no container has a readiness probe"
     : "it has no readiness probe and exposes no port";
@@ -73,15 +91,7 @@ function extractPodFacts(spec: Data): readonly FactSubject[] {
           isMet: hasAnyProbe || (exposesPort ? false : undefined),
           value: hasAnyProbe ? "it has a readiness probe" : noProbeText,
         },
-    {
-      kind: "limit",
-      containers: containers.map(({ name }) => asText(name)),
-      isMet: unlimited === undefined,
-      value:
-        unlimited === undefined
-          ? "it has a memory limit"
-          : `container ${asText(unlimited["name"])} has no memory limit`,
-    },
+    extractLimitFact(pod),
   ];
 }
 
@@ -91,7 +101,9 @@ function extractReplicaFacts({ replicas }: Data, isComplete: boolean): readonly 
   if (!isComplete) return [];
   if (replicas === undefined) return [createReplicasFact(1)];
   const unrendered = "its replica count isn't a number; list rendered manifests, such as the output of helm template";
-  return [{ kind: "copies", value: replicas === 0 ? "it's scaled to zero" : unrendered }];
+  return [
+    replicas === 0 ? { kind: "copies", replicas, value: "it's scaled to zero" } : { kind: "copies", value: unrendered },
+  ];
 }
 
 /** Reads workloads, autoscalers, disruption budgets, ingresses, and backup jobs. */
@@ -107,6 +119,7 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
       return facts.map((fact) => ({ ...fact, service, location, ...match }));
     });
   if (kind === "Ingress") return extractIngressFacts(spec, location);
+  if (kind === "Service") return extractSelectorFacts(spec, location);
   if (kind === "PodDisruptionBudget") {
     const { minAvailable = "some" } = spec;
     const value = `a disruption budget keeps ${String(minAvailable)} of its replicas, but no file has the replica count`;
@@ -147,7 +160,9 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
   const service = names[0] ?? "";
   const component: Fact = { kind: "component", service, value: "cluster", location, names, workload: resourceName };
   const isComplete = isResource || isFullManifest(data);
-  const replicaFacts = kind === "DaemonSet" ? [] : extractReplicaFacts(spec, isComplete);
+  const pod = isComplete && { endpoint: readPod(asData(spec["template"])) };
+  const replicaFacts =
+    kind === "DaemonSet" ? [] : extractReplicaFacts(spec, isComplete).map((fact) => ({ ...fact, ...pod }));
   const allFacts = buildServiceFacts(names, [...(isComplete ? extractPodFacts(spec) : []), ...replicaFacts]);
   return [
     component,

@@ -11,7 +11,7 @@ export function formatWorkload(fact: Fact): string {
 }
 
 /** A patch from the Kustomization that adds "eu-" can reach "eu-mail-app", but one that adds "us-" can't. */
-const hasAffixesOf = ({ namePrefix = "", nameSuffix = "" }: Fact, outer: Fact): boolean =>
+export const hasAffixesOf = ({ namePrefix = "", nameSuffix = "" }: Fact, outer: Fact): boolean =>
   namePrefix.startsWith(outer.namePrefix ?? "") && nameSuffix.endsWith(outer.nameSuffix ?? "");
 
 /** Whether a fact is a setting in a workload's full manifest. */

@@ -4,12 +4,13 @@ import { decodeInput } from "@fieldbook/schema/internal";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import type { Data, YamlDocument } from "../../input/yaml-documents.ts";
-import { asList, asText, readDocuments } from "../../input/yaml-documents.ts";
+import { asData, asList, asText, readDocuments } from "../../input/yaml-documents.ts";
 import type { Fact } from "../fact.ts";
 import { isOverride, isSetting, precedences } from "../fact.ts";
 import { extractObjectFacts } from "../object-facts.ts";
 import type { Change } from "../patch-facts.ts";
 import { anyChange, kustomizeHint, toPatchFacts } from "../patch-facts.ts";
+import { isSelector } from "../peers.ts";
 import { mayShareWorkload } from "../workloads.ts";
 import { readPatches } from "./read-patches.ts";
 
@@ -22,6 +23,8 @@ export interface Build {
   readonly patchFiles: ReadonlySet<string>;
   /** The probes, limits, and replica counts in those files. */
   readonly facts: readonly Fact[];
+  /** The Services in those files. */
+  readonly selectors: readonly Fact[];
 }
 
 const fileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
@@ -88,12 +91,27 @@ function rename(facts: readonly Fact[], { namespace, namePrefix, nameSuffix }: D
   }));
 }
 
+/** Applies the labels that a Kustomization adds to both pods and Services' selectors. */
+function addLabels(facts: readonly Fact[], { commonLabels, labels }: Data): readonly Fact[] {
+  const pairs = asList(labels)
+    .map(asData)
+    .filter(({ includeSelectors }) => includeSelectors === true);
+  const added = [commonLabels, ...pairs.map((entry) => entry["pairs"])].flatMap((map) => Object.entries(asData(map)));
+  if (added.length === 0) return facts;
+  return facts.map((fact) => {
+    const { endpoint } = fact;
+    if (endpoint === undefined) return fact;
+    return { ...fact, endpoint: { ...endpoint, labels: { ...endpoint.labels, ...Object.fromEntries(added) } } };
+  });
+}
+
 function readBuild(path: string, readIncluded: (path: string) => Build): Build {
   const [document] = loadFile(path) ?? [];
   const { data, locate }: YamlDocument = document ?? { data: {}, locate: () => ({ path, line: 1 }) };
   const files = new Set([resolve(path)]);
   const patchFiles = new Set<string>();
   const resources: Fact[] = [];
+  const selectors: Fact[] = [];
   const patches = [
     ...readPatches(data, locate, (file) => {
       patchFiles.add(resolve(dirname(path), file));
@@ -114,15 +132,15 @@ function readBuild(path: string, readIncluded: (path: string) => Build): Build {
         files.add(resolve(file));
         if (documents === undefined)
           addUnread(key === "components" ? anyChange : resourceChanges, locate([key, index]));
-        else
-          resources.push(
-            ...documents.flatMap((item) => extractObjectFacts(item.data, item.locate, true).facts).filter(isSetting),
-          );
+        const found = documents?.flatMap((item) => extractObjectFacts(item.data, item.locate, true).facts) ?? [];
+        resources.push(...found.filter(isSetting));
+        selectors.push(...found.filter(isSelector));
         continue;
       }
       const build = readIncluded(nested);
       for (const name of build.files) files.add(name);
       for (const name of build.patchFiles) patchFiles.add(name);
+      selectors.push(...build.selectors);
       for (const fact of build.facts)
         (build.isComponent && (fact.isPatch ?? fact.precedence === precedences.patch) ? patches : resources).push(fact);
     }
@@ -132,8 +150,15 @@ function readBuild(path: string, readIncluded: (path: string) => Build): Build {
   const facts = [
     ...new Set([...resources, ...(isComponent || files.size === 1 ? patches : narrowPatches(patches, resources))]),
   ];
-  const renamed = rename(facts, data);
-  return { path: resolve(path), isComponent, files: new Set([...files, ...patchFiles]), patchFiles, facts: renamed };
+  const transform = (given: readonly Fact[]): readonly Fact[] => addLabels(rename(given, data), data);
+  return {
+    path: resolve(path),
+    isComponent,
+    files: new Set([...files, ...patchFiles]),
+    patchFiles,
+    facts: transform(facts),
+    selectors: transform([...new Set(selectors)]),
+  };
 }
 
 /** Creates a function that reads each Kustomization once. */
@@ -143,7 +168,14 @@ export function createBuildReader(): (path: string) => Build {
     const key = resolve(path);
     if (!builds.has(key)) {
       // A Kustomization that includes itself finds this placeholder.
-      builds.set(key, { path: key, isComponent: false, files: new Set([key]), patchFiles: new Set(), facts: [] });
+      builds.set(key, {
+        path: key,
+        isComponent: false,
+        files: new Set([key]),
+        patchFiles: new Set(),
+        facts: [],
+        selectors: [],
+      });
       builds.set(key, readBuild(path, read));
     }
     return builds.get(key)!;

@@ -1,0 +1,135 @@
+import { describe, expect, it } from "vitest";
+import type { Files } from "./manifests.fixture.ts";
+import {
+  anyDeployment,
+  autoscaler,
+  bare,
+  base,
+  good,
+  inNamespace,
+  object,
+  patched,
+  useCheck,
+} from "./manifests.fixture.ts";
+
+const check = useCheck();
+
+describe("workloads behind one Service", () => {
+  const workload = (name: string, replicas: number | string, ports = "ports: [{ name: http, containerPort: 80 }]") =>
+    object(
+      "Deployment",
+      `replicas: ${replicas}, selector: {}, template: { metadata: { labels: { app: web, track: ${name} } },
+        spec: { containers: [{ name: main, image: web, ${ports} }] } }`,
+      name,
+    );
+  const service = (selector = "app: web", port = "port: 80", name = "web"): string =>
+    object("Service", `selector: { ${selector} }, ports: [{ ${port} }]`, name);
+  const [stable, canary] = [workload("web", 5), workload("canary", 1)];
+  const checkReplicas = (files: Files, listed?: string) => check(files, listed, ["one-copy-can-go"]);
+  const metrics = "ports: [{ containerPort: 80 }, { containerPort: 9090 }]";
+
+  it.each([
+    ["a canary", [stable, canary, service()], "passed"],
+    ["a named port", [stable, canary, service("app: web", "port: 1, targetPort: http")], "passed"],
+    ["no declared ports", [workload("web", 5, ""), workload("canary", 1, ""), service()], "passed"],
+    ["a canary that has its own Service too", [stable, canary, service(), service("track: canary")], "passed"],
+    ["a canary that's scaled to zero", [stable, workload("canary", 0), service()], "passed"],
+    ["one replica each", [workload("web", 1), canary, service()], "passed"],
+    ["an autoscaler", [workload("web", 0), autoscaler, canary, service()], "passed"],
+    ["a placeholder count", [workload("web", "$N"), canary, service()], "unknown"],
+    ["one replica in total", [workload("web", 0), canary, service()], "failed"],
+    ["no Service", [stable, canary], "failed"],
+    ["a Service each", [stable, canary, service("track: web"), service("track: canary")], "failed"],
+    ["an empty selector", [stable, canary, service("")], "failed"],
+    ["a worker that doesn't listen", [stable, workload("worker", 1, ""), service()], "failed"],
+    ["a Service in another namespace", [stable, inNamespace("a", canary), inNamespace("b", service())], "failed"],
+    ["two namespaces", [inNamespace("a", stable), inNamespace("b", canary), service()], "failed"],
+    ["one workload listed twice", [canary, inNamespace("a", canary), workload("web", 0), service()], "failed"],
+    [
+      "only a metrics port in common",
+      [
+        workload("web", 5, metrics),
+        workload("admin", 1, metrics),
+        service("track: admin"),
+        service("app: web", "port: 9090"),
+      ],
+      "failed",
+    ],
+  ])("with %s", async (_, objects, result) => {
+    expect(await checkReplicas({ "a.yaml": objects.join("---\n") }, "a.yaml")).toBe(result);
+  });
+
+  const files = { "a.yaml": stable, "b.yaml": canary, "c.yaml": service() };
+  const inDir = (name: string, given: Files): Files =>
+    Object.fromEntries(Object.entries(given).map(([path, text]) => [`${name}/${path}`, text]));
+
+  it.each([
+    ["separate files", files, "*.yaml"],
+    ["a chart", { "Chart.yaml": "name: web", "values-prod.yaml": "a: 1", ...inDir("templates", files) }, "Chart.yaml"],
+    [
+      "a Kustomization",
+      { ...files, "kustomization.yaml": "namespace: a\nnamePrefix: eu-\nresources: [a.yaml, b.yaml, c.yaml]" },
+      "kustomization.yaml",
+    ],
+    ["a draft, which makes the canary a service", { ...files, "a.yaml": workload("web", 1) }, undefined],
+  ])("count together in %s", async (_, given, listed) => {
+    expect(await checkReplicas(given, listed)).toBe("passed");
+  });
+
+  it("don't count together if a Kustomization's labels separate them", async () => {
+    const part = (name: string, manifest: string): Files =>
+      inDir(name, {
+        "a.yaml": `${manifest}---\n${service("app: web", "port: 80", name)}`,
+        "kustomization.yaml": `commonLabels: { part: ${name} }\nresources: [a.yaml]`,
+      });
+    const parts = { ...part("a", stable), ...part("b", canary), "kustomization.yaml": "resources: [a, b]" };
+    expect(await checkReplicas(parts, "kustomization.yaml")).toBe("failed");
+  });
+
+  it("each need their own probe and limit", async () => {
+    const settled = workload(
+      "web",
+      5,
+      "readinessProbe: { tcpSocket: { port: 80 } }, resources: { limits: { memory: 1 } }",
+    );
+    expect(await check({ ...files, "a.yaml": settled }, "*.yaml")).toBe("failed failed passed");
+  });
+});
+
+describe("a pod's memory limit", () => {
+  const limit = "resources: { limits: { memory: 1Gi } }";
+  const withPod = (manifest: string, fields: string): string =>
+    manifest.replace("{ containers", `{ ${fields}, containers`);
+  const init = (fields = ""): string => `initContainers: [{ name: init, image: init, ${fields} }]`;
+  const checkLimit = (files: Files) => check(files, undefined, ["memory-is-limited"]);
+  const podPatch = (fields: string): string => object("Deployment", `template: { spec: { ${fields} } }`);
+  const operation = (op: string, path: string, value = "null"): string =>
+    `- { op: ${op}, path: /spec/template/spec${path}, value: ${value} }`;
+
+  it.each([
+    ["an init container", withPod(good, init()), "failed"],
+    ["a native sidecar", withPod(good, init("restartPolicy: Always")), "failed"],
+    ["a limited init container", withPod(good, init(limit)), "passed"],
+    ["a limit on the pod", withPod(bare, `${limit}, ${init()}`), "passed"],
+    ["only a request on the pod", withPod(bare, "resources: { requests: { memory: 1Gi } }"), "failed"],
+  ])("with %s", async (_, manifest, result) => {
+    expect(await checkLimit({ "a.yaml": manifest })).toBe(result);
+  });
+
+  it.each([
+    ["adds an init container", good, podPatch(init()), "unknown"],
+    ["appends an init container", good, operation("add", "/initContainers/-", "{ name: a }"), "unknown"],
+    ["changes an init container's image", withPod(good, init(limit)), podPatch(init()), "passed"],
+    ["limits an init container", withPod(good, init()), podPatch(init(limit)), "unknown"],
+    ["limits the pod", bare, podPatch(limit), "unknown"],
+    ["removes the pod's limit", withPod(bare, limit), operation("remove", "/resources"), "unknown"],
+    ["replaces the pod with a limited one", good, operation("replace", "", `{ containers: [{ ${limit} }] }`), "passed"],
+  ])("with a patch that %s", async (_, manifest, patch, result) => {
+    expect(await checkLimit({ ...base(manifest), ...patched("eu", patch, anyDeployment) })).toBe(result);
+  });
+});
+
+it("drafts from a rendered file over 1 MB", async () => {
+  const definition = object("CustomResourceDefinition", `description: ${"a".repeat(1_100_000)}`);
+  expect(await check({ "all.yaml": `${definition}---\n${good}` })).toBe("passed passed passed");
+});
