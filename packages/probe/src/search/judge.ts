@@ -3,6 +3,7 @@ import { NoVerdict } from "../backend.ts";
 import type { Trap } from "../backend.ts";
 import { isRace } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
+import { findLostInOverlap, isLostBehindError } from "../checks/error-body.ts";
 import { weighFault } from "../checks/faults.ts";
 import { reviewIfOnlyAfterWait, reviewIfStillLocked, reviewIfStillQueued } from "../checks/late-work.ts";
 import { assertAdmitted, weighRace } from "../checks/races.ts";
@@ -50,6 +51,7 @@ async function listRequestLogs(subject: Subject): Promise<string[]> {
 
 export async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm[]> {
   const { normalizer, hasVirtualTime, hasBackgroundWork } = subject.service;
+  subject.service.lostBehindError = isLostBehindError(normalizer, subject, run) ? subject.step : undefined;
   let alarms = weighFault(normalizer, subject, run);
   if (alarms.some(({ check }) => check === "partial"))
     alarms = excuseLoggedRetry(normalizer, subject, run, await listRequestLogs(subject));
@@ -115,6 +117,7 @@ export async function judgeRace(
 ): Promise<Alarm[]> {
   const { normalizer } = subject.service;
   assertAdmitted(serialRuns.first, run, isWarm);
+  subject.service.lostBehindError = findLostInOverlap(normalizer, serialRuns.first, run);
   const suspected = weighRace(normalizer, serialRuns.first, run);
   if (!suspected.some(isRace)) return suspected;
   const hasRejection = serialRuns.first.kind !== "other" && !run.responses.every(isSuccess);

@@ -1,5 +1,6 @@
 // Lists and runs cases on this process's back end.
 import type { Backend, Summary } from "../backend.ts";
+import { nameRequest } from "../report/doubts.ts";
 import type { SearchPlan } from "../types.ts";
 import { listBatches } from "./batches.ts";
 import { chooseClock, OutOfBudget } from "./budget.ts";
@@ -64,11 +65,19 @@ export class LocalRunner implements Runner {
       const { service = request.service } = item;
       const [findings, remarks] = [new Findings(known), createRemarks()];
       service.obstacle = undefined;
+      service.lostBehindError = undefined;
       request.needsCheck = !service.hasVirtualTime;
       await findings
         .tryCase(service, id, this.#plan.only === undefined ? item : { ...item, needsFreshStart: true })
         .catch(record(remarks, `case ${id}: `, item.isOptional));
-      return { ...remarks, findings: findings.list(), suspected: findings.suspected, obstacle: service.obstacle };
+      const lostBehindError = service.lostBehindError && nameRequest(service.lostBehindError);
+      return {
+        ...remarks,
+        findings: findings.list(),
+        suspected: findings.suspected,
+        obstacle: service.obstacle,
+        lostBehindError,
+      };
     });
   }
 

@@ -2,6 +2,7 @@
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Summary } from "../backend.ts";
 import { isKnownSuccess, isSameEndpoint, noChangeReason } from "../checks/no-op-write.ts";
+import { describeDoubts, nameRequest } from "../report/doubts.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { TaskList, CaseTask, RequestEntry } from "./task-list.ts";
 import { obstacles } from "./race-cases.ts";
@@ -82,12 +83,22 @@ function measureCoverage(taskList: TaskList, request: RequestEntry, isFinal: boo
   };
 }
 
+function collectDoubts(taskList: TaskList): string[] {
+  const requests = taskList.requests.filter((request) => !taskList.findBlocker(request));
+  const isNoOp = ({ batches: [first] }: RequestEntry): boolean =>
+    [first!.listing?.unknown, first!.listing?.skipped].flat().includes(noChangeReason);
+  return describeDoubts(
+    requests.filter(isNoOp).map(({ index }) => nameRequest(taskList.plan.steps[index]!)),
+    requests.flatMap((request) => taskList.listCases(request).flatMap(({ outcome }) => outcome?.lostBehindError ?? [])),
+  );
+}
+
 /** Returns the result to report if the user stops the run now. */
 export const buildPartialResult = (taskList: TaskList): Result => ({
   findings: taskList.listFindings(),
   coverage: taskList.requests.map((request) => measureCoverage(taskList, request, false)),
   unknown: ["the run was interrupted, so the remaining cases weren't tried."],
-  notes: [],
+  notes: collectDoubts(taskList),
   ...(taskList.plan.isQuick && { quick: true }),
 });
 
@@ -134,6 +145,7 @@ export function buildResult(taskList: TaskList, summaries: readonly Summary[]): 
     ...(hasRunAll
       ? []
       : new Map(summaries.flatMap(({ logs = [] }) => logs).map((log) => [log.split("\n")[0], log])).values()),
+    ...collectDoubts(taskList),
   ];
   return {
     findings: taskList.listFindings(),

@@ -43,6 +43,8 @@ export interface Outcome extends Remarks {
   /** The findings that it would have had if they'd been known, and so hadn't needed a fresh run. */
   readonly suspected?: readonly Finding[];
   readonly obstacle?: Overlapped["obstacle"];
+  /** The name of a request that lost a write behind a 2xx with an error body. */
+  readonly lostBehindError?: string;
 }
 
 /** The facts that a runner has gathered about a request. */

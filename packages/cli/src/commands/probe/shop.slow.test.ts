@@ -14,9 +14,15 @@ const files = {
   oversell: buy("ann") + buy("bob"),
   session: `# @setup\n${post("login", "save", "logout")}`,
   swallowed: post("import"),
+  hook: post("hook"),
+  conflict: post("take"),
+  mixed: post("import", "hook") + [1, 1].map((sold) => `curl localhost/count --json '{"sold":${sold}}'\n`).join(""),
   late: [2, 1].map((sold) => `curl localhost/count --json '{"sold":${sold}}'\n`).join(""),
 };
 const oversold = "failed race POST /pay with another POST /pay (stock)";
+
+const lastLine = (text: string): string => text.trimEnd().split("\n").at(-1)!;
+const realProcess = ["--run", `"${process.execPath}" "${service}"`, "--instances", "1", "--settle", "1"];
 
 function run(name: keyof typeof files, env: string, ...args: string[]) {
   const project = { "requests.http": files[name], "probe.env": env };
@@ -38,12 +44,34 @@ describe.skipIf(isMissing)("a shop (needs postgres and redis-server)", { timeout
   it("passes a late event that's ignored, and says that it changed nothing", async () => {
     const { exitCode, stdout } = await run("late", "FIXED=1", "--quick", service);
     expect(stdout).toContain("Skipped for POST /count: it changed nothing");
+    expect(lastLine(stdout)).toContain("POST /count (requests.http:2) changed nothing");
     expect(exitCode, stdout).toBe(0);
   });
 
+  it.each([
+    ["hook", ["--quick", service]],
+    ["hook", ["--quick", "--strict", service]],
+    ["hook", ["--case", "1.1", ...realProcess]],
+    ["conflict", ["--quick", service]],
+  ] as const)("passes a lost write behind an error body, and names it last: %s %j", async (name, args) => {
+    const { exitCode, keys, stdout } = await run(name, "", ...args);
+    expect([exitCode, keys], stdout).toEqual([0, []]);
+    expect(lastLine(stdout)).toMatch(/POST \/\w+ \(requests.http:1\) lost a write behind a 2xx/);
+  });
+
+  it("has no such line if the error gets a 500", async () => {
+    expect(lastLine((await run("hook", "FIXED=1", "--quick", service)).stdout)).toContain("isn't proof");
+  });
+
+  it("names both kinds on the last line of a failed run", async () => {
+    const { exitCode, stdout } = await run("mixed", "", "--quick", "--strict", service);
+    expect(exitCode, stdout).toBe(1);
+    expect(lastLine(stdout)).toMatch(/POST \/count \(requests.http:4\) changed nothing.*POST \/hook .* lost a write/);
+    expect(lastLine(stdout)).not.toContain("/import");
+  });
+
   it("sends a real process the real time, and both orders before the payments overlap", async () => {
-    const args = ["--run", `"${process.execPath}" "${service}"`, "--instances", "1", "--settle", "1"];
-    const { keys, stdout } = await run("oversell", "", "--case", "4.2001", ...args);
+    const { keys, stdout } = await run("oversell", "", "--case", "4.2001", ...realProcess);
     expect(keys, stdout).toEqual([oversold]);
     expect(stdout).toMatch(/To reproduce.*\/orders.*\/orders.*\/pay/s);
   });

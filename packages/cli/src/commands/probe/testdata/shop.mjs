@@ -1,4 +1,4 @@
-// Each route but /orders has a bug that FIXED corrects.
+// Each route but /orders and /take has a bug that FIXED corrects.
 import { createServer } from "node:http";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
@@ -33,6 +33,15 @@ const routes = {
   async "/import"() {
     const failed = await query("insert into orders default values").then(() => [], () => (FIXED ? [1] : []));
     return { id: crypto.randomUUID(), at: Date.now(), failed };
+  },
+  "/hook": () =>
+    query("insert into orders default values").then(
+      () => ({ received: true }),
+      () => (FIXED ? 500 : { received: true, error: "Could not process" }),
+    ),
+  async "/take"() {
+    const { sold } = await query("select sold from stock");
+    return { ok: Boolean(await query("update stock set sold = sold + 1 where sold = $1 returning 1", sold)) };
   },
   async "/count"({ sold }) {
     if (!FIXED || (await query("select sold from stock")).sold < sold)
