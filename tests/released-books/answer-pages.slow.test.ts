@@ -1,8 +1,10 @@
 import { findAnswerUrl, listAnswerPages } from "@fieldbook/content";
+import { splitMarkdown, toSearchEntry } from "@fieldbook/content/internal";
+import { buildMarkdownPages } from "@fieldbook/site/internal";
 import { readSiteBook } from "@fieldbook/site/static";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { stringify } from "yaml";
@@ -139,17 +141,58 @@ it("never brings back a whole answer that a 0.6.0 edition replaced or hid", { ti
   }
 });
 
-it("leads with a 0.6.0 edition's first paragraph, however ours has changed since", { timeout: 300_000 }, async () => {
-  const entries = listMovedBlocks("0.6.0")
-    .filter(({ base, url }) => base.text.endsWith("?") && url === `/answers/${base.id}/`)
-    .map(({ target, url, below: [lead] }, index) => ({
-      action: "replace",
-      target: target.replace(/#.*/, `#${lead!.id}`),
-      url,
-      base: lead!,
-      text: `Ours${index}x`,
-    }));
-  expect(entries.length).toBeGreaterThan(100);
-  const { pages } = await build("blocks", entries);
-  for (const { url, text } of entries) expect.soft(pages.get(url)!.body[0]!.text, url).toBe(text);
+const listWordPairs = (text: string): readonly string[] =>
+  (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [])
+    .map((word, index, words) => `${words[index - 1]} ${word}`)
+    .slice(1);
+
+/** Returns the fraction of a sentence's word pairs that an older text has. The overlay measures it another way. */
+function measureRepetition(sentence: string, oldText: string): number {
+  const [pairs, oldPairs] = [listWordPairs(sentence), new Set(listWordPairs(oldText))];
+  return pairs.filter((pair) => oldPairs.has(pair)).length / pairs.length;
+}
+
+const versions = globSync("*.json.br", { cwd: import.meta.dirname }).map((file) => basename(file, ".json.br"));
+
+describe.each(versions)("an edition that replaced every first paragraph of %s", { timeout: 300_000 }, (version) => {
+  it("leads with its own text, and shows a warning only if it says something new", async () => {
+    const entries = listMovedBlocks(version)
+      .filter(
+        ({ target, base, below: [lead] }) =>
+          base.kind === "heading" && lead?.kind === "paragraph" && !findAnswerUrl(stock, target)!.includes("#"),
+      )
+      .map(({ target, url, below: [lead] }, index) => ({
+        action: "replace",
+        target: target.replace(/#.*/, `#${lead!.id}`),
+        url,
+        base: lead!,
+        text: `Ours${index}x`,
+      }));
+    expect(entries.length).toBeGreaterThan(0);
+    const { book, pages, findUrls } = await build("blocks", entries);
+    const markdown = buildMarkdownPages(book, []);
+    for (const [url, group] of Map.groupBy(entries, (entry) => entry.url)) {
+      const { body, chapter, heading } = pages.get(url)!;
+      const texts = group.map(({ text }) => text);
+      // Sections that were merged have one entry each.
+      expect.soft(texts, url).toContain(body[0]!.text);
+      expect.soft(texts.map(findUrls), url).toEqual(texts.map(() => [url]));
+      const section = splitMarkdown(chapter.id, markdown.get(chapter.id)!).find(({ id }) =>
+        id.endsWith(`#${heading.id}`),
+      )!;
+      expect.soft(toSearchEntry(section).lead, url).toContain(body[0]!.text);
+      const replaced = group.map(({ base }) => base.text).join(" ");
+      const warnings = stockPages
+        .find((page) => page.url === url)!
+        .body.filter(({ text }) => text.startsWith("Warning:"));
+      for (const { hash, text } of warnings) {
+        const isShown = body.some((block) => block.hash === hash);
+        const sentences = text.slice("Warning: ".length).split(/(?<=[.?]) (?=[A-Z])/);
+        const repetition = Math.min(...sentences.map((sentence) => measureRepetition(sentence, replaced)));
+        // In between, a sentence was reworded, and either result can be right.
+        if (repetition > 0.85 || repetition < 0.35)
+          expect.soft(isShown, `${repetition} ${text}`).toBe(repetition < 0.35);
+      }
+    }
+  });
 });

@@ -1,32 +1,69 @@
-/** Writes the section that each recorded block was released in to book/released-sections.json. */
+/** Writes the files that tell an edition's overlay what earlier releases had. See `released-book.ts` in `content`. */
 import { bookDir } from "@fieldbook/book/folder";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
+import { introductionId } from "../../packages/content/src/editions/released-book.ts";
 
-interface Recording {
-  readonly chapters: readonly { readonly id: string; readonly blocks: readonly { id: string; kind: string }[] }[];
+interface RecordedChapter {
+  readonly id: string;
+  readonly version: string;
+  readonly markdown: string;
+  readonly blocks: readonly { readonly id: string; readonly kind: string; readonly text: string }[];
 }
 
-export function recordSections(): void {
+/** Returns each chapter's releases by its ID, oldest first. */
+function readChapters(): ReadonlyMap<string, readonly RecordedChapter[]> {
   const files = globSync(join(import.meta.dirname, "*.br")).toSorted((a, b) =>
     a.localeCompare(b, "en", { numeric: true }),
   );
-  const recordings = files.map((file) => JSON.parse(brotliDecompressSync(readFileSync(file)).toString()) as Recording);
-  /** Heading IDs by chapter and block ID. The newest release wins. */
-  const headings = new Map<string, Map<string, string>>();
-  for (const { id: page, blocks } of recordings.flatMap(({ chapters }) => chapters)) {
-    const byBlock = headings.get(page) ?? new Map<string, string>();
-    headings.set(page, byBlock);
-    let heading: string | undefined;
+  const chapters = files.flatMap((file) => {
+    const book = JSON.parse(brotliDecompressSync(readFileSync(file)).toString()) as { chapters: RecordedChapter[] };
+    return book.chapters.map((chapter) => ({ ...chapter, version: basename(file, ".json.br") }));
+  });
+  return Map.groupBy(chapters, ({ id }) => id);
+}
+
+/** Returns the block IDs under each heading. The newest release wins. */
+function listSections(releases: readonly RecordedChapter[]): Record<string, string> {
+  const headings = new Map<string, string>();
+  for (const { blocks } of releases) {
+    let heading = introductionId;
     for (const { id, kind } of blocks) {
       if (kind === "heading") heading = id;
-      else if (heading !== undefined && id.startsWith("b-")) byBlock.set(id, heading);
+      else if (kind !== "lens") headings.set(id, heading);
     }
   }
-  const sections = [...headings].map(([page, byBlock]) => {
-    const groups = [...Map.groupBy(byBlock.keys(), (id) => byBlock.get(id)!)];
-    return [page, Object.fromEntries(groups.map(([heading, ids]) => [heading, ids.join(" ")]))] as const;
+  const groups = [...Map.groupBy(headings.keys(), (id) => headings.get(id)!)];
+  return Object.fromEntries(groups.map(([heading, ids]) => [heading, ids.join(" ")]));
+}
+
+/** Returns the releases that had each `###` section of "In production". */
+function listAnswerReleases(releases: readonly RecordedChapter[]): Record<string, string> {
+  const answers = releases.flatMap(({ version, markdown, blocks }) => {
+    let isInProduction = false;
+    return blocks.flatMap(({ id, kind, text }) => {
+      if (kind !== "heading" || markdown.includes(`\n#### ${text}\n`)) return [];
+      if (!markdown.includes(`\n## ${text}\n`)) return isInProduction ? { id, version } : [];
+      isInProduction = id === "in-production";
+      return [];
+    });
   });
-  writeFileSync(join(bookDir, "released-sections.json"), `${JSON.stringify(Object.fromEntries(sections), null, 2)}\n`);
+  const groups = [...Map.groupBy(answers, ({ id }) => id)];
+  return Object.fromEntries(groups.map(([id, items]) => [id, items.map(({ version }) => version).join(" ")]));
+}
+
+function listBases(releases: readonly RecordedChapter[]): string {
+  const texts = releases.flatMap(({ blocks }) => blocks.map(({ text }) => text));
+  return [...new Set(texts.filter((text) => text.startsWith("Basis: ")))].join("\n");
+}
+
+export function recordSections(): void {
+  const chapters = [...readChapters()];
+  const mapChapters = (list: (releases: readonly RecordedChapter[]) => unknown): object =>
+    Object.fromEntries(chapters.map(([id, releases]) => [id, list(releases)]));
+  const write = (file: string, data: object): void =>
+    writeFileSync(join(bookDir, file), `${JSON.stringify(data, null, 2)}\n`);
+  write("released-sections.json", mapChapters(listSections));
+  write("released-answers.json", { releases: mapChapters(listAnswerReleases), bases: mapChapters(listBases) });
 }

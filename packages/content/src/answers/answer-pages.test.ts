@@ -114,7 +114,7 @@ it.each([
 });
 
 it.each([
-  ["a similar one", "Pause it, then wait.", { queue: [...queue, "Ours."], draining: drain }],
+  ["a similar one", "Pause it, then wait.", { queue: queue.toSpliced(1, 0, "Ours."), draining: drain }],
   ["a nearly identical one", "Pause it now.", { queue, draining: drain.with(1, "Ours.") }],
 ])("places the replacement for a deleted passage when another answer has %s", (_, text, expected) => {
   writeQueue(`Use a table.\n\n${text}`);

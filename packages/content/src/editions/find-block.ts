@@ -78,7 +78,7 @@ export function findBlock(
 
 /**
  * A paragraph may have been split into advice and a warning since it was pinned. Its entry belongs to the advice, even
- * if the warning got most of the words, or else a replacement would remove the warning and leave two defaults.
+ * if the warning got most of the words, or else a replacement would come second and leave two defaults.
  */
 function scoreBlock(block: Block, next: Block | undefined, pinnedText: string): number {
   const score = computeWordOverlap(block.text, pinnedText);
@@ -86,13 +86,14 @@ function scoreBlock(block: Block, next: Block | undefined, pinnedText: string): 
   return Math.max(score, computeWordOverlap(`${block.text} ${next.text}`, pinnedText));
 }
 
+export const splitWords = (text: string): string[] =>
+  text
+    .toLowerCase()
+    .split(/[^\p{L}\p{N}]+/u)
+    .filter((word) => word !== "");
+
 /** Returns the Dice coefficient of two texts' words: 1 for the same words in any order. */
 function computeWordOverlap(a: string, b: string): number {
-  const splitWords = (text: string): string[] =>
-    text
-      .toLowerCase()
-      .split(/[^\p{L}\p{N}]+/u)
-      .filter((word) => word !== "");
   const left = splitWords(a);
   const counts = new Map<string, number>();
   for (const word of left) counts.set(word, (counts.get(word) ?? 0) + 1);

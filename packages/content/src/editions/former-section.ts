@@ -1,37 +1,115 @@
-/** Finds where an edition's passage goes once the block that it was written for is gone. */
+/** Finds where an edition's passage goes once the block or answer that it was written for is gone. */
+import type { Nodes, RootContent } from "mdast";
 import type { Chapter } from "../chapter.ts";
+import { getSectionBody } from "../parse/answers.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { findBlock } from "./find-block.ts";
+import type { FoundBlock } from "./find-block.ts";
+import { findReleasedHeading, introductionId, readReleasedAnswers } from "./released-book.ts";
 
-/** The space-separated IDs of every released block, by chapter and then by the heading above it. */
-type ReleasedSections = Readonly<Partial<Record<string, Readonly<Record<string, string>>>>>;
+/** The blocks from `start` up to `end`, which is the next heading's index. */
+export interface FormerSection {
+  readonly chapter: Chapter;
+  readonly start: number;
+  readonly end: number;
+}
 
-interface Position {
+export interface Placement {
   readonly chapter: string;
   readonly action: "before" | "after";
   readonly blockIndex: number;
+  readonly nodes: readonly RootContent[];
 }
 
-/** A pin only records a block's text, so the book lists the section that each block was released in. */
-export function findReleasedHeading(page: string, blockId: string, { readFile }: Vocabulary): string | undefined {
-  const sections = JSON.parse(readFile?.("released-sections.json")?.text ?? "{}") as ReleasedSections;
-  return Object.entries(sections[page] ?? {}).find(([, ids]) => ids.split(" ").includes(blockId))?.[0];
-}
-
-/** Returns the end of the block's former section, wherever that is now, or else the end of the lesson. */
-export function findFallbackPosition(
+/** Returns the section that took over from a block's or a heading's, or else an empty one that ends the lesson. */
+export function findFormerSection(
   home: Chapter,
   blockId: string,
   chapters: readonly Chapter[],
   vocabulary: Vocabulary,
-): Position {
-  const headingId = findReleasedHeading(home.id, blockId, vocabulary);
-  const heading = headingId === undefined ? undefined : findBlock(home, headingId, undefined, chapters);
-  if (heading === undefined) {
-    const end = home.blocks.findIndex(({ id }) => ["in-production", "limits", "try-it-yourself"].includes(id));
-    return { chapter: home.id, action: "before", blockIndex: end < 0 ? home.blocks.length : end };
+): FormerSection {
+  const headingId = findReleasedHeading(home.id, blockId, vocabulary) ?? blockId;
+  const heading = findBlock(home, headingId, undefined, chapters);
+  if (heading === undefined && headingId !== introductionId) {
+    const index = home.blocks.findIndex(({ id }) => ["in-production", "limits", "try-it-yourself"].includes(id));
+    const end = index < 0 ? home.blocks.length : index;
+    return { chapter: home, start: end, end };
   }
-  const { blocks } = chapters.find(({ id }) => id === heading.chapter)!;
-  const next = blocks.findIndex(({ kind }, index) => index > heading.index && kind === "heading");
-  return { chapter: heading.chapter, action: "after", blockIndex: (next < 0 ? blocks.length : next) - 1 };
+  const chapter = chapters.find(({ id }) => id === heading?.chapter) ?? home;
+  const start = heading === undefined ? 0 : heading.index + 1;
+  const next = chapter.blocks.findIndex(({ kind }, index) => index >= start && kind === "heading");
+  return { chapter, start, end: next < 0 ? chapter.blocks.length : next };
+}
+
+const startsSection = (node: Nodes): boolean => node.type === "heading" && node.depth <= 3;
+
+/** Turns headings into bold lead-ins, because the handbook's text below one would look like part of the edition's. */
+const flattenHeadings = (nodes: readonly RootContent[]): readonly RootContent[] =>
+  nodes.flatMap((node, index): RootContent[] => {
+    const next = nodes[index + 1];
+    if (node.type === "paragraph" && nodes[index - 1]?.type === "heading") return [];
+    if (node.type !== "heading") return [node];
+    const leadIn = { type: "strong", children: node.children } as const;
+    if (next?.type !== "paragraph") return [{ ...node, type: "paragraph", children: [leadIn] }];
+    return [{ ...next, children: [leadIn, { type: "text", value: " " }, ...next.children] }];
+  });
+
+/** Starts a replacement for an answer that's gone with that answer's question, unless it has its own. */
+export function addFormerTitle(nodes: readonly RootContent[], pinnedText: string | undefined): readonly RootContent[] {
+  const [first] = nodes;
+  if (first === undefined || startsSection(first) || pinnedText === undefined) return nodes;
+  const children = [{ type: "text", value: pinnedText.split("\n", 1)[0]! } as const];
+  return [
+    { type: "heading", depth: 3, children, position: first.position, data: { file: first.data?.file } },
+    ...nodes,
+  ];
+}
+
+/**
+ * Puts a passage first in a section, because it may say not to follow the rest. Any sections that the passage adds,
+ * such as the edition's own answer, go last, where they keep their headings and pages.
+ *
+ * @param isAnswer Whether the passage replaced a whole answer, so that its `###` heading was only that answer's title.
+ */
+export function placePassage(
+  nodes: readonly RootContent[],
+  { chapter, start, end }: FormerSection,
+  isAnswer: boolean,
+): readonly Placement[] {
+  const placeAt = (index: number, part: readonly RootContent[]): Placement =>
+    chapter.blocks[index - 1] === undefined || (start === end && chapter.blocks[index - 1]!.kind !== "heading")
+      ? { chapter: chapter.id, action: "before", blockIndex: index, nodes: part }
+      : { chapter: chapter.id, action: "after", blockIndex: index - 1, nodes: part };
+  if (start === end) return [placeAt(start, nodes)];
+  const split = isAnswer ? -1 : nodes.findIndex(startsSection);
+  if (split < 0) return [placeAt(start, flattenHeadings(nodes))];
+  return [placeAt(start, flattenHeadings(nodes.slice(0, split))), placeAt(end, nodes.slice(split))];
+}
+
+/**
+ * Reports whether an answer's ID now leads to a section that's more than that answer under a new title: a part of the
+ * lesson, or a section that continues another answer of the same release. Replacing that section would hide advice
+ * that the edition never overrode.
+ */
+export function isMergedAnswer(
+  home: Chapter,
+  id: string,
+  successor: FoundBlock,
+  chapters: readonly Chapter[],
+  vocabulary: Vocabulary,
+): boolean {
+  if (successor.block.id === id) return false;
+  const { blocks } = chapters.find((chapter) => chapter.id === successor.chapter)!;
+  const production = blocks.find((block) => block.id === "in-production");
+  if (production?.kind !== "heading" || !getSectionBody(blocks, production).includes(successor.block)) return true;
+  const { releases } = readReleasedAnswers(vocabulary);
+  const release = releases[home.id]?.[id]?.split(" ").at(-1) ?? "";
+  return chapters.some((chapter) =>
+    Object.entries(releases[chapter.id] ?? {}).some(
+      ([otherId, versions]) =>
+        otherId !== id &&
+        versions.split(" ").includes(release) &&
+        findBlock(chapter, otherId, undefined, chapters)?.block === successor.block,
+    ),
+  );
 }

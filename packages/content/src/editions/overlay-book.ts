@@ -17,10 +17,11 @@ import type { EditionPlan, PageEntry } from "./edition-file.ts";
 import type { EditionDir } from "./edition-dir.ts";
 import { getAdditionState } from "./override.ts";
 import type { Override } from "./override.ts";
-import { unlinkHiddenTargets, getTargetPage, overlayChapters } from "./overlay-chapter.ts";
+import { unlinkHiddenTargets, overlayChapters } from "./overlay-chapter.ts";
 import { overlayRings } from "./overlay-rings.ts";
 import { overlayGlossary } from "./overlay-glossary.ts";
 import { pinPage } from "./pins.ts";
+import { getTargetPage } from "./read-patch.ts";
 
 /** The handbook with one or more editions applied, before whole-book validation. */
 export interface EditionDraft extends BookDraft {

@@ -19,15 +19,20 @@ import type { BaseTexts } from "./base-texts.ts";
 import { readBasedOn } from "./based-on.ts";
 import type { EditionDir } from "./edition-dir.ts";
 import type { EditionPlan } from "./edition-file.ts";
+import { findBlock } from "./find-block.ts";
+import { addFormerTitle, findFormerSection, isMergedAnswer, placePassage } from "./former-section.ts";
+import type { FormerSection } from "./former-section.ts";
+import { coverAnswer } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
 import { pinAnswer } from "./pins.ts";
+import type { Patch } from "./read-patch.ts";
+import { readReleasedAnswers } from "./released-book.ts";
 
-export interface OwnAnswer {
-  /** The base's answer. */
-  readonly page: AnswerPage;
-  readonly nodes: readonly RootContent[];
-  readonly override: Override;
-}
+/** The base's answer that a file is named after. */
+type Subject =
+  | { readonly id: string; readonly page: AnswerPage }
+  /** It was cut, or merged with another, so the file replaces nothing. */
+  | { readonly id: string; readonly section: FormerSection };
 
 export interface OwnAnswerContext {
   readonly plan: EditionPlan;
@@ -61,52 +66,89 @@ function fitUnderHeading({ title, body, errors = [], questions }: AnswerDraft, p
   return [{ type: "heading", depth: 3, children: content, data: { headingId: heading.id, answer } }, ...nodes];
 }
 
-/** Returns `undefined` if the file has no text, as when the editor's template is saved unchanged. */
-function readOwnAnswer(file: string, page: AnswerPage, context: OwnAnswerContext): OwnAnswer | undefined {
+const toSlug = (file: string): string => slugify(posix.parse(file).name);
+
+/** Follows a slug to its answer, even if the base has renamed, merged, or cut it since. */
+function findSubject(
+  slug: string,
+  pages: readonly AnswerPage[],
+  chapters: readonly Chapter[],
+  { dir, vocabulary }: OwnAnswerContext,
+): Subject | undefined {
+  const toSubject = (page: AnswerPage): Subject => ({ id: `${page.chapter.id}#${page.heading.id}`, page });
+  const named = pages.find(({ id }) => id === `answers/${slug}`);
+  if (named !== undefined) return toSubject(named);
+  const { releases } = readReleasedAnswers(vocabulary);
+  const home = chapters.find(({ id }) => Object.hasOwn(releases[id] ?? {}, slug));
+  if (home === undefined) return undefined;
+  const successor = findBlock(home, slug, undefined, chapters);
+  const page = pages.find(({ heading }) => heading === successor?.block);
+  // A heading that kept its ID but has no page is a setup section, or is in the edition's own copy of the chapter.
+  if (page === undefined && successor?.block.id === slug) return undefined;
+  const hasOwnFile = (file: string): boolean => `answers/${toSlug(file)}` === page?.id;
+  if (
+    page !== undefined &&
+    !dir.listAnswers().some(hasOwnFile) &&
+    !isMergedAnswer(home, slug, successor!, chapters, vocabulary)
+  )
+    return toSubject(page);
+  return { id: `${home.id}#${slug}`, section: findFormerSection(home, slug, chapters, vocabulary) };
+}
+
+/** Returns no patches if the file has no text, as when the editor's template is saved unchanged. */
+function readOwnAnswer(file: string, subject: Subject, context: OwnAnswerContext): readonly Patch[] {
   const { plan, dir, base, vocabulary, reader } = context;
-  const draft = reader.draftAnswer(dir, file, page, vocabulary);
-  if (draft.body.length === 0) return undefined;
+  const page = "page" in subject ? subject.page : undefined;
+  const draft = reader.draftAnswer(dir, file, "page" in subject ? subject.page : subject.section, vocabulary);
+  if (draft.body.length === 0) return [];
   const path = dir.resolvePath(file);
-  const nodes = fitUnderHeading(draft, page);
-  for (const root of nodes) visit(root, (node) => void (node.data = { ...node.data, file: path }));
   const text = dir.read(file);
   const pin = readBasedOn(text);
-  const current = pinAnswer([page.heading, ...page.body]);
+  const current = page && pinAnswer([page.heading, ...page.body]);
+  const baseThen = current !== undefined && pin === current.hash ? current.text : base.text(pin);
+  const nodes = page === undefined ? addFormerTitle(draft.body, draft.title || baseThen) : fitUnderHeading(draft, page);
+  for (const root of nodes) visit(root, (node) => void (node.data = { ...node.data, file: path }));
+  const trackedState = pin === undefined ? "not tracked" : pin === current?.hash ? "fits" : "base changed";
   const override: Override = {
     edition: plan.title,
     target: "block",
-    id: `${page.chapter.id}#${page.heading.id}`,
+    id: subject.id,
     action: "replace",
     why: "",
     place: { path, line: 1 },
     file,
-    state: pin === undefined ? "not tracked" : pin === current.hash ? "fits" : "base changed",
+    state: current === undefined ? "base gone" : trackedState,
     pin,
-    baseThen: pin === current.hash ? current.text : base.text(pin),
+    baseThen,
     now: current,
     ours: text.trim(),
   };
-  return { page, nodes, override };
+  const patch = { override, report: (problem: ContentError) => void reader.warnings.push(problem) };
+  if ("section" in subject)
+    return placePassage(nodes, subject.section, true).map((placement) => ({ ...placement, ...patch }));
+  const { chapter, heading, body } = subject.page;
+  const position = { chapter: chapter.id, blockIndex: chapter.blocks.indexOf(heading) };
+  return [{ ...patch, ...position, action: "replace", answer: coverAnswer(chapter, heading, body), nodes }];
 }
 
 /** Reads the files in `answers/`, and reports what became of each. A file that can't be used never stops the build. */
-export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerContext): readonly OwnAnswer[] {
+export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerContext): readonly Patch[] {
   const { dir, reader } = context;
   const pages = listAnswerPages({ parts: [{ chapters }] });
-  const answers = new Map<AnswerPage, OwnAnswer>();
+  const answers = new Map<string, readonly Patch[]>();
   for (const file of dir.listAnswers()) {
     const path = dir.resolvePath(file);
     const skip = (problem: string, hint: string): void =>
       void reader.warnings.push(new ContentError({ path, line: 1 }, `${problem}, so this file isn't published.`, hint));
-    const slug = slugify(posix.parse(file).name);
-    const page = pages.find(({ id }) => id === `answers/${slug}`);
+    const slug = toSlug(file);
+    const subject = findSubject(slug, pages, chapters, context);
     const isReadable = dir.has(file) && dir.getSize(file) <= sizeLimits.page;
     if (isReadable && isUnpublished(dir, file)) reader.unpublished.set(path, file);
     else if (!/\.(?:md|markdown)$/i.test(file)) {
-      if (page === undefined)
+      if (subject === undefined)
         reader.notices.push(`${path}: The name doesn't end in .md, so this file isn't published.`);
       else skip("The name doesn't end in .md", "Rename it.");
-    } else if (page === undefined) {
+    } else if (subject === undefined) {
       const problem = `There's no answer at /answers/${slug}/`;
       const slugs = pages.map(({ id }) => posix.basename(id));
       const hint = `${suggestNames(slug, slugs)} To add a new answer, put it in pages/.`;
@@ -116,18 +158,19 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
       else reader.notices.push(`${path}: ${problem}, so this file isn't published. ${hint}`);
     } else if (!isReadable) {
       skip(`An answer has to be a regular file of up to ${describeLimit(sizeLimits.page)}`, "Put its text here.");
-    } else if (answers.has(page)) {
-      skip(`${answers.get(page)!.override.file} replaces the same answer`, "Combine them.");
+    } else if (answers.has(subject.id)) {
+      skip(`${answers.get(subject.id)![0]!.override.file} replaces the same answer`, "Combine them.");
     } else {
-      const answer = readOwnAnswer(file, page, context);
-      if (answer === undefined) skip("The answer is empty", "Add your text, or delete the file.");
+      const patches = readOwnAnswer(file, subject, context);
+      if (patches.length === 0) skip("The answer is empty", "Add your text, or delete the file.");
       else {
-        answers.set(page, answer);
-        reader.notices.push(`${path}: This file replaces the answer "${page.heading.text}"`);
+        answers.set(subject.id, patches);
+        if ("page" in subject)
+          reader.notices.push(`${path}: This file replaces the answer "${subject.page.heading.text}"`);
       }
     }
   }
-  return [...answers.values()];
+  return [...answers.values()].flat();
 }
 
 /** Returns the `basedOn` that a new file for this answer needs. It leaves out the edition's own notes on the answer. */

@@ -5,7 +5,7 @@ import type { Source } from "../assemble/sources.ts";
 import type { PinnedText } from "./override.ts";
 
 const blockKinds = ["heading", "paragraph", "list", "table", "code", "quote", "rule", "claim", "lens"];
-const kinds = ["page", "answer", "term", "source", ...blockKinds];
+const kinds = ["page", "answer", "parts", "term", "source", ...blockKinds];
 
 /** Whether a pin matches a text. Pins don't record the content's kind, so this tries them all. */
 export const matchesPin = (pin: string, text: string): boolean => kinds.some((kind) => hashContent(kind, text) === pin);
@@ -29,6 +29,12 @@ export const pinBlock = ({ hash, text, id }: Block): PinnedText => ({ hash, text
 export function pinAnswer(blocks: readonly Block[]): PinnedText {
   const text = blocks.map((block) => block.text).join("\n\n");
   return { hash: hashContent("answer", text), text, id: blocks[0]?.id };
+}
+
+/** Pins a paragraph together with the ones that were split off it. */
+export function pinParts(paragraph: Block, others: readonly Block[]): PinnedText {
+  const text = [paragraph, ...others].map((block) => block.text).join("\n\n");
+  return { hash: hashContent("parts", text), text, id: paragraph.id };
 }
 
 export const isAnswerPin = (pin: string | undefined, text: string | undefined): boolean =>

@@ -1,6 +1,9 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { hashContent } from "../parse/canonical-text.ts";
 import { catchContentError } from "../small-book.fixture.ts";
+import { stringify } from "yaml";
+import { listAnswerPages } from "../answers/answer-pages.ts";
 import { assemble, claims, editBase, head, paths, pin, useEdition, write, writeEdition } from "./edition.fixture.ts";
 import { pinEdition } from "./pin-edition.ts";
 
@@ -41,10 +44,10 @@ it("builds, and reports the override, when its block was rewritten beyond recogn
 });
 
 it.each([
-  ["its former section", "steps", "Something else entirely.|Last.|Ours 0.|Next"],
-  ["its renamed section", "old-steps", "Something else entirely.|Last.|Ours 0.|Next"],
-  ["the lesson, if the section is gone too", "gone", "Ours 0.|Limits"],
-])("puts a passage whose block is gone at the end of %s", (_, heading, order) => {
+  ["the start of its former section", "steps", "Steps|Ours 0.|Something else entirely.|Last.|Next"],
+  ["the start of its renamed section", "old-steps", "Steps|Ours 0.|Something else entirely.|Last.|Next"],
+  ["the end of the lesson, if the section is gone too", "gone", "Ours 0.|Limits"],
+])("puts a passage whose block is gone at %s", (_, heading, order) => {
   replaceBlocks("### Steps\n\nRed green blue.\n\nLast.\n\n### Next", "Red green blue.");
   const blockId = assemble().overrides[0]!.now!.id;
   write("released-sections.json", JSON.stringify({ "operate/series": { [heading]: `b-0 ${blockId}` } }), paths.book);
@@ -62,12 +65,89 @@ it("builds when two replaced blocks were merged into one", () => {
   expect(listTexts().join("|")).toContain("Ours 0.|Ours 1.");
 });
 
-it("replaces the advice, and not the warning, of a paragraph that was split in two", () => {
-  const warning = "Never mix green with blue or yellow.";
-  replaceBlocks(`Use red. ${warning}`, `Use red. ${warning}`);
-  editBase(page, ` ${warning}`, `\n\n**Warning:** ${warning}`);
-  expect(listTexts().join("|")).toContain(`Ours 0.|Warning: ${warning}`);
-  expect(assemble().overrides).toMatchObject([{ state: "base changed", now: { text: "Use red." } }]);
+/** Pins one entry to a paragraph, which the base then rewrites. Returns the texts in the paragraph's answer. */
+function rewriteAnswer(action: string, text: string | undefined, before: string, after: string): readonly string[] {
+  editBase(page, "## Limits", `## In production\n\n### Which color?\n\n${before}\n\nLast.\n\n## Limits`);
+  writeEdition("");
+  const { id } = listBlocks().find((block) => block.text === before)!;
+  write("released-sections.json", JSON.stringify({ "operate/series": { "which-color": id } }), paths.book);
+  writeEdition(stringify({ blocks: [{ [action]: `operate/series#${id}`, why: "Ours.", text }] }));
+  pin();
+  editBase(page, before, after);
+  return listAnswerPages(assemble())[0]!.body.map((block) => block.text);
+}
+
+const [advice, caution] = ["Paint the door red.", "Never mix green with blue or yellow."];
+const whole = `${advice} ${caution}`;
+
+it.each(["replace", "before", "after"])("leads with a %s entry whose block is gone", (action) => {
+  expect(rewriteAnswer(action, "#### Stop\n\nOurs.", whole, "Something else.")).toEqual([
+    "Stop Ours.",
+    "Something else.",
+    "Last.",
+  ]);
+  expect(listBlocks().find(({ text }) => text === "Last.")!.section).toBe("which-color");
+});
+
+it("keeps the page of an answer that was added after a block that's gone", () => {
+  const texts = rewriteAnswer("after", "Ours.\n\n### Which brush?\n\nA wide one.", whole, "Something else.");
+  expect(texts).toEqual(["Ours.", "Something else.", "Last."]);
+  expect(listAnswerPages(assemble())[1]).toMatchObject({ id: "answers/which-brush", body: [{ text: "A wide one." }] });
+  expect(assemble().overrides).toHaveLength(1);
+});
+
+it("leads the introduction with a passage whose block there is gone", () => {
+  const hash = hashContent("paragraph", whole);
+  write("released-sections.json", JSON.stringify({ "operate/series": { _top: "b-0" } }), paths.book);
+  const entry = { after: "operate/series#b-0", pin: hash, why: "Ours.", text: "Ours." };
+  writeEdition(stringify({ blocks: [entry] }), { [`base/${hash}.txt`]: whole });
+  expect(listTexts()[0]).toBe("Ours.");
+});
+
+it.each([
+  ["advice and a warning", `${advice}\n\n**Warning:** ${caution}`, []],
+  ["advice and a reworded warning", `${advice}\n\n**Warning:** Never mix green paint with blue or yellow.`, []],
+  ["two paragraphs", `${advice}\n\n${caution}`, []],
+  [
+    "a warning below new advice",
+    `Hire someone who has done this kind of work before.\n\n**Warning:** ${caution}`,
+    ["Hire someone who has done this kind of work before."],
+  ],
+  ["advice and a distant warning", `${advice}\n\nWait.\n\n**Warning:** ${caution}`, ["Wait."]],
+])("replaces both halves of a paragraph that was split into %s", (_, after, rest) => {
+  expect(rewriteAnswer("replace", "Ours.", whole, after)).toEqual(["Ours.", ...rest, "Last."]);
+  const { state } = assemble().overrides[0]!;
+  expect(state).toMatch(/^base/);
+  pin();
+  expect(listTexts().join("|")).toContain(["Ours.", ...rest, "Last."].join("|"));
+  expect(assemble().overrides).toMatchObject([{ state: state === "base gone" ? state : "fits" }]);
+});
+
+it("hides both halves, and shows both in the note", () => {
+  expect(rewriteAnswer("hide", undefined, whole, `${advice}\n\n**Warning:** ${caution}`)).toEqual(["Last."]);
+  expect(assemble().overrides).toMatchObject([{ now: { text: `${advice}\n\nWarning: ${caution}` } }]);
+});
+
+it.each([
+  "Ladders tip over.",
+  `${caution} Open a window.`,
+  "Never mix green with blue or yellow near open flames.",
+  "Never mix green with blue or yellow 5.",
+  "Never paint the door red.",
+])("keeps a warning that says something new: %s", (warning) => {
+  const texts = rewriteAnswer(
+    "replace",
+    "Ours.",
+    whole,
+    `${whole}\n\n**Warning:** ${warning}`.replace("door", "front door"),
+  );
+  expect(texts).toEqual(["Ours.", `Warning: ${warning}`, "Last."]);
+});
+
+it("doesn't replace a warning that grew out of the paragraph", () => {
+  const warning = `${whole} Open a window.`;
+  const texts = rewriteAnswer("replace", "Ours.", whole, `1. Wait.\n\n**Warning:** ${warning}`);
+  expect(texts).toEqual(["Ours.", "Wait.", `Warning: ${warning}`, "Last."]);
 });
 
 it("can add its own figure, and gets the file and line of unsafe markup", () => {

@@ -76,12 +76,17 @@ export class PageReader {
   }
 
   /** Reads a file in `answers/`, whose text goes into the answer's chapter. The title is empty if it has none. */
-  draftAnswer(dir: EditionDir, file: string, { chapter, heading }: AnswerPage, vocabulary: Vocabulary): AnswerDraft {
+  draftAnswer(
+    dir: EditionDir,
+    file: string,
+    { chapter, heading }: Pick<AnswerPage, "chapter"> & Partial<AnswerPage>,
+    vocabulary: Vocabulary,
+  ): AnswerDraft {
     const { tree, context, frontMatter } = this.#parse(dir, file, chapter.id, vocabulary);
     const [first] = tree.children;
     const text = first?.type === "heading" ? toCanonicalText(first) : undefined;
     const title = frontMatter.title || (first?.type === "heading" && first.depth === 1 ? text! : "");
-    if (text === title || text === heading.text) tree.children.shift();
+    if (text === title || (text !== undefined && text === heading?.text)) tree.children.shift();
     resolveDirectives(tree, context);
     const anchors = new Map<string, string>();
     this.answers.push({ id: chapter.id, source: context.source, dir, links: collectTargets(tree, anchors), anchors });

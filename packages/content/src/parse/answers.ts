@@ -23,6 +23,9 @@ export const getSectionBody = (blocks: readonly Block[], heading: HeadingBlock):
     (block) => block !== heading && block.kind !== "lens",
   );
 
+/** Whether an edition's text is beside the base's. A replacement is too, once the text that it replaced is gone. */
+const isNote = ({ override }: Block): boolean => override?.action === "add" || override?.state === "base gone";
+
 function findLead(heading: HeadingBlock, body: readonly Block[]): readonly Block[] {
   const prose = body
     .filter(
@@ -31,7 +34,7 @@ function findLead(heading: HeadingBlock, body: readonly Block[]): readonly Block
     )
     // An edition's file can start with a subheading.
     .filter(({ section, override }) => section === heading.id || override?.file !== undefined);
-  const original = prose.find(({ override }) => override?.action !== "add");
+  const original = prose.find((block) => !isNote(block));
   return prose.filter((block, index) => index === 0 || block === original);
 }
 
@@ -41,7 +44,7 @@ export const isWarning = (block: Block | undefined): block is Block =>
 /** An edition's note between the default and its warning doesn't separate them. */
 function findWarning(body: readonly Block[], lead: readonly Block[]): Block | undefined {
   const rest = body.slice(body.findLastIndex((block) => lead.includes(block)) + 1);
-  const next = rest.find(({ override }) => override?.action !== "add");
+  const next = rest.find((block) => !isNote(block));
   return [next, rest[0]].find(isWarning);
 }
 

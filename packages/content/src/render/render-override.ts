@@ -34,8 +34,8 @@ export function renderOverride(override: Override): Element {
   if (action !== "add" && current !== undefined) details.push(...renderQuote("The handbook says:", current.text));
   if (isOutdated(override) && baseThen !== undefined)
     details.push(...renderQuote("When this was written, it said:", baseThen));
-  if (override.file !== undefined && isOutdated(override)) {
-    const hint = `After reviewing it, set basedOn: "${current!.hash}" in ${override.file}.`;
+  if (override.file !== undefined && current !== undefined && isOutdated(override)) {
+    const hint = `After reviewing it, set basedOn: "${current.hash}" in ${override.file}.`;
     details.push(element("p", {}, [text(hint)]));
   }
   const properties = { className: ["edition-note"], dataState: state };

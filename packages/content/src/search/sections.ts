@@ -162,7 +162,8 @@ const toPlainText = (markdown: string): string =>
 const editionMarks =
   /^\*\*(?:Edition pa(?:ssage|ge):\*\* .*?: (?:added here|replaces the handbook's text)\. ?|End of edition passage\.\*\*)/gm;
 
-const addedPassages = /^\*\*Edition passage:\*\* .*: added here\.[^]*?^\*\*End of edition passage\.\*\*/gm;
+const addedPassages =
+  /^\*\*Edition passage:\*\* .*(?:: added here| The handbook has removed the original text)\.[^]*?^\*\*End of edition passage\.\*\*/gm;
 
 const listParagraphs = (markdown: string): readonly string[] =>
   markdown

@@ -1,0 +1,174 @@
+/** Resolves an entry of `blocks` against today's base. */
+import { suggestNames } from "@fieldbook/schema";
+import type { RootContent } from "mdast";
+import type { Block, Chapter } from "../chapter.ts";
+import { ContentError } from "../content-error.ts";
+import { isLeadersBlock } from "../leaders/leaders-blocks.ts";
+import { isWarning } from "../parse/answers.ts";
+import type { Vocabulary } from "../parse/inline.ts";
+import { parseAction } from "./edition-file.ts";
+import type { BlockEntry } from "./edition-file.ts";
+import { findBlock } from "./find-block.ts";
+import type { FoundBlock } from "./find-block.ts";
+import { addFormerTitle, findFormerSection, isMergedAnswer, placePassage } from "./former-section.ts";
+import { findCoveredAnswer } from "./overlay-answer.ts";
+import type { CoveredAnswer } from "./overlay-answer.ts";
+import type { Override } from "./override.ts";
+import type { OwnAnswerContext } from "./own-answers.ts";
+import { isAnswerPin, pinBlock, pinParts } from "./pins.ts";
+import { readPassage } from "./read-passage.ts";
+import { findReleasedHeading } from "./released-book.ts";
+import { findSplitParts, restates } from "./split-paragraph.ts";
+
+export type BlockAction = "replace" | "before" | "after" | "hide";
+
+export interface Patch {
+  readonly action: BlockAction;
+  /** The chapter that has the target block now. */
+  readonly chapter: string;
+  /** The index of the target block. If the block is gone, it's where the edition's text goes instead. */
+  readonly blockIndex: number;
+  /** Set if the patch replaces or hides an answer or its heading. */
+  readonly answer?: CoveredAnswer;
+  /** The indexes of the paragraphs that were split off the target, which go away with it. */
+  readonly partIndexes?: readonly number[];
+  readonly nodes: readonly RootContent[];
+  readonly override: Override;
+  /** Throws for a new entry, and only warns for a pinned one, where a change in the base may be the cause. */
+  readonly report: (problem: ContentError) => void;
+}
+
+export interface PatchContext extends OwnAnswerContext {
+  /** The IDs of the chapters that are left out as drafts, along with their passages. */
+  readonly unpublished: ReadonlySet<string>;
+  readonly warnings: ContentError[];
+}
+
+/** An entry's target, as it was when the entry was written. */
+interface Target {
+  readonly action: BlockAction;
+  readonly home: Chapter;
+  readonly blockId: string;
+  readonly pin: string | undefined;
+  readonly pinnedText: string | undefined;
+}
+
+export const removesBlock = ({ action }: Pick<Patch, "action">): boolean => action === "replace" || action === "hide";
+
+const getTarget = (entry: BlockEntry): string => entry.replace ?? entry.before ?? entry.after ?? entry.hide ?? "";
+
+export const getTargetPage = (entry: BlockEntry): string => getTarget(entry).split("#")[0]!;
+
+/** Whether a warning only shares words with a pinned paragraph. It may say more, or the paragraph's advice may be gone. */
+function isOtherWarning({ action, blockId, pinnedText = "" }: Target, block: Block): boolean {
+  if (!isWarning(block) || block.id === blockId || pinnedText.startsWith("Warning:")) return false;
+  return !restates(block.text, pinnedText) || (action === "replace" && !restates(pinnedText, block.text));
+}
+
+/** Returns the target's successor, or nothing if the entry would remove text that it wasn't written for. */
+function findSuccessor(
+  target: Target,
+  chapters: readonly Chapter[],
+  vocabulary: Vocabulary,
+): { readonly found?: FoundBlock; readonly answer?: CoveredAnswer } {
+  const { home, blockId, pin, pinnedText } = target;
+  const found = findBlock(home, blockId, pinnedText, chapters, () => findReleasedHeading(home.id, blockId, vocabulary));
+  if (found === undefined || !removesBlock(target)) return { found };
+  const answer = findCoveredAnswer(target, found, chapters);
+  const isOtherText = isAnswerPin(pin, pinnedText)
+    ? answer === undefined || isMergedAnswer(home, blockId, found, chapters, vocabulary)
+    : isOtherWarning(target, found.block);
+  return isOtherText ? {} : { found, answer };
+}
+
+/** Finds the paragraphs that were split off the target, and pins them with it, so that pinning again keeps them. */
+function listParts(target: Target, { chapter, block }: FoundBlock, chapters: readonly Chapter[]) {
+  const { blocks } = chapters.find(({ id }) => id === chapter)!;
+  const { pin, pinnedText } = target;
+  const mayBeSplit = removesBlock(target) && block.kind === "paragraph" && block.hash !== pin;
+  const section = blocks.filter((item) => item.section === block.section && item !== block);
+  const others = mayBeSplit && pinnedText !== undefined ? findSplitParts(section, pinnedText) : [];
+  return {
+    pinned: others.length === 0 ? pinBlock(block) : pinParts(block, others),
+    indexes: others.map((item) => blocks.indexOf(item)),
+  };
+}
+
+/** Places the text of an entry whose target is gone. Any parts that are left of a replaced paragraph stay replaced. */
+function placeLostEntry(
+  { action, home, blockId, pin, pinnedText = "" }: Target,
+  nodes: readonly RootContent[],
+  chapters: readonly Chapter[],
+  vocabulary: Vocabulary,
+) {
+  const section = findFormerSection(home, blockId, chapters, vocabulary);
+  const { blocks } = section.chapter;
+  const isAnswer = isAnswerPin(pin, pinnedText);
+  const body = action === "replace" && !isAnswer ? blocks.slice(section.start, section.end) : [];
+  const partIndexes = findSplitParts(body, pinnedText).map((block) => blocks.indexOf(block));
+  const passage = isAnswer ? addFormerTitle(nodes, pinnedText) : nodes;
+  return placePassage(passage, section, isAnswer).map((placement) => ({ ...placement, partIndexes }));
+}
+
+/** @throws ContentError if the target never existed or the text is invalid */
+export function readPatches(
+  entry: BlockEntry,
+  index: number,
+  chapters: readonly Chapter[],
+  context: PatchContext,
+): readonly Patch[] {
+  const { plan, base, vocabulary, warnings } = context;
+  const location = plan.locationOf("blocks", index);
+  const action = parseAction<BlockAction>(entry, ["replace", "before", "after", "hide"], location);
+  const id = getTarget(entry);
+  const [page = "", blockId = ""] = id.split("#");
+  const home = chapters.find((chapter) => chapter.id === page);
+  if (home === undefined) {
+    const ids = chapters.map((item) => item.id);
+    throw new ContentError(location, `Unknown page "${page}".`, suggestNames(page, ids));
+  }
+  const target = { action, home, blockId, pin: entry.pin, pinnedText: base.text(entry.pin) };
+  const { found, answer } = findSuccessor(target, chapters, vocabulary);
+  if (found === undefined && target.pinnedText === undefined) {
+    const ids = home.blocks.map((item) => item.id);
+    const problem = `Unknown block "${id}" in the base.`;
+    throw new ContentError(plan.locationOf("blocks", index, action), problem, suggestNames(blockId, ids));
+  }
+  const report = (problem: ContentError): void => {
+    if (entry.pin === undefined) throw problem;
+    warnings.push(problem);
+  };
+  const parts = found && listParts(target, found, chapters);
+  const current = answer?.pinned ?? parts?.pinned;
+  const { text } = entry;
+  const passage = { location: plan.locationOf("blocks", index, "text"), chapter: page, vocabulary, report };
+  const nodes = text === undefined ? [] : readPassage(text, passage);
+  const override: Override = {
+    edition: plan.title,
+    target: "block",
+    id,
+    action: action === "replace" || action === "hide" ? action : "add",
+    why: entry.why,
+    place: location,
+    entry: ["blocks", index],
+    ...base.checkPin(entry.pin, current, location),
+    now: current,
+    ours: text?.trim(),
+    ...(found !== undefined && found.chapter !== page && { movedTo: `${found.chapter}#${found.block.id}` }),
+  };
+  if (found === undefined)
+    return placeLostEntry(target, nodes, chapters, vocabulary).map((placement) => ({ ...placement, override, report }));
+  const isBelow = isAddedBelow(action, blockId, found.block, nodes);
+  const position = { action: isBelow ? "after" : action, chapter: found.chapter, blockIndex: found.index } as const;
+  return [{ ...position, nodes, override, report, answer, partIndexes: parts?.indexes }];
+}
+
+/**
+ * A `:::lens` box that replaced one audience's box goes below the brief or decision that both now share. The exception
+ * is a manager's box, which has everything that a brief needs.
+ */
+function isAddedBelow(action: BlockAction, id: string, block: Block, nodes: readonly RootContent[]): boolean {
+  if (action !== "replace" || !isLeadersBlock(block) || id === block.id) return false;
+  const hasLensBox = nodes.some((node) => node.type === "containerDirective" && node.name === "lens");
+  return hasLensBox && (block.form === "decision" || id === "for-executive");
+}

@@ -1,0 +1,29 @@
+/** Facts about earlier releases that a pin doesn't record. `tests/released-books/record.ts` writes both files. */
+import type { Vocabulary } from "../parse/inline.ts";
+
+type ByChapter<Value> = Readonly<Partial<Record<string, Value>>>;
+type BookFiles = Pick<Vocabulary, "readFile">;
+
+interface ReleasedAnswers {
+  /** The space-separated releases that had each section of "In production", oldest first, by heading ID. */
+  readonly releases?: ByChapter<Readonly<Record<string, string>>>;
+  /** The text of every "Basis" paragraph, one per line. */
+  readonly bases?: ByChapter<string>;
+}
+
+/** Stands for the heading of a chapter's introduction. */
+export const introductionId = "_top";
+
+const readJson = (file: string, { readFile }: BookFiles): unknown => JSON.parse(readFile?.(file)?.text ?? "{}");
+
+export const readReleasedAnswers = (book: BookFiles): Required<ReleasedAnswers> => ({
+  releases: {},
+  bases: {},
+  ...(readJson("released-answers.json", book) as ReleasedAnswers),
+});
+
+/** Returns the ID of the heading that a block was last released under. */
+export function findReleasedHeading(page: string, blockId: string, book: BookFiles): string | undefined {
+  const sections = readJson("released-sections.json", book) as ByChapter<Readonly<Record<string, string>>>;
+  return Object.entries(sections[page] ?? {}).find(([, ids]) => ids.split(" ").includes(blockId))?.[0];
+}
