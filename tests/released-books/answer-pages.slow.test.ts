@@ -141,16 +141,26 @@ it("never brings back a whole answer that a 0.6.0 edition replaced or hid", { ti
   }
 });
 
-const listWordPairs = (text: string): readonly string[] =>
-  (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [])
-    .map((word, index, words) => `${words[index - 1]} ${word}`)
-    .slice(1);
-
-/** Returns the fraction of a sentence's word pairs that an older text has. The overlay measures it another way. */
-function measureRepetition(sentence: string, oldText: string): number {
-  const [pairs, oldPairs] = [listWordPairs(sentence), new Set(listWordPairs(oldText))];
-  return pairs.filter((pair) => oldPairs.has(pair)).length / pairs.length;
+/** Returns every run of consecutive words that has this length. */
+function listPhrases(text: string, length: number): readonly string[] {
+  const words = text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  return words.slice(length - 1).map((_, index) => words.slice(index, index + length).join(" "));
 }
+
+/** Returns the fraction of phrases that an older text has, for a warning's newest sentence. */
+function measureRepetition(warning: string, oldText: string, length: number): number {
+  const oldPhrases = new Set(listPhrases(oldText, length));
+  const sentences = warning
+    .slice("Warning: ".length)
+    .split(/(?<=[.?]) (?=[A-Z])/)
+    .map((text) => listPhrases(text, length));
+  return Math.min(
+    ...sentences.map((phrases) => phrases.filter((item) => oldPhrases.has(item)).length / phrases.length),
+  );
+}
+
+/** These paragraphs became a recipe's description and a list of steps, and their entries rightly follow them. */
+const relocated = new Set(["b-53be85700518", "b-d9e67e18e2d0"]);
 
 const versions = globSync("*.json.br", { cwd: import.meta.dirname }).map((file) => basename(file, ".json.br"));
 
@@ -159,7 +169,10 @@ describe.each(versions)("an edition that replaced every first paragraph of %s", 
     const entries = listMovedBlocks(version)
       .filter(
         ({ target, base, below: [lead] }) =>
-          base.kind === "heading" && lead?.kind === "paragraph" && !findAnswerUrl(stock, target)!.includes("#"),
+          base.kind === "heading" &&
+          lead?.kind === "paragraph" &&
+          !relocated.has(lead.id) &&
+          !findAnswerUrl(stock, target)!.includes("#"),
       )
       .map(({ target, url, below: [lead] }, index) => ({
         action: "replace",
@@ -187,11 +200,9 @@ describe.each(versions)("an edition that replaced every first paragraph of %s", 
         .body.filter(({ text }) => text.startsWith("Warning:"));
       for (const { hash, text } of warnings) {
         const isShown = body.some((block) => block.hash === hash);
-        const sentences = text.slice("Warning: ".length).split(/(?<=[.?]) (?=[A-Z])/);
-        const repetition = Math.min(...sentences.map((sentence) => measureRepetition(sentence, replaced)));
         // In between, a sentence was reworded, and either result can be right.
-        if (repetition > 0.85 || repetition < 0.35)
-          expect.soft(isShown, `${repetition} ${text}`).toBe(repetition < 0.35);
+        if (measureRepetition(text, replaced, 2) > 0.85) expect.soft(isShown, text).toBe(false);
+        if (measureRepetition(text, replaced, 1) < 0.65) expect.soft(isShown, text).toBe(true);
       }
     }
   });

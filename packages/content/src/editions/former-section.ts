@@ -41,7 +41,7 @@ export function findFormerSection(
   return { chapter, start, end: next < 0 ? chapter.blocks.length : next };
 }
 
-const startsSection = (node: Nodes): boolean => node.type === "heading" && node.depth <= 3;
+export const startsSection = (node: Nodes): boolean => node.type === "heading" && node.depth <= 3;
 
 /** Turns headings into bold lead-ins, because the handbook's text below one would look like part of the edition's. */
 const flattenHeadings = (nodes: readonly RootContent[]): readonly RootContent[] =>

@@ -6,6 +6,7 @@ import { ContentError } from "../content-error.ts";
 import { isLeadersBlock } from "../leaders/leaders-blocks.ts";
 import { isWarning } from "../parse/answers.ts";
 import type { Vocabulary } from "../parse/inline.ts";
+import { removeCopiedEvidence } from "./copied-evidence.ts";
 import { parseAction } from "./edition-file.ts";
 import type { BlockEntry } from "./edition-file.ts";
 import { findBlock } from "./find-block.ts";
@@ -142,7 +143,9 @@ export function readPatches(
   const current = answer?.pinned ?? parts?.pinned;
   const { text } = entry;
   const passage = { location: plan.locationOf("blocks", index, "text"), chapter: page, vocabulary, report };
-  const nodes = text === undefined ? [] : readPassage(text, passage);
+  const nodes = (text === undefined ? [] : readPassage(text, passage)).flatMap((node) =>
+    removeCopiedEvidence(node, home, vocabulary),
+  );
   const override: Override = {
     edition: plan.title,
     target: "block",

@@ -77,8 +77,8 @@ function rewriteAnswer(action: string, text: string | undefined, before: string,
   return listAnswerPages(assemble())[0]!.body.map((block) => block.text);
 }
 
-const [advice, caution] = ["Paint the door red.", "Never mix green with blue or yellow."];
-const whole = `${advice} ${caution}`;
+const [advice, risk] = ["Paint the door red.", "Never mix green with blue or yellow."];
+const whole = `${advice} ${risk}`;
 
 it.each(["replace", "before", "after"])("leads with a %s entry whose block is gone", (action) => {
   expect(rewriteAnswer(action, "#### Stop\n\nOurs.", whole, "Something else.")).toEqual([
@@ -105,15 +105,15 @@ it("leads the introduction with a passage whose block there is gone", () => {
 });
 
 it.each([
-  ["advice and a warning", `${advice}\n\n**Warning:** ${caution}`, []],
+  ["advice and a warning", `${advice}\n\n**Warning:** ${risk}`, []],
   ["advice and a reworded warning", `${advice}\n\n**Warning:** Never mix green paint with blue or yellow.`, []],
-  ["two paragraphs", `${advice}\n\n${caution}`, []],
+  ["two paragraphs", `${advice}\n\n${risk}`, []],
   [
     "a warning below new advice",
-    `Hire someone who has done this kind of work before.\n\n**Warning:** ${caution}`,
+    `Hire someone who has done this kind of work before.\n\n**Warning:** ${risk}`,
     ["Hire someone who has done this kind of work before."],
   ],
-  ["advice and a distant warning", `${advice}\n\nWait.\n\n**Warning:** ${caution}`, ["Wait."]],
+  ["advice and a distant warning", `${advice}\n\nWait.\n\n**Warning:** ${risk}`, ["Wait."]],
 ])("replaces both halves of a paragraph that was split into %s", (_, after, rest) => {
   expect(rewriteAnswer("replace", "Ours.", whole, after)).toEqual(["Ours.", ...rest, "Last."]);
   const { state } = assemble().overrides[0]!;
@@ -124,13 +124,13 @@ it.each([
 });
 
 it("hides both halves, and shows both in the note", () => {
-  expect(rewriteAnswer("hide", undefined, whole, `${advice}\n\n**Warning:** ${caution}`)).toEqual(["Last."]);
-  expect(assemble().overrides).toMatchObject([{ now: { text: `${advice}\n\nWarning: ${caution}` } }]);
+  expect(rewriteAnswer("hide", undefined, whole, `${advice}\n\n**Warning:** ${risk}`)).toEqual(["Last."]);
+  expect(assemble().overrides).toMatchObject([{ now: { text: `${advice}\n\nWarning: ${risk}` } }]);
 });
 
 it.each([
   "Ladders tip over.",
-  `${caution} Open a window.`,
+  `${risk} Open a window.`,
   "Never mix green with blue or yellow near open flames.",
   "Never mix green with blue or yellow 5.",
   "Never paint the door red.",

@@ -39,6 +39,8 @@ beforeEach(() => {
 
 const read = () => listRehearsals(paths.book, findChapter(assemble(), page)!)[0]!;
 
+const readBasis = () => findChapter(assemble(), page)!.blocks.find(({ id }) => id === read().basisId)!.text;
+
 function override(action: string, start: string, text?: string): void {
   const { id } = findChapter(assemble(), page)!.blocks.find((block) => block.text.startsWith(start))!;
   writeEdition(stringify({ blocks: [{ [action]: `${page}#${id}`, why: "Ours.", text }] }));
@@ -47,18 +49,21 @@ function override(action: string, start: string, text?: string): void {
 
 it.each([
   ["fills in the settings", "replace", "HOST=", sh("HOST=ours", " settings")],
-  ["rewords a step", "replace", "1. Look", "**1. Look** from the bastion."],
-  ["rewords the advice", "replace", "Expect", "**Expect** `down`. Otherwise, page the DBA."],
+  ["replaces the introduction", "replace", "Use this", "Page the DBA."],
   ["adds a note", "after", "Use this", "Tell support."],
 ])("keeps the result when an edition %s", (_, action, start, text) => {
   override(action, start, text);
   const { title, settings, steps, result } = read();
   expect([title, settings.length, steps.map(({ code }) => code)]).toEqual(["An outage", 1, ["look", "restart"]]);
   expect(result).toBeDefined();
+  expect(readBasis()).toBe(action === "after" ? "Basis: We ran it." : "Basis: (the handbook's text only) We ran it.");
 });
 
 it.each([
   ["changes a step", "replace", "restart", sh("restart --force")],
+  ["rewrites a step's instruction", "replace", "1. Look", "**1. Skip this** if it's late."],
+  ["removes a step's instruction", "hide", "1. Look", undefined],
+  ["changes what to do when a step fails", "replace", "Expect", "**Expect** `down`. Otherwise, go on."],
   ["removes a step", "hide", "restart", undefined],
   ["adds a step", "after", "restart", `**3. Clean up.**\n\n${sh("clean")}`],
   ["adds a step in a list", "after", "restart", "- Then:\n\n  ```sh\n  clean\n  ```"],
@@ -72,6 +77,7 @@ it.each([
 ])("drops the result when an edition %s", (_, action, start, text) => {
   override(action, start, text);
   expect(read()).toMatchObject({ exists: true, result: undefined });
+  expect(readBasis()).toBe("Basis: The handbook's tests don't cover this version.");
 });
 
 it.each(["missing", "constructor"])("has no result for the unknown rehearsal %s", (name) => {

@@ -98,6 +98,14 @@ export function parseRunbookSteps(nodes: readonly RootContent[]): readonly Runbo
   return steps;
 }
 
+/** Whether a node tells the reader what to run or check: a numbered step, a block other than settings, or "Expect". */
+export function isStepPart(node: RootContent): boolean {
+  if (node.type === "list" && node.ordered === true) return true;
+  if (node.type !== "paragraph") return parseRunbookSteps([node]).some(({ kind }) => kind !== "settings");
+  const text = toText(node);
+  return /^expect(?:ed)?\b/iu.test(text) || (node.children[0]?.type === "strong" && /^\d+[a-z]?\./u.test(text));
+}
+
 /** Returns a digest of what a rehearsal runs and checks, so rewording a step's explanation doesn't change it. */
 export const computeStepsDigest = (steps: readonly RunbookStep[]): string =>
   createHash("sha256")

@@ -60,7 +60,8 @@ export function reviewStatus(chapter: Chapter, today: string): ReviewStatus {
 /** Summarizes the review in a sentence or two, for print and exports. */
 export function describeReview(chapter: Chapter): string {
   const { owner, reviewed, reviewer, due, isDraftedByModel } = collectReviewFacts(chapter);
-  if (isDraftedByModel && reviewed === undefined) {
+  // No model of ours checked an edition's passages.
+  if (isDraftedByModel && reviewed === undefined && chapter.blocks.every(({ override }) => override === undefined)) {
     return "Drafted and checked by a model; not yet reviewed by a person.";
   }
   const ownerText = owner === undefined ? "" : `Owner: ${owner}. `;

@@ -4,6 +4,7 @@ import { posix } from "node:path";
 import { SKIP, visit } from "unist-util-visit";
 import type { AnswerPage } from "../answers/answer-pages.ts";
 import { ContentError } from "../content-error.ts";
+import { removeCopiedEvidence } from "../editions/copied-evidence.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { expandAttachment } from "../parse/attachments.ts";
 import { BlockIds, slugify } from "../parse/block-ids.ts";
@@ -63,6 +64,10 @@ export class PageReader {
     const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|_?index))?\.\w+$/i, ""));
     const heading = takeTitle(tree, frontMatter.title, anchors);
     resolveDirectives(tree, context);
+    // An answer that the page includes is still our text, from our file.
+    tree.children = tree.children.flatMap((node) =>
+      node.data?.file === undefined ? removeCopiedEvidence(node, { id }, vocabulary) : node,
+    );
     const links = collectTargets(tree, anchors);
     this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors });
     const title = frontMatter.title || heading || name;
@@ -88,6 +93,7 @@ export class PageReader {
     const title = frontMatter.title || (first?.type === "heading" && first.depth === 1 ? text! : "");
     if (text === title || (text !== undefined && text === heading?.text)) tree.children.shift();
     resolveDirectives(tree, context);
+    tree.children = tree.children.flatMap((node) => removeCopiedEvidence(node, chapter, vocabulary));
     const anchors = new Map<string, string>();
     this.answers.push({ id: chapter.id, source: context.source, dir, links: collectTargets(tree, anchors), anchors });
     return { title, body: tree.children, errors: frontMatter.errors, questions: frontMatter.questions };

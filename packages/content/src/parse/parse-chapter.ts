@@ -2,6 +2,7 @@ import type { Nodes, RootContent } from "mdast";
 import { checkEmergencies } from "./answers.ts";
 import { assignLenses } from "./assign-lenses.ts";
 import { resolveAttachments } from "./attachments.ts";
+import { reviseBasis } from "./basis.ts";
 import { BlockReader } from "./blocks.ts";
 import { lintLimits } from "./book-lint.ts";
 import { toCanonicalText } from "./canonical-text.ts";
@@ -76,7 +77,7 @@ export function buildChapter(draft: ChapterDraft, vocabulary: Vocabulary): Chapt
   const { id, path, frontMatter, nodes, overrides, isEditionPage, isLenient = false } = draft;
   const reader = new BlockReader(path, vocabulary, isEditionPage && pageIds);
   const parsedBlocks = nodes.map(({ node, override }): Block => {
-    const block = reader.read(node, isLenient);
+    const block = reviseBasis(reader.read(node, isLenient));
     return override === undefined ? block : { ...block, override };
   });
   const blocks = assignLenses(dropReplacedChecklist(parsedBlocks));

@@ -12,7 +12,7 @@ export const strong = (value: string): PhrasingContent => ({ type: "strong", chi
 
 /** The labels of the notes that search and `fieldbook docs` recognize. */
 const reservedLabel =
-  /^(?:(?:Review status|Written by|Accepted decision|Edition page|Edition passage|Left out of the model|Rehearsal|Settings block):|End of edition passage\.)/;
+  /^(?:(?:Review status|Written by|Accepted decision|Edition page|Edition passage|Left out of the model|Rehearsal|Test status|Settings block):|End of edition passage\.)/;
 
 /** Writes an author's `**Review status:**` as `**Review status**:`, which reads the same but isn't one of those notes. */
 function avoidReservedLabel(node: Nodes): Nodes[] {

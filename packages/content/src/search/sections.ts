@@ -149,7 +149,7 @@ export const removeAnnotations = (markdown: string): string =>
 
 /** A model's omissions name exactly the topics that a section doesn't cover, and the other notes repeat on many pages. */
 const unsearchedLines =
-  /^(?:\*\*(?:Left out of the model|Review status|Rehearsal|Settings block|Written by|Accepted decision):.*|<!--.*|[-|: ]+)$/gm;
+  /^(?:\*\*(?:Left out of the model|Review status|Rehearsal|Test status|Settings block|Written by|Accepted decision):.*|<!--.*|[-|: ]+)$/gm;
 
 const toPlainText = (markdown: string): string =>
   stripInlineMarkup(markdown)

@@ -2,6 +2,7 @@
 export { readManuals } from "./data/manuals.ts";
 export { buildMarkdownPages, formatPageList } from "./data/markdown-files.ts";
 export { getBookTitle, readSiteBook } from "./data/site-book.ts";
+export { findAnswerSource } from "./data/answer-source.ts";
 export { groupAnswers } from "./data/answers.ts";
 export { renderAnswerLead } from "./sections/answer-html.ts";
 export { listCoreChapters } from "./data/course.ts";

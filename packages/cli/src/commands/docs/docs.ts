@@ -1,6 +1,7 @@
 import { Option } from "commander";
 import type { AddCommand } from "../../command-line.ts";
 import { UserError } from "../../terminal.ts";
+import { readSource } from "./answer-source.ts";
 import { findSource, parseSiteUrl } from "./find-source.ts";
 import { describeStaleness, loadForQuery } from "./load-docs.ts";
 import { findCompany, listPages, parseId, readSection, searchDocs } from "./look-up.ts";
@@ -12,6 +13,7 @@ interface DocsOptions {
   readonly from?: string;
   readonly login?: string;
   readonly skill?: true;
+  readonly source?: true;
   readonly json?: true;
 }
 
@@ -22,7 +24,8 @@ Examples:
   fieldbook docs "when should a service shed load"
   fieldbook docs 'FATAL: sorry, too many clients already'
   fieldbook docs 'robust/overload#backpressure'
-  fieldbook docs docs/guides/faults.md`;
+  fieldbook docs docs/guides/faults.md
+  fieldbook docs --source answers/a-manual-failover > answers/a-manual-failover.md`;
 
 const addLabel = (title: string, company: string | undefined): string =>
   company === undefined ? title : `[${company}] ${title}`;
@@ -90,6 +93,12 @@ export const addDocs: AddCommand = (program, terminal, exitStatus, environment) 
       ]),
     )
     .addOption(new Option("--skill", "print the skill file for coding assistants").conflicts("json"))
+    .addOption(
+      new Option(
+        "--source",
+        "print one of the included handbook's answers as a file for your edition's answers/",
+      ).conflicts(["from", "login", "skill", "json"]),
+    )
     .option("--json", "print the result as JSON")
     .addHelpText("after", examples)
     .action(async (words: readonly string[], options: DocsOptions) => {
@@ -100,6 +109,7 @@ export const addDocs: AddCommand = (program, terminal, exitStatus, environment) 
         return terminal.out(await logIn(site, await promptForToken(site, terminal), environment));
       }
       if (options.skill === true) return terminal.out(await createSkill(options.from, environment, terminal));
+      if (options.source === true) return terminal.out(await readSource(words.join(" ").trim()));
       const found = findSource(options.from, environment, process.cwd());
       const { docs, source, stale, editionError } = await loadForQuery(found, environment, terminal);
       // An assistant may only read stdout, so the warning goes there unless it would corrupt the JSON.

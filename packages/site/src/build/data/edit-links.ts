@@ -3,6 +3,7 @@ import { queryGit, findBasePin } from "@fieldbook/content";
 import type { AnswerPage } from "@fieldbook/content";
 import { setBasedOn } from "@fieldbook/content/internal";
 import { posix, resolve } from "node:path";
+import { findAnswerSource } from "./answer-source.ts";
 import { getRepositoryUrl, repositoryRoot } from "./manuals.ts";
 import type { SiteBook } from "./site-book.ts";
 
@@ -28,7 +29,7 @@ export function toEditUrl(remote: string, branch: string): string | undefined {
 /** Returns the URL that creates a Markdown file in a directory, if `editUrl` has GitHub's or GitLab's form. */
 export function toNewPageUrl(editUrl: string, dir: string, name = "new-page.md", text = ""): string | undefined {
   const path = encodePath(dir);
-  const prefill = (key: string): string => (text === "" ? "" : `&${key}=${encodeURIComponent(text)}`);
+  const prefill = (key: string): string => (text === "" ? "" : `&${new URLSearchParams({ [key]: text }).toString()}`);
   if (editUrl.includes("/-/edit/"))
     return `${editUrl.replace("/-/edit/", "/-/new/")}/${path}?file_name=${name}${prefill("content")}`;
   const [, repository, branch] =
@@ -114,17 +115,36 @@ export function findOwnAnswerFile(
   return record?.dir === dir ? record.file : undefined;
 }
 
-const answerTemplate =
-  "<!-- Write your answer below, starting with the default. It replaces the handbook's whole answer. -->\n";
+/** GitHub, and the NGINX in front of GitLab, reject a request line of over 8 KB. A sign-in redirect makes it longer. */
+const maxUrlLength = 6000;
 
-/** Returns the URL that edits the edition's version of an answer, or else creates `answers/SLUG.md`. */
-export function findAnswerEditUrl(page: AnswerPage, book: EditionSource): string | undefined {
+const formatTemplate = ({ id, heading }: AnswerPage): string =>
+  [
+    "<!-- Write your answer below, starting with the default. It replaces the handbook's whole answer. -->\n",
+    heading.answer === undefined
+      ? ""
+      : `<!-- To start from the handbook's text, run: npx fieldbook docs --source ${id} -->\n`,
+  ].join("");
+
+/**
+ * Returns the URL that edits the edition's version of an answer, or else creates `answers/SLUG.md`.
+ *
+ * @param hasSource Whether a new file starts with the answer's source, if it fits in a URL.
+ */
+export function findAnswerEditUrl(
+  page: AnswerPage,
+  book: EditionSource,
+  { hasSource = true } = {},
+): string | undefined {
   const base = findEditBase(book);
   if (base === undefined || book.edition === undefined) return undefined;
   const { dir, title } = book.edition.edition;
   const { prefix } = readCheckout(dir);
   const file = findOwnAnswerFile(page, book);
   if (file !== undefined) return `${base}/${encodePath(prefix + file)}`;
-  const text = setBasedOn(answerTemplate, findBasePin(page, title));
-  return toNewPageUrl(base, `${prefix}answers`, `${posix.basename(page.id)}.md`, text);
+  const toUrl = (text: string) => toNewPageUrl(base, `${prefix}answers`, `${posix.basename(page.id)}.md`, text);
+  const source = hasSource ? findAnswerSource(page, book) : undefined;
+  const url = source === undefined ? undefined : toUrl(source);
+  if (url !== undefined && url.length <= maxUrlLength) return url;
+  return toUrl(setBasedOn(formatTemplate(page), findBasePin(page, title)));
 }

@@ -5,6 +5,7 @@ import { describeEditionClaim } from "../../features/claim/edition-claim.ts";
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { formatLeadersNumbers } from "../sections/leaders-section.ts";
 import { formatRehearsalNote } from "../sections/rehearsal-note.ts";
+import { formatTestStatus } from "../sections/test-status.ts";
 import { answersSummary, formatAnswersMarkdown } from "./answers.ts";
 import { groupChaptersByUnit } from "./course.ts";
 import { formatRedirects } from "./docs-redirects.ts";
@@ -50,7 +51,7 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
       describeClaim,
       (number) => getEditionNumber(book, number),
       (box) => formatLeadersNumbers(box, chapter, book),
-      formatRehearsalNote,
+      (blockId) => formatRehearsalNote(blockId, chapter) || (isEdited ? formatTestStatus(blockId, chapter, book) : ""),
       facts,
     );
   const markdown = reuseForChapter(chapter, book, ["markdown", facts], render, "text");

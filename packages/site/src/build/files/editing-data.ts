@@ -9,7 +9,10 @@ export function listEditLinks(book: SiteBook) {
   const answers = listAnswerPages(book).map((page) => ({
     chapter: page.chapter.id,
     blocks: [page.heading, ...page.body].map(({ id }) => id),
-    url: findAnswerEditUrl(page, book) ?? findEditUrl(page.chapter.id, page.heading.file ?? page.chapter.path, book),
+    // These links are also printed in emails, so they stay short.
+    url:
+      findAnswerEditUrl(page, book, { hasSource: false }) ??
+      findEditUrl(page.chapter.id, page.heading.file ?? page.chapter.path, book),
   }));
   const pages = listAllPages(book).map(({ id, path }) => ({ chapter: id, url: findEditUrl(id, path, book) }));
   return [...answers, ...pages].filter(({ url }) => url !== undefined);

@@ -5,11 +5,10 @@ import {
   getChapterSubject,
   listAnswerPages,
   listRelatedAnswers,
-  parseCodeMeta,
   renderAnswer,
   typeset,
 } from "@fieldbook/content";
-import type { AnswerPage, Block } from "@fieldbook/content";
+import type { AnswerPage } from "@fieldbook/content";
 import { answerText as text } from "../../shared/i18n/answer-text.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
@@ -18,25 +17,10 @@ import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderAnswerList, renderEditionMark } from "../sections/answer-html.ts";
 import { summarizeReview } from "../sections/chapter-title.ts";
-import { collectTestResults } from "../sections/code-note.ts";
-import { getRehearsals } from "../sections/rehearsal-note.ts";
+import { summarizeTests } from "../sections/test-status.ts";
 import { createChapterOptions } from "./chapter-page.ts";
 import { renderEditionHeader } from "./edition-page.ts";
 import type { Page } from "./page.ts";
-
-function getTestName(block: Block): string | undefined {
-  if (block.kind === "paragraph") return block.content.data?.runbook?.test;
-  return block.kind === "code" && block.content.type === "code" ? parseCodeMeta(block.content).test : undefined;
-}
-
-/** Counts only the results for this version of the text. A test rarely covers a whole answer, hence "Parts tested". */
-function summarizeTests({ chapter, body }: AnswerPage): string {
-  const rehearsal = getRehearsals(chapter).find(({ basisId }) => body.some(({ id }) => id === basisId))?.result;
-  if (rehearsal !== undefined) return text.rehearsed(rehearsal.with.join(", "));
-  const results = collectTestResults(chapter);
-  const tools = new Set(body.flatMap((block) => results.get(getTestName(block) ?? "")?.with ?? []));
-  return tools.size === 0 ? text.untested : text.partlyTested([...tools].join(", "));
-}
 
 function renderStatus(page: AnswerPage, book: SiteBook): string {
   const review = collectReviewFacts(page.chapter);

@@ -1,8 +1,11 @@
 import { listAnswerPages } from "@fieldbook/content";
+import type { AnswerPage } from "@fieldbook/content";
+import { removeAnnotations, splitMarkdown, toSearchEntry } from "@fieldbook/content/internal";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
+import { findAnswerSource } from "../data/answer-source.ts";
 import { findAnswerEditUrl } from "../data/edit-links.ts";
 import { repositoryRoot } from "../data/manuals.ts";
 import { buildMarkdownPages } from "../data/markdown-files.ts";
@@ -20,11 +23,11 @@ afterAll(() => {
   rmSync(dir, { recursive: true });
 });
 
-it("replaces every answer with the file that its editor link starts", { timeout: 180_000 }, async () => {
+it("replaces every answer with the file that an empty editor link starts", { timeout: 180_000 }, async () => {
   const editor = "https://git.example/acme/docs/edit/main";
   vi.stubEnv("FIELDBOOK_EDIT_URL", editor);
   for (const [index, page] of answers.entries()) {
-    const query = new URL(findAnswerEditUrl(page, stock)!).searchParams;
+    const query = new URL(findAnswerEditUrl(page, stock, { hasSource: false })!).searchParams;
     const searchKeys = index === 0 ? "questions: [Who pays]\nerrors: [ledger is sealed]\n" : "";
     const template = query.get("value")!.replace("basedOn", `${searchKeys}basedOn`);
     writeFileSync(join(dir, query.get("filename")!), `${template}Our rule ${index}.\n`);
@@ -45,11 +48,71 @@ it("replaces every answer with the file that its editor link starts", { timeout:
   expect(markdown).toContain("ledger is sealed");
 });
 
-it("accepts a copy of every answer's source, with its links and recipes", { timeout: 180_000 }, async () => {
-  for (const { id } of answers)
-    writeFileSync(join(dir, `${id}.md`), readFileSync(join(repositoryRoot, "book", `${id}.md`)));
+const isBasis = (text: string): boolean => text.startsWith("Basis:");
+const listTexts = (pages: readonly AnswerPage[]) =>
+  pages.map(({ body }) => body.map(({ text }) => text).filter((text) => !isBasis(text)));
+
+function findSection({ chapter, heading }: AnswerPage, book: typeof stock) {
+  const sections = splitMarkdown(chapter.id, buildMarkdownPages(book, []).get(chapter.id)!);
+  return sections.find(({ id }) => id === `${chapter.id}#${heading.id}`)!;
+}
+
+/** Replaces every answer, and checks that neither its page nor its Markdown says that we ran it. */
+async function publishCopies(copy: (page: AnswerPage) => string) {
+  for (const page of answers) writeFileSync(join(dir, `${page.id}.md`), copy(page));
   const book = await readSiteBook(dir);
-  expect(book.edition!.warnings.map(({ message }) => message)).toEqual([]);
-  const listTexts = (pages: typeof answers) => pages.map(({ body }) => body.map(({ text }) => text));
-  expect(listTexts(listAnswerPages(book))).toEqual(listTexts(answers));
+  for (const page of listAnswerPages(book)) {
+    const bases = page.body.map(({ text }) => text).filter(isBasis);
+    // A Basis that's only "Our judgment." claims no test, and could be the author's.
+    for (const text of bases)
+      expect.soft(text, page.id).toMatch(/^Basis: (?:The handbook's tests don't cover this version|Our judgment)\.$/);
+    const section = findSection(page, book);
+    expect.soft(section.markdown, page.id).toMatch(/^\*\*Test status:\*\* (?:No automated test|Parts tested)/m);
+    expect.soft(toSearchEntry(section).lead, page.id).not.toContain("Test status");
+    expect
+      .soft(section.markdown + buildAnswerPage(page, book).html, page.id)
+      .not.toMatch(/Restored service in|Rehearsed with|Example output|checked by a model/);
+  }
+  return book;
+}
+
+it.each([
+  [
+    "its file in the book",
+    ({ id }: AnswerPage) => readFileSync(join(repositoryRoot, "book", `${id}.md`), "utf8"),
+    "not tracked",
+  ],
+  ["its source for editions", (page: AnswerPage) => findAnswerSource(page, stock)!, "fits"],
+])(
+  "accepts a copy of every answer from %s, with its links and recipes",
+  { timeout: 180_000 },
+  async (_, copy, state) => {
+    const book = await publishCopies(copy);
+    expect(book.edition!.warnings.map(({ message }) => message)).toEqual([]);
+    expect(book.edition!.overrides.map((override) => override.state)).toEqual(answers.map(() => state));
+    expect(listTexts(listAnswerPages(book))).toEqual(listTexts(answers));
+  },
+);
+
+it("removes our evidence from every answer that was copied from `fieldbook docs`", { timeout: 180_000 }, async () => {
+  const review = "**Review status:** Drafted and checked by a model; not yet reviewed by a person.";
+  const book = await publishCopies((page) => `${removeAnnotations(findSection(page, stock).markdown)}\n${review}\n`);
+  expect(book.edition!.overrides).toHaveLength(answers.length);
+});
+
+it.each([
+  ["https://github.com/acme/docs/edit/main", "value"],
+  ["https://gitlab.com/acme/docs/-/edit/main", "content"],
+])("opens %s with the answer's source, or the command that prints it", (editor, key) => {
+  vi.stubEnv("FIELDBOOK_EDIT_URL", editor);
+  const tooLong = answers.filter((page) => {
+    const url = findAnswerEditUrl(page, stock)!;
+    expect(url.length).toBeLessThanOrEqual(6000);
+    const text = new URL(url).searchParams.get(key);
+    if (text === findAnswerSource(page, stock)) return false;
+    expect(text).toContain(`fieldbook docs --source ${page.id}`);
+    return true;
+  });
+  expect(tooLong.map(({ id }) => id)).toContain("answers/a-manual-failover");
+  expect(tooLong.length).toBeLessThan(answers.length / 5);
 });

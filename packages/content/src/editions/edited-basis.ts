@@ -1,0 +1,54 @@
+/** Finds the handbook's "Basis" paragraphs that an edition's patches outdate. */
+import type { RootContent } from "mdast";
+import type { Block, Chapter, HeadingBlock } from "../chapter.ts";
+import { isStepPart } from "../extract/runbook-steps.ts";
+import { getSectionBody } from "../parse/answers.ts";
+import { isBasis } from "../parse/basis.ts";
+import type { ChapterDraft } from "../parse/parse-chapter.ts";
+import { startsSection } from "./former-section.ts";
+import { removesBlock } from "./read-patch.ts";
+import type { Patch } from "./read-patch.ts";
+
+/** Returns the nodes that stay in the target's section. */
+function listAddedNodes({ nodes }: Patch): readonly RootContent[] {
+  const end = nodes.findIndex(startsSection);
+  return end < 0 ? nodes : nodes.slice(0, end);
+}
+
+function findEditedPart(basis: Block, { blocks }: Chapter, patches: readonly Patch[]): "steps" | "prose" | undefined {
+  const isRunbook = basis.kind === "paragraph" && basis.content.data?.runbook !== undefined;
+  const heading = blocks
+    .slice(0, blocks.indexOf(basis))
+    .findLast((block): block is HeadingBlock => block.kind === "heading" && (isRunbook || block.depth <= 3));
+  if (heading === undefined) return undefined;
+  const body = getSectionBody(blocks, heading);
+  const edits = patches.filter(({ action, blockIndex }) =>
+    blocks[blockIndex] === heading ? action === "after" : body.includes(blocks[blockIndex]!),
+  );
+  const removed = edits
+    .flatMap((patch) => [...(removesBlock(patch) ? [patch.blockIndex] : []), ...(patch.partIndexes ?? [])])
+    .map((index) => blocks[index]!);
+  const removesStep = removed.some(
+    (block) => "content" in block && block.kind !== "heading" && isStepPart(block.content),
+  );
+  const addsStep = edits.flatMap(listAddedNodes).some(isStepPart);
+  if (removesStep || (addsStep && isRunbook)) return "steps";
+  return addsStep || edits.some(({ override }) => override.action !== "add") ? "prose" : undefined;
+}
+
+/**
+ * Marks each "Basis" paragraph whose answer the patches change. A note alone changes nothing that we ran.
+ *
+ * @param chapter The draft as built, without the patches.
+ */
+export const markEditedBases = (draft: ChapterDraft, chapter: Chapter, patches: readonly Patch[]): ChapterDraft => ({
+  ...draft,
+  nodes: draft.nodes.map((item, index) => {
+    const block = chapter.blocks[index];
+    if (block === undefined || !isBasis(block) || item.node.data?.editedPart === "steps") return item;
+    const editedPart = findEditedPart(block, chapter, patches);
+    return editedPart === undefined
+      ? item
+      : { ...item, node: { ...item.node, data: { ...item.node.data, editedPart } } };
+  }),
+});

@@ -1,0 +1,22 @@
+/** An answer's "Basis" paragraph says what we ran, which stops being true when an edition changes the answer. */
+import type { Paragraph, PhrasingContent } from "mdast";
+import type { Block } from "../chapter.ts";
+import { toCanonicalText } from "./canonical-text.ts";
+
+export const untestedBasis = "The handbook's tests don't cover this version.";
+
+export const isBasis = ({ kind, text }: Block): boolean => kind === "paragraph" && text.startsWith("Basis:");
+
+/** Applies a paragraph's `editedPart`. It keeps its ID and hash, which threads and other editions refer to. */
+export function reviseBasis(block: Block): Block {
+  if (block.kind !== "paragraph" || block.content.type !== "paragraph") return block;
+  const editedPart = block.content.data?.editedPart;
+  const [label, ...rest] = block.content.children;
+  if (editedPart === undefined || label === undefined) return block;
+  const body: readonly PhrasingContent[] =
+    editedPart === "steps"
+      ? [{ type: "text", value: ` ${untestedBasis}` }]
+      : [{ type: "text", value: " (the handbook's text only)" }, ...rest];
+  const content: Paragraph = { ...block.content, children: [label, ...body] };
+  return { ...block, content, text: toCanonicalText(content) };
+}
