@@ -155,8 +155,8 @@ describeEachStore(
       expect((await server.send("healthz")).status).toBe(200);
       await database.recover();
       await eventually(async () => {
-        const reminders = store.db.selectFrom("thread").select("title").where("kind", "=", "question");
-        expect((await reminders.execute()).map(({ title }) => title).toSorted()).toEqual([
+        const reminders = store.db.selectFrom("thread").select("title").where("kind", "=", "question").orderBy("title");
+        expect((await reminders.execute()).map(({ title }) => title)).toEqual([
           "Review overdue",
           "The handbook's advice changed: answers/a.md",
         ]);

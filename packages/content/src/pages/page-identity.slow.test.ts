@@ -105,6 +105,15 @@ it.each([
   expect(read().moves).toEqual(["pages/a > pages/b"]);
 });
 
+it("follows a rename in a commit whose other page can't be parsed", () => {
+  start({ ...ledger, "pages/deep.md": "<div>".repeat(20_000) });
+  move("a.md", "b.md", runbook("Kafka", "the brokers"));
+  commit("03");
+  write("pages/deep.md", "# Fixed");
+  commit("04");
+  expect(read().moves).toEqual(["pages/a > pages/b"]);
+});
+
 it("follows a rename in a merged branch", () => {
   start();
   git(["switch", "-c", "patch-1"]);

@@ -32,7 +32,7 @@ function findFirstHeading(lines: readonly string[], source: PageSource): Heading
   }
 }
 
-function toFingerprint(text: string): Fingerprint {
+function parseFingerprint(text: string): Fingerprint {
   // A page's warnings are reported when it's built.
   const source = new PageSource("", "", []);
   const { frontMatter, body } = splitPage(text, source);
@@ -45,6 +45,19 @@ function toFingerprint(text: string): Fingerprint {
     title: hashUnlessEmpty(frontMatter.title || (heading && toCanonicalText(heading))),
     body: hashUnlessEmpty(rest.join(" ").replaceAll(/\s+/g, " ").trim()),
   };
+}
+
+const noFingerprint: Fingerprint = { title: undefined, body: undefined };
+
+/** A page that's too large or too deeply nested can't be built, and nobody can fix it in an old commit. */
+function toFingerprint(text: string): Fingerprint {
+  if (text.length > sizeLimits.page) return noFingerprint;
+  try {
+    return parseFingerprint(text);
+  } catch (error) {
+    if (error instanceof RangeError) return noFingerprint;
+    throw error;
+  }
 }
 
 const isUncommitted = (blob: string): boolean => /^0+$/.test(blob);

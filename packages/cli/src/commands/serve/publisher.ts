@@ -171,7 +171,7 @@ function extractErrors({ message }: Error): string {
   return output.slice(start).trim() || "The build stopped without an error message.";
 }
 
-/** When every address of a host refuses the connection, the error only has a code. */
+/** A failed connection to a host with several addresses has a code, but no message. */
 const describeError = (error: unknown): string => toError(error).message || String((error as { code?: string }).code);
 
 const toError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)));
