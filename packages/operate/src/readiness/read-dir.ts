@@ -36,7 +36,7 @@ export interface ReadinessDir {
   readonly referencedPaths: readonly string[];
 }
 
-export const maxFileBytes = 500_000_000;
+const maxFileBytes = 500_000_000;
 
 /** @throws FileError with the location that refers to the file. */
 function readText(path: string, location: FileLocation): string {

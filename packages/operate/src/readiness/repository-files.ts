@@ -4,6 +4,7 @@ import { FileError, UserError } from "@fieldbook/kernel";
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
+import { getHeapStatistics } from "node:v8";
 import { parseAllDocuments } from "yaml";
 import type { ValuesFile } from "./charts/other-values.ts";
 import { describeValuesFile } from "./charts/other-values.ts";
@@ -17,12 +18,14 @@ import type { FileFacts } from "./facts.ts";
 import { readFacts } from "./facts.ts";
 import { isPod, isSelector, selects } from "./peers.ts";
 import { isPipeline } from "./pipeline-facts.ts";
-import { maxFileBytes } from "./read-dir.ts";
 import { formatWorkload, mayShareWorkload } from "./workloads.ts";
 
 const generatedDirs = new Set(["vendor", "dist", "build", "target", "testdata"]);
 const irrelevantDirs = new Set(["node_modules", ".git"]);
 const maxFiles = 20_000;
+
+/** Parsing YAML takes over 50 times its size, and running out of heap would abort the whole draft. */
+const maxBytes = getHeapStatistics().heap_size_limit / 100;
 
 const isYaml = (name: string): boolean => /\.(?:ya?ml|rules)$/i.test(name);
 
@@ -80,7 +83,8 @@ export function readTree(root: string): Tree {
       } else if (isOtherFormat(entry.name)) skip("isn't YAML");
       else if (!isYaml(entry.name)) continue;
       else if (!entry.isFile()) skip("is a symbolic link");
-      else if (statSync(join(root, path)).size > maxFileBytes) skip("is larger than 500 MB");
+      else if (statSync(join(root, path)).size > maxBytes)
+        skip("is too large to parse in memory (split it into several files)");
       else yamlFiles.push(path);
     }
     if (yamlFiles.length > maxFiles) {

@@ -1,3 +1,4 @@
+import { truncateSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
@@ -305,4 +306,12 @@ it("skips a file with a circular alias, and rejects it if a Kustomization uses i
   const { code, err } = await runFieldbook("ready", "init", join(dir, "circular"));
   expect(code).toBe(2);
   expect(err).toContain("A YAML alias is inside its own anchor.");
+});
+
+it("drafts without a file that wouldn't fit in memory, and says so", async () => {
+  writeTempFile("huge/web.yaml", good);
+  truncateSync(writeTempFile("huge/dump.yaml", good), 400_000_000);
+  const { code, out } = await runFieldbook("ready", "init", join(dir, "huge"));
+  expect([code, out]).toEqual([0, expect.stringContaining("too large to parse")]);
+  expect(out).toContain("1 service from 1 file");
 });
