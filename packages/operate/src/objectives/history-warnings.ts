@@ -61,7 +61,7 @@ function describeBlanks({ labels, blanks: [first, ...rest] = [] }: RawSeries): r
 }
 
 /** Returns the warnings about tables that may have been measured wrongly. They fail `--strict`. */
-export function listTableDoubts(backtest: Backtest): readonly string[] {
+export function listTableCaveats(backtest: Backtest): readonly string[] {
   const unused = new Set(listUnused(backtest));
   const blanks = backtest.series.filter((item) => !unused.has(item)).flatMap(describeBlanks);
   const reset =

@@ -5,7 +5,7 @@ import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
 import { isAcceptedByFormerKey } from "../released/former-keys.ts";
 import type { Cause, Check, Finding, Result, State } from "../types.ts";
 import { foldCovered, groupByCause } from "./causes.ts";
-import { listDoubts } from "./doubts.ts";
+import { listCaveats } from "./caveats.ts";
 import { covers } from "./keys.ts";
 import { describeQuickRun, formatCounts } from "./left-out.ts";
 import { chooseReproduction, formatReproduction } from "./replay.ts";
@@ -213,7 +213,7 @@ export function formatText(report: Report, isOneCase: boolean): string {
   const { findings, coverage, notes, unknown, unusedKeys } = report;
   const shown = findings.filter(({ status }) => isOneCase || status !== "accepted");
   const ordered = shown.toSorted((a, b) => Number(a.status !== "failed") - Number(b.status !== "failed"));
-  const doubts = listDoubts(report);
+  const caveats = listCaveats(report);
   const lines = [
     ...ordered.map((finding) => `${formatFinding(finding, isOneCase)}\n`),
     ...coverage
@@ -223,14 +223,14 @@ export function formatText(report: Report, isOneCase: boolean): string {
           `${route}: ${tried} of ${pluralize(total, "case")}, changes ${tables.join(", ") || "nothing"}` +
           (rivals.length > 0 ? `\n  Also overlapped with ${rivals.join(", ")}` : ""),
       ),
-    ...notes.filter((note) => !doubts.includes(note)),
+    ...notes.filter((note) => !caveats.includes(note)),
     ...describeQuickRun(report),
     ...listWarnings(report),
     ...(isOneCase ? [] : unusedKeys.map((key) => `Accepted, but not found: ${key}`)),
     ...coverage.flatMap(({ route, unknown: reasons }) => reasons.map((reason) => `No verdict for ${route}: ${reason}`)),
     ...unknown.map((reason) => `No verdict: ${reason}`),
     formatVerdict(report),
-    ...doubts,
+    ...caveats,
   ];
   // The service's output and data could contain terminal escapes.
   return `${stripVTControlCharacters(lines.join("\n")).split("\n").map(toPrintable).join("\n")}\n`;

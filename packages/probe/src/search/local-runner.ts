@@ -1,6 +1,6 @@
 // Lists and runs cases on this process's back end.
 import type { Backend, Summary } from "../backend.ts";
-import { nameRequest } from "../report/doubts.ts";
+import { nameRequest } from "../report/caveats.ts";
 import type { SearchPlan } from "../types.ts";
 import { listBatches } from "./batches.ts";
 import { chooseClock, OutOfBudget } from "./budget.ts";

@@ -2,7 +2,7 @@
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Summary } from "../backend.ts";
 import { isKnownSuccess, isSameEndpoint, noChangeReason } from "../checks/no-op-write.ts";
-import { describeDoubts, nameRequest } from "../report/doubts.ts";
+import { describeCaveats, nameRequest } from "../report/caveats.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { TaskList, CaseTask, RequestEntry } from "./task-list.ts";
 import { obstacles } from "./race-cases.ts";
@@ -83,11 +83,11 @@ function measureCoverage(taskList: TaskList, request: RequestEntry, isFinal: boo
   };
 }
 
-function collectDoubts(taskList: TaskList): string[] {
+function collectCaveats(taskList: TaskList): string[] {
   const requests = taskList.requests.filter((request) => !taskList.findBlocker(request));
   const isNoOp = ({ batches: [first] }: RequestEntry): boolean =>
     [first!.listing?.unknown, first!.listing?.skipped].flat().includes(noChangeReason);
-  return describeDoubts(
+  return describeCaveats(
     requests.filter(isNoOp).map(({ index }) => nameRequest(taskList.plan.steps[index]!)),
     requests.flatMap((request) => taskList.listCases(request).flatMap(({ outcome }) => outcome?.lostBehindError ?? [])),
   );
@@ -98,7 +98,7 @@ export const buildPartialResult = (taskList: TaskList): Result => ({
   findings: taskList.listFindings(),
   coverage: taskList.requests.map((request) => measureCoverage(taskList, request, false)),
   unknown: ["the run was interrupted, so the remaining cases weren't tried."],
-  notes: collectDoubts(taskList),
+  notes: collectCaveats(taskList),
   ...(taskList.plan.isQuick && { quick: true }),
 });
 
@@ -145,7 +145,7 @@ export function buildResult(taskList: TaskList, summaries: readonly Summary[]): 
     ...(hasRunAll
       ? []
       : new Map(summaries.flatMap(({ logs = [] }) => logs).map((log) => [log.split("\n")[0], log])).values()),
-    ...collectDoubts(taskList),
+    ...collectCaveats(taskList),
   ];
   return {
     findings: taskList.listFindings(),

@@ -2,7 +2,7 @@ import type { Account } from "@fieldbook/schema/internal";
 import { formatAccount } from "@fieldbook/schema/internal";
 import type { PrometheusRelease, RuleGroup } from "@fieldbook/slo";
 import type { Replay, RuleReplay, ThousandsSeparator } from "@fieldbook/operate";
-import { accountForSeries, listTableDoubts } from "@fieldbook/operate/internal";
+import { accountForSeries, listTableCaveats } from "@fieldbook/operate/internal";
 import type { ExitCode, ExitStatus } from "../../command-line.ts";
 import { readInputFile } from "../../files.ts";
 import { parseNumberKind } from "../../number-kinds.ts";
@@ -89,8 +89,8 @@ export async function runBacktest(
   const backtest = { series, objectives: selected.flat(), replays, groups, incidents: incidents ?? [] };
   input.unshift(...history.input, accountForSeries(backtest, skipped));
   assertResolved(input, options, ["Metrics need all their failures in errors, and incidents need resolved_at."]);
-  const doubts = listTableDoubts(backtest);
-  const notes = [...warnings, ...history.warnings, ...operate.collectHistoryWarnings(backtest), ...doubts];
+  const caveats = listTableCaveats(backtest);
+  const notes = [...warnings, ...history.warnings, ...operate.collectHistoryWarnings(backtest), ...caveats];
   terminal.out(formatResults({ replays, rules, input, warnings: notes }, release, options));
   const services = selected.flatMap(([objective]) => objective?.service ?? []);
   const allHaveServices = selected.length > 0 && services.length === selected.length && rules === undefined;
@@ -100,7 +100,7 @@ export async function runBacktest(
     ...(selected.length === 0 ? [] : [getObjectivesExitCode(replays)]),
     ...(rules === undefined ? [] : [getRulesExitCode(rules, isStrict)]),
   ];
-  status.code = codes.includes(1) ? 1 : codes.includes(2) || (isStrict && doubts.length > 0) ? 2 : 0;
+  status.code = codes.includes(1) ? 1 : codes.includes(2) || (isStrict && caveats.length > 0) ? 2 : 0;
 }
 
 interface Results {

@@ -8,7 +8,7 @@ export const nameRequest = ({ route, location }: Step): string =>
   location === undefined ? route : `${route} (${location})`;
 
 /** Returns one note that names all of these requests, or no note if there aren't any. */
-export function describeDoubts(noOps: readonly string[], lostBehindError: readonly string[]): string[] {
+export function describeCaveats(noOps: readonly string[], lostBehindError: readonly string[]): string[] {
   const describe = (names: readonly string[], problem: string): string[] =>
     names.length > 0 ? [`${[...new Set(names)].join(", ")} ${problem}`] : [];
   const parts = [
@@ -18,5 +18,5 @@ export function describeDoubts(noOps: readonly string[], lostBehindError: readon
   return parts.length > 0 ? [`${prefix}${parts.join("; ")}.`] : [];
 }
 
-export const listDoubts = ({ notes }: Pick<Result, "notes">): string[] =>
+export const listCaveats = ({ notes }: Pick<Result, "notes">): string[] =>
   notes.filter((note) => note.startsWith(prefix));
