@@ -1,6 +1,5 @@
-import { startPostgres } from "@fieldbook/trials";
+import { connect, startPostgres } from "@fieldbook/trials";
 import { readFileSync } from "node:fs";
-import pg from "pg";
 import { expect, it, onTestFinished } from "vitest";
 
 const runbook = readFileSync(
@@ -12,21 +11,16 @@ const headroomQuery = /^sql "(SELECT 'slots are free'[^"]+)"$/mu.exec(runbook)![
 // The rehearsal runs the system's PostgreSQL, which may be older than 16, where reserved_connections was added.
 it("the connections runbook doesn't count reserved slots as free", async () => {
   const server = await startPostgres({ max_connections: "13", reserved_connections: "5" });
-  const clients: pg.Client[] = [];
-  onTestFinished(async () => {
-    await Promise.all(clients.map((client) => client.end()));
-    await server.stop();
-  });
+  onTestFinished(() => server.stop());
   const url = await server.newDatabase();
-  const connect = async (): Promise<pg.Client> => {
-    const client = new pg.Client(url);
-    await client.connect();
-    clients.push(client);
+  const openSession = async () => {
+    const client = await connect(url);
+    onTestFinished(() => client.end());
     return client;
   };
-  const operator = await connect();
+  const operator = await openSession();
   expect((await operator.query(headroomQuery)).rowCount).toBe(1);
   // Three more slots are reserved for superusers, so five sessions leave none for the application.
-  while (clients.length < 5) await connect();
+  await Promise.all(Array.from({ length: 4 }, openSession));
   expect((await operator.query(headroomQuery)).rowCount).toBe(0);
 });
