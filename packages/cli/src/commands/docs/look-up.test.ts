@@ -36,6 +36,7 @@ const redirected = {
 it.each([
   ["load/queues#backlogs", "load/shedding#lag", "## Consumer lag"],
   ["https://a.example/x/load/limits/#backlogs", "load/shedding#lag", "## Consumer lag"],
+  ["pages/db/failover#failover", "pages/db/failover#failover", "# Failover"],
   ["pages/old/promote", "pages/db/failover", "# Failover"],
   ["https://a.example/x/pages/old/promote/#fence", "pages/db/failover#fence", "## Fence"],
 ])("follows %s to %s", (input, id, heading) => {

@@ -7,6 +7,7 @@ import {
   removeAnnotations,
   removeCodeBlocks,
   SectionSearch,
+  slugify,
   splitMarkdown,
 } from "@fieldbook/content/internal";
 import type { Section } from "@fieldbook/content/internal";
@@ -109,6 +110,8 @@ function findSections(docs: Docs, id: string): { intro: Section; sections: reado
   const current = findRenamedId(source, anchor) ?? anchor;
   if (current === topAnchor) return { intro, sections };
   const start = sections.findIndex((section) => section.id === `${page}#${current}`);
+  // A heading that was once a section may now be the page's title.
+  if (start < 0 && anchor === slugify(intro.heading)) return { intro, sections };
   if (start < 0) throw new UserError(`${page} has no section "${anchor}". Its sections are:${formatIds(sections)}`);
   const end = sections.findIndex(({ depth }, index) => index > start && depth <= sections[start]!.depth);
   return { intro, sections: sections.slice(start, end < 0 ? undefined : end) };
