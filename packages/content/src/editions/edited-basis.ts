@@ -6,8 +6,8 @@ import { getSectionBody } from "../parse/answers.ts";
 import { isBasis } from "../parse/basis.ts";
 import type { ChapterDraft } from "../parse/parse-chapter.ts";
 import { startsSection } from "./former-section.ts";
-import { removesBlock } from "./read-patch.ts";
-import type { Patch } from "./read-patch.ts";
+import { removesBlock } from "./patch.ts";
+import type { Patch } from "./patch.ts";
 
 /** Returns the nodes that stay in the target's section. */
 function listAddedNodes({ nodes }: Patch): readonly RootContent[] {

@@ -24,8 +24,8 @@ import { addFormerTitle, findFormerSection, isMergedAnswer, placePassage } from 
 import type { FormerSection } from "./former-section.ts";
 import { coverAnswer } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
+import type { Patch } from "./patch.ts";
 import { pinAnswer } from "./pins.ts";
-import type { Patch } from "./read-patch.ts";
 import { readReleasedAnswers } from "./released-book.ts";
 
 /** The base's answer that a file is named after. */

@@ -16,28 +16,12 @@ import { findCoveredAnswer } from "./overlay-answer.ts";
 import type { CoveredAnswer } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
 import type { OwnAnswerContext } from "./own-answers.ts";
+import { removesBlock } from "./patch.ts";
+import type { BlockAction, Patch } from "./patch.ts";
 import { isAnswerPin, pinBlock, pinParts } from "./pins.ts";
 import { readPassage } from "./read-passage.ts";
 import { findReleasedHeading } from "./released-book.ts";
 import { findSplitParts, restates } from "./split-paragraph.ts";
-
-export type BlockAction = "replace" | "before" | "after" | "hide";
-
-export interface Patch {
-  readonly action: BlockAction;
-  /** The chapter that has the target block now. */
-  readonly chapter: string;
-  /** The index of the target block. If the block is gone, it's where the edition's text goes instead. */
-  readonly blockIndex: number;
-  /** Set if the patch replaces or hides an answer or its heading. */
-  readonly answer?: CoveredAnswer;
-  /** The indexes of the paragraphs that were split off the target, which go away with it. */
-  readonly partIndexes?: readonly number[];
-  readonly nodes: readonly RootContent[];
-  readonly override: Override;
-  /** Throws for a new entry, and only warns for a pinned one, where a change in the base may be the cause. */
-  readonly report: (problem: ContentError) => void;
-}
 
 export interface PatchContext extends OwnAnswerContext {
   /** The IDs of the chapters that are left out as drafts, along with their passages. */
@@ -53,8 +37,6 @@ interface Target {
   readonly pin: string | undefined;
   readonly pinnedText: string | undefined;
 }
-
-export const removesBlock = ({ action }: Pick<Patch, "action">): boolean => action === "replace" || action === "hide";
 
 const getTarget = (entry: BlockEntry): string => entry.replace ?? entry.before ?? entry.after ?? entry.hide ?? "";
 

@@ -1,0 +1,25 @@
+import type { RootContent } from "mdast";
+import type { ContentError } from "../content-error.ts";
+import type { CoveredAnswer } from "./overlay-answer.ts";
+import type { Override } from "./override.ts";
+
+export type BlockAction = "replace" | "before" | "after" | "hide";
+
+/** A change to one of the base's chapters, from an entry in `blocks` or a file in `answers/`. */
+export interface Patch {
+  readonly action: BlockAction;
+  /** The chapter that has the target block now. */
+  readonly chapter: string;
+  /** The index of the target block. If the block is gone, it's where the edition's text goes instead. */
+  readonly blockIndex: number;
+  /** Set if the patch replaces or hides an answer or its heading. */
+  readonly answer?: CoveredAnswer;
+  /** The indexes of the paragraphs that were split off the target, which go away with it. */
+  readonly partIndexes?: readonly number[];
+  readonly nodes: readonly RootContent[];
+  readonly override: Override;
+  /** Throws for a new entry, and only warns for a pinned one, where a change in the base may be the cause. */
+  readonly report: (problem: ContentError) => void;
+}
+
+export const removesBlock = ({ action }: Pick<Patch, "action">): boolean => action === "replace" || action === "hide";
