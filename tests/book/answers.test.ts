@@ -71,7 +71,11 @@ it.each([
     ["Grow the full volumes", "Check that the WAL can move", "Move the WAL", "Start PostgreSQL"],
   ],
   ["operate/ducks-in-a-row", "disk is full", ["Find the cause", "Restart a slot", "Drop an abandoned slot"]],
-  ["secure/people-and-agents", "Ransomware", ["Evict", "fix the flaw", "replace the images", "Only then restore"]],
+  [
+    "secure/people-and-agents",
+    "Ransomware",
+    ["Evict", "come back here", "fix the flaw", "replace the images", "Only then restore"],
+  ],
   [
     "secure/how-a-breach-spreads",
     "access key leaked",
@@ -79,7 +83,11 @@ it.each([
   ],
   ["physics/consensus", "Replacing an etcd member", ["--config-file", "unstarted", "member promote"]],
   ["robust/rate-limiting", "DDoS", ["Undo", "that provider.s DS record", "Never restore the old record"]],
-  ["operate/progressive-delivery", "release is failing", ["don.t run kubectl rollout pause", "kubectl rollout undo"]],
+  [
+    "operate/progressive-delivery",
+    "release is failing",
+    ["don.t run kubectl rollout pause", "pause it now", "kubectl rollout undo"],
+  ],
 ])("the steps of %s's answer on %s don't cause a second outage", (page, question, phrases) => {
   expect(listTexts(page, question).slice(1).join("\n")).toMatch(inOrder(...phrases));
 });
