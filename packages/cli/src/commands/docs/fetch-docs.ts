@@ -3,7 +3,7 @@ import { UserError } from "../../terminal.ts";
 import type { Copy } from "./saved-copy.ts";
 
 /** The server responded, and doesn't let this user read the handbook. */
-export class SignInError extends UserError {}
+export class AccessDeniedError extends UserError {}
 
 /** The site is down or out of reach for now, so a saved copy may stand in for it. */
 export class UnreachableError extends UserError {}
@@ -23,9 +23,9 @@ function describeStatus({ status, headers }: Response): string {
   return `returned ${status}.${hint}`;
 }
 
-function createSignInError(site: string, hasToken: boolean): SignInError {
+function createSignInError(site: string, hasToken: boolean): AccessDeniedError {
   const problem = hasToken ? "rejected your token, which may have expired or been revoked" : "requires a token";
-  return new SignInError(
+  return new AccessDeniedError(
     `${site} ${problem}. Create one with the read scope at ${site}account/, and run \`fieldbook docs --login ${site}\`.`,
   );
 }
@@ -33,7 +33,7 @@ function createSignInError(site: string, hasToken: boolean): SignInError {
 /** A redirect or a 404 may mean lost access or only a move, so the saved copy is neither used nor deleted. */
 function createStatusError(url: string, response: Response): UserError {
   const message = `${url} ${describeStatus(response)}`;
-  if (response.status === 403) return new SignInError(message);
+  if (response.status === 403) return new AccessDeniedError(message);
   const isTransient = response.status >= 500 || transientStatuses.has(response.status);
   return isTransient ? new UnreachableError(message) : new UserError(message);
 }

@@ -4,7 +4,7 @@ import type { Environment } from "../../command-line.ts";
 import { isUserError, UserError } from "../../terminal.ts";
 import type { Terminal } from "../../terminal.ts";
 import { readEditionDocs } from "./edition-docs.ts";
-import { fetchDocs, SignInError, UnreachableError } from "./fetch-docs.ts";
+import { AccessDeniedError, fetchDocs, UnreachableError } from "./fetch-docs.ts";
 import type { Source } from "./find-source.ts";
 import { readOwnDocs } from "./own-docs.ts";
 import { locatePrivateFile } from "./private-files.ts";
@@ -58,7 +58,7 @@ export async function loadDocs(source: Source, environment: Environment, termina
   try {
     current = await (kind === "url" ? fetchDocs(location, token, saved) : readEditionDocs(location, saved));
   } catch (error) {
-    if (error instanceof SignInError) {
+    if (error instanceof AccessDeniedError) {
       const hint = explainWithheldToken(location, environment);
       if (hint !== undefined) throw new UserError(`${error.message}\n${hint}`);
       // Someone who has lost access shouldn't get it back by going offline.

@@ -28,6 +28,7 @@ const redirected = {
       "load/limits",
       "# Limits\n\n<!-- Renamed: backlogs load/shedding#lag -->\n<!-- Renamed: loop load/queues#loop -->\n",
     ],
+    ["docs/old/promote", "# A manual with the same path\n"],
     ["load/shedding", "# Shedding\n\n## Consumer lag\n\nAdd consumers.\n\n<!-- Renamed: lag consumer-lag -->\n"],
     ["pages/db/failover", "# Failover\n\n## Fence\n\nPower it off.\n\n<!-- Renamed: pages/old/promote _top -->\n"],
   ]),

@@ -59,11 +59,12 @@ function findAnswerId(pages: Docs["pages"], path: string, anchor: string): strin
 
 const topAnchor = "_top";
 
-/** Returns the current ID of an edition's page that was renamed, given the IDs that a URL could mean. */
-const findMovedPage = (pages: Docs["pages"], formerIds: readonly string[]): string | undefined =>
-  formerIds
-    .filter((former) => former.includes("/"))
-    .flatMap((former) => [...pages].filter(([, markdown]) => findRenamedId(markdown, former) === topAnchor))[0]?.[0];
+/** Returns the current ID of a page, a manual, or an edition's page that has since been renamed. */
+function findPageId(pages: Docs["pages"], path: string): string | undefined {
+  const current = [path, `docs/${path}`].find((id) => pages.has(id));
+  if (current !== undefined || !path.includes("/")) return current;
+  return [...pages].find(([, markdown]) => findRenamedId(markdown, path) === topAnchor)?.[0];
+}
 
 /** Follows a section to another chapter. It may have moved again in a later release. */
 function followMoves(pages: Docs["pages"], id: string, visited: readonly string[] = []): string {
@@ -80,9 +81,7 @@ export function parseId({ pages }: Docs, input: string): string | undefined {
   const name = segments.slice(-2).join("/");
   // A URL may have any prefix, and an ID any depth, from "answers" to "pages/db/runbooks/failover".
   const suffixes = segments.map((_, start) => segments.slice(start).join("/"));
-  const known =
-    suffixes.flatMap((suffix) => [suffix, `docs/${suffix}`]).find((id) => pages.has(id)) ??
-    findMovedPage(pages, suffixes);
+  const known = suffixes.map((suffix) => findPageId(pages, suffix)).find((id) => id !== undefined);
   if (known === undefined && name.startsWith("answers/")) return findAnswerId(pages, name, anchor) ?? name;
   const isInKnownDir = (id: string): boolean =>
     name.includes("/") && [...pages.keys()].some((page) => page.startsWith(id.replace(/[^/]*$/, "")));

@@ -20,6 +20,15 @@ it.each([401, 403])("deletes the copy when %i denies access", async (status) => 
   expect(await failWith(status)).toMatchObject({ code: 2, out: "", hasCopy: false });
 });
 
+it("deletes the copy when FIELDBOOK_TOKEN was sent and rejected", async () => {
+  const [site, bystander] = [await startSite(), await startSite()];
+  const user = createUser(dir, { FIELDBOOK_TOKEN: "revoked", FIELDBOOK_DOCS: site.url });
+  for (const { url } of [site, bystander]) await user.docs(url);
+  site.respond = (response) => response.writeHead(401).end();
+  expect(await user.docs(site.url, "retry")).toMatchObject({ code: 2, out: "" });
+  expect([site, bystander].map(({ url }) => existsSync(user.locateCopy(url)))).toEqual([false, true]);
+});
+
 it.each([301, 302, 303, 307, 404])("keeps the copy after %i, but doesn't print it", async (status) => {
   expect(await failWith(status)).toMatchObject({ code: 2, out: "", hasCopy: true });
 });

@@ -13,7 +13,7 @@ function findHeading({ blocks, formerIds }: Chapter, anchor: string): string {
   return block === undefined || block.kind === "heading" ? current : (block.section ?? topAnchor);
 }
 
-function listMoves({ blocks, moved = {} }: Chapter, { parts }: SiteBook): (readonly [string, string])[] {
+function listSectionRedirects({ blocks, moved = {} }: Chapter, { parts }: SiteBook): (readonly [string, string])[] {
   // An edition can put a block with the same ID back on the page.
   const entries = Object.entries(moved).filter(([former]) => !blocks.some(({ id }) => id === former));
   return entries.map(([former, { chapter, fragment }]) => {
@@ -23,7 +23,7 @@ function listMoves({ blocks, moved = {} }: Chapter, { parts }: SiteBook): (reado
 }
 
 /** Returns the paths that lead to a page: those of its answers, and its own former paths. */
-const listPaths = (chapter: Chapter, book: SiteBook): (readonly [string, string])[] => [
+const listPageRedirects = (chapter: Chapter, book: SiteBook): (readonly [string, string])[] => [
   ...listAnswerPages(book)
     .filter((page) => page.chapter.id === chapter.id)
     .map(({ id, heading }) => [id, heading.id] as const),
@@ -35,6 +35,6 @@ const listPaths = (chapter: Chapter, book: SiteBook): (readonly [string, string]
 ];
 
 export const formatRedirects = (chapter: Chapter, book: SiteBook): string =>
-  [...chapter.formerIds, ...listMoves(chapter, book), ...listPaths(chapter, book)]
+  [...chapter.formerIds, ...listSectionRedirects(chapter, book), ...listPageRedirects(chapter, book)]
     .map(([former, current]) => formatFormerId(former, current))
     .join("");
