@@ -2,7 +2,7 @@ import { incidents, parseRunbook } from "@fieldbook/rehearse";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
-import { describeEditionRunbook } from "./edition-runbook.ts";
+import { findUntestedRunbookWarning } from "./edition-runbook.ts";
 
 const { dir, writeTempFile } = useTempDir();
 const failover = incidents.find(({ name }) => name === "failover")!;
@@ -18,7 +18,7 @@ function writeEdition(name: string, plan = "", base = "fieldbook"): string {
 it("names the file that replaces the runbook, even in a base edition", async () => {
   writeEdition("company");
   writeTempFile("company/answers/a-manual-failover.md", ourRunbook);
-  expect(await describeEditionRunbook(failover, {}, writeEdition("team", "", "company"))).toBe(
+  expect(await findUntestedRunbookWarning(failover, {}, writeEdition("team", "", "company"))).toBe(
     `"Ours" has its own version of this runbook, which wasn't tested. To test it:
   fieldbook rehearse failover --runbook '../company/answers/a-manual-failover.md'`,
   );
@@ -26,27 +26,34 @@ it("names the file that replaces the runbook, even in a base edition", async () 
 
 it("says nothing outside an edition, or in one that only replaces another runbook", async () => {
   writeTempFile("other/answers/restoring-to-a-point-in-time.md", ourRunbook);
-  expect(await describeEditionRunbook(failover, {}, writeEdition("other"))).toBeUndefined();
-  expect(await describeEditionRunbook(failover, {}, dir)).toBeUndefined();
+  expect(await findUntestedRunbookWarning(failover, {}, writeEdition("other"))).toBeUndefined();
+  expect(await findUntestedRunbookWarning(failover, {}, dir)).toBeUndefined();
 });
 
 it("offers a command that tests the edition's steps if they aren't in one file", async () => {
   const step = `blocks:\n  - after: ${failover.runbook}\n    why: Ours.\n    text: |\n${ourRunbook.replaceAll(/^(?=.)/gmu, "      ")}`;
   const environment = { FIELDBOOK_EDITION: writeEdition("added", step), XDG_CACHE_HOME: join(dir, "cache") };
-  expect(await describeEditionRunbook(failover, environment, dir)).toContain(pipedCommand);
+  expect(await findUntestedRunbookWarning(failover, environment, dir)).toContain(pipedCommand);
   const { out } = await runFieldbookWith(environment, "docs", failover.runbook);
   expect(parseRunbook(failover, out, "stdin")[0]?.code).toBe("echo ours");
 });
 
+it("doesn't name a file that holds only part of the runbook", async () => {
+  const note = `blocks:\n  - after: physics/replication#our-checks\n    why: Ours.\n    text: Page us.\n`;
+  writeEdition("parent");
+  writeTempFile("parent/answers/a-manual-failover.md", `${ourRunbook}\n## Our checks\n\nLook.\n`);
+  expect(await findUntestedRunbookWarning(failover, {}, writeEdition("child", note, "parent"))).toContain(pipedCommand);
+});
+
 it("warns if the edition hides the runbook", async () => {
   const edition = writeEdition("hidden", "pages:\n  - hide: physics/replication\n    why: We have our own.\n");
-  expect(await describeEditionRunbook(failover, {}, edition)).toContain("leaves out this runbook");
+  expect(await findUntestedRunbookWarning(failover, {}, edition)).toContain("leaves out this runbook");
 });
 
 it("says that it can't tell for a server or a broken edition", async () => {
-  const fromServer = await describeEditionRunbook(failover, { FIELDBOOK_DOCS: "http://127.0.0.1:1/" }, dir);
+  const fromServer = await findUntestedRunbookWarning(failover, { FIELDBOOK_DOCS: "http://127.0.0.1:1/" }, dir);
   expect(fromServer).toMatch(/^If http:\/\/127\.0\.0\.1:1\/ has its own version .* wasn't tested/u);
-  expect(await describeEditionRunbook(failover, {}, writeEdition("broken", "blocks: ["))).toMatch(
+  expect(await findUntestedRunbookWarning(failover, {}, writeEdition("broken", "blocks: ["))).toMatch(
     /^Your edition can't be read: broken\/edition\.yaml:\d.*wasn't tested/su,
   );
 });

@@ -51,7 +51,7 @@ async function compareRunbook(incident: IncidentRunbook, editionDir: string, cwd
  * Returns a warning if the edition that `fieldbook docs` would read has changed an incident's runbook, or may have.
  * It never contacts a server, and a broken edition doesn't stop the rehearsal.
  */
-export async function describeEditionRunbook(
+export async function findUntestedRunbookWarning(
   incident: IncidentRunbook,
   environment: Environment,
   cwd: string,
