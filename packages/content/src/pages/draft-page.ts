@@ -188,7 +188,11 @@ function readImageTheme(image: Image, parent: Nodes): void {
   const theme = (["light", "dark"] as const).find((name) =>
     urls.some((url) => url.endsWith(`#gh-${name}-mode-only`) || url.endsWith(`#only-${name}`)),
   );
-  if (theme !== undefined) image.data = { ...image.data, theme };
+  if (theme === undefined) return;
+  image.data = { ...image.data, theme };
+  // Otherwise, the other theme would have an empty link.
+  if (parent.type === "link" && parent.children.length === 1)
+    parent.data = { ...parent.data, hProperties: { ...parent.data?.hProperties, dataOnlyTheme: theme } };
 }
 
 /** Marks the images that don't already respond to a click. An SVG is inlined, so it has no file to open. */
@@ -245,7 +249,7 @@ function readHeadingId(heading: Heading): void {
 function adaptNode(node: RootContent): void {
   if (node.type === "heading") readHeadingId(node);
   if (node.type === "blockquote") readAlert(node);
-  if (node.type === "htmlElement" && node.tagName === "details") node.properties["className"] = ["page-details"];
+  if (node.type === "htmlElement" && node.tagName === "details") node.properties["className"] = ["print-expanded"];
   if (node.type === "code" && node.lang === "mermaid") node.data = { ...node.data, isDiagram: true };
   if (node.type === "listItem" && node.checked === true) node.data = { ...node.data, hProperties: { dataChecked: "" } };
 }

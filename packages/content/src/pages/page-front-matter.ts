@@ -82,6 +82,8 @@ export function splitPage(original: string, source: PageSource): SplitPage {
   const hasFrontMatter = isFrontMatter(parsed);
   const yaml = hasFrontMatter && parsed.errors.length > 0 ? repairYaml(written, source) : written;
   const document = yaml === written ? parsed : parseDocument(yaml, { logLevel: "silent" });
+  if (hasFrontMatter && document.errors.length > 0)
+    source.warn(2, "The front matter isn't valid YAML, so some of it may be ignored.", "Check its indentation.");
   const get = (key: string): unknown => (isMap(document.contents) ? document.get(key) : undefined);
   const getText = (key: string): string => {
     const value = get(key);

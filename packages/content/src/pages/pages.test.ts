@@ -35,7 +35,7 @@ describe("a page renders", () => {
       "At 09:12, redis:6379 and a:b[link](https://a.example).",
       'At 09:12, redis:6379 and a:b<a href="https://a.example">link</a>.',
     ],
-    ["a closed MkDocs section", '??? note "More"\n    One.', '<details class="page-details"><summary>More'],
+    ["a closed MkDocs section", '??? note "More"\n    One.', '<details class="print-expanded"><summary>More'],
     ["an unknown directive", "::before", "<p>::before</p>"],
     ["a reference link", "[this][a]\n\n[a]: https://a.example", '<a href="https://a.example">this</a>'],
     ["a footnote", "Text.[^n]\n\n[^n]: Note.", '<li id="footnote-1">Note. <a href="#footnote-ref-1"'],
@@ -52,7 +52,7 @@ describe("a page renders", () => {
     [
       "a GitBook tab",
       '{% tabs %}\n{% tab title="Go" %}\n```\n{% x %}\n```\n{% endtab %}\n{% endtabs %}',
-      '<details open class="page-details"><summary>Go</summary><pre',
+      '<details open class="print-expanded"><summary>Go</summary><pre',
     ],
     [
       "an MkDocs admonition",
@@ -301,9 +301,26 @@ describe("an imported page", () => {
     expect([/<img [^>]*data-only-theme="(\w+)"/.exec(html)?.[1], warnings]).toEqual([theme, []]);
   });
 
+  it.each([
+    ["![Logo](map.png#only-dark)", true],
+    ["[![Logo](map.png#only-dark)](https://a.example)", true],
+    ["[![Logo](map.png#only-dark) Dashboard](https://a.example)", false],
+  ])("hides the link in %s along with its image: %s", (markdown, isHidden) => {
+    const { html } = publish(markdown, { "pages/map.png": "png" });
+    expect(/<a [^>]*data-only-theme/.test(html)).toBe(isHidden);
+  });
+
+  it("reports the right line below invalid front matter, and never reads it silently", () => {
+    expect(publish("---\ntags:\n  - [a\n  - b\nreviewed: 2026-01-01\n---\nText.").warnings).toEqual([
+      expect.stringContaining("a.md:2:"),
+      expect.stringContaining("a.md:5:"),
+    ]);
+    expect(publish("---\n  title: A\nowner: B\n---\nText.").warnings).toEqual([expect.stringContaining("valid YAML")]);
+  });
+
   it("separates adjacent footnotes, and no others", () => {
     const { html } = publish("A[^a][^b][^c], and B[^a].\n\n[^a]: One.\n[^b]: Two.\n[^c]: Three.");
-    const separated = '<sup class="next-footnote">';
+    const separated = '<sup class="adjacent-footnote">';
     expect(html.match(/<sup[^>]*>/g)).toEqual(["<sup>", separated, separated, "<sup>"]);
   });
 

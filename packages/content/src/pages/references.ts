@@ -49,7 +49,7 @@ export function inlineReferences(tree: Root, source: PageSource): void {
       numbers.set(note, number);
       const properties = { ariaLabel: `Footnote ${number}`, ...(isFirst && { id: `footnote-ref-${number}` }) };
       // CSS adds the comma, because a comma in the text would change the paragraph's ID.
-      const className = adjacent.has(node) ? ["next-footnote"] : undefined;
+      const className = adjacent.has(node) ? ["adjacent-footnote"] : undefined;
       return [htmlElement("sup", { className }, [linkWithin(`footnote-${number}`, String(number), properties)])];
     }
     if (node.type !== "linkReference" && node.type !== "imageReference") return [node];
