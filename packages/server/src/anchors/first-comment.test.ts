@@ -63,6 +63,21 @@ describeEachStore(({ open }) => {
     expect(await readLocatedThreads(store, text, "pages/b", ada)).toHaveLength(1);
   });
 
+  it("searches other pages if an anchor's quote isn't on its own page", async () => {
+    const text = buildPublishedText({
+      "pages/a": sentence,
+      "pages/b": sentence.replace("secondary", "primary"),
+    });
+    const resolver = new AnchorResolver(await open(), text);
+    const block = text.chapters[0]!.blocks[0]!.id;
+    const anchor = resolver.createAnchor("pages/a", { kind: "text", block, start: 0, end: sentence.length });
+    // An API client can pair any quote with the current revision.
+    expect(await resolver.locate({ ...anchor, source: anchor.source.replace("pages/a", "pages/b") })).toMatchObject({
+      state: "moved",
+      place: { chapter: "pages/a", block },
+    });
+  });
+
   it("lets requests run while it aligns an edit's sentences", async () => {
     const store = await open();
     const { text, selection } = readRunbooks();
