@@ -92,7 +92,14 @@ async function createTeam(storeSettings: StoreSettings) {
         headers: { Cookie: cookie, Origin: publicUrl, "Content-Type": "application/json" },
         ...(body && { method: "POST", body: JSON.stringify(body) }),
       });
-    return { ...server, stop, send };
+    const submit = (path: string, form: Record<string, string>) =>
+      fetch(server.server.url + path, {
+        method: "POST",
+        body: new URLSearchParams(form),
+        headers: { Origin: publicUrl },
+        redirect: "manual",
+      });
+    return { ...server, stop, send, submit };
   };
   return { store, smtp, owner, database, folder, chapters, logged, serve };
 }
@@ -194,8 +201,7 @@ describeEachStore(
       const bob = { id: "bob", name: "Bob", role: "contributor" } as const;
       await startThread(store, bob, { ...question, title: "Is it safe?", owner: "ada@example.org" });
       database.crashWhen((packet) => packet.includes('insert into "invitation"'));
-      const body = new URLSearchParams({ email: "ada@example.org" });
-      await fetch(`${server.server.url}forgotten-password/`, { method: "POST", body, headers: { Origin: publicUrl } });
+      await server.submit("forgotten-password/", { email: "ada@example.org" });
       await eventually(() => expect(database.hasCrashed()).toBe(true));
       await database.recover();
       database.crashWhen((packet) => packet.includes('update "notification" set "mail_after"'));
@@ -203,6 +209,32 @@ describeEachStore(
       await database.recover();
       await eventually(() => expect(smtp.emails).toHaveLength(2));
       for (const text of ["Is it safe?", "/new-password/"]) expect(smtp.emails.join()).toContain(text);
+    });
+
+    it("sends an interrupted password reset after a publish", async () => {
+      const { smtp, database, folder, logged, serve } = await createTeam(await migratedSettings());
+      const server = await serve();
+      database.crashWhen((packet) => packet.includes('insert into "invitation"'));
+      await server.submit("forgotten-password/", { email: "ada@example.org" });
+      await eventually(() => expect([database.hasCrashed(), logged.length > 0]).toEqual([true, true]));
+      await database.recover();
+      await server.reload(folder);
+      await eventually(() => expect(smtp.emails).toEqual([expect.stringContaining("/new-password/")]));
+    });
+
+    it("keeps account routes working while a publish is unfinished", async () => {
+      const { database, folder, serve } = await createTeam(await migratedSettings());
+      const server = await serve();
+      await database.crash();
+      await expect(server.reload(folder)).rejects.toThrow();
+      await database.recover();
+      const responses = [
+        await server.submit("sign-in/", { email: "ada@example.org", password: "correct horse battery" }),
+        await server.send("api/v1/invitations", { role: "reader" }),
+        await server.send("api/v1/threads", question),
+        await server.send("sign-out/", {}),
+      ];
+      expect(responses.map(({ status }) => status)).toEqual([303, 201, 503, 200]);
     });
 
     it("stops during an outage, with a publish unfinished", async () => {

@@ -78,7 +78,7 @@ describe("a team server", { timeout: 60_000 }, () => {
     const onError = (error: unknown): void => void errors.push(error);
     const team = createTeam({ store, settings: createTestSettings(origin), onError });
     const { accounts, identify } = team;
-    app.route("/", team.routes);
+    app.route("/", team.createRoutes());
     app.route("/", createDiscussion({ store, identify, team, localOnly: false, publicUrl: origin, onError }));
     app.get("*", (context) => context.html("<p>a chapter"));
     ({ cookie } = await createUser(accounts, "Ada"));

@@ -48,13 +48,13 @@ export const createTooLargeResponse = (maxBytes: number): ErrorResponse => ({
 
 const databaseRetrySeconds = 30;
 
-/** A publish failed partway, so some pages may already have new IDs. */
+/** The response to writes after a failed publish, when page IDs may have changed. */
 export const unfinishedPublish: ErrorResponse = {
   status: 503,
   title: "Changes are paused",
   says: `The server hasn't finished publishing a new version. Earlier changes are safe. Try again in ${formatSeconds(databaseRetrySeconds)}.`,
   retrySeconds: databaseRetrySeconds,
-  operatorHint: markup`It finishes as soon as the database is available. The server's output has the cause.`,
+  operatorHint: markup`The server retries automatically. Its output has the cause, which owners and editors also see on every page.`,
 };
 
 const diskFull: ErrorResponse = {

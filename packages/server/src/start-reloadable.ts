@@ -9,8 +9,8 @@ export interface ReloadableServer extends StartedServer, Pick<Publishing, "repor
    * reads get the previous site. Writes wait, so that a comment can't land on a page that has just been renamed.
    *
    * @param previousDir The replaced site, which can be deleted once this succeeds.
-   * @throws If the new site can't be opened, such as during a database outage. Reads still get the previous site, and
-   * writes get a 503, until another call with the same directory succeeds.
+   * @throws If the new site can't be opened, such as during a database outage. The previous site is served until
+   * another call with the same directory succeeds. If comments had started to move, discussion writes get a 503.
    */
   reload(previousDir: string): Promise<void>;
 }

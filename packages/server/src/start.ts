@@ -1,5 +1,6 @@
 import { isUserError } from "@fieldbook/kernel";
 import { Hono } from "hono";
+import type { HonoRequest } from "hono";
 import { localUser } from "./accounts/actor.ts";
 import type { Users } from "./accounts/open-team.ts";
 import type { TeamSettings } from "./accounts/team-settings.ts";
@@ -28,15 +29,15 @@ import type { RunningServer, ServeOptions } from "./serve.ts";
 import { withServicesLink } from "./services/link-to-services.ts";
 import type { Settings } from "./settings.ts";
 import { readSiteTheme } from "./threads/pages/site-theme.ts";
-import type { Subjects } from "./threads/submit-thread.ts";
 import { createPageRedirects } from "./edition/moved-pages.ts";
 import { startReminders } from "./edition/review-reminders.ts";
 
 /** The operations for a site that's rebuilt while the server runs. */
 export interface Publishing {
   /**
-   * Reads the site's directory again, moves comments to its text, and returns its routes. If it fails, the earlier
-   * routes reject writes until a later call succeeds.
+   * Reads the site's directory again, moves comments to its text, and returns its routes. An unreadable file
+   * changes nothing. If it fails while moving comments, the earlier routes reject discussion writes until a later call
+   * succeeds.
    */
   reopenSite(): Promise<ServeOptions>;
   /** Records the latest build's errors, or `undefined` if it succeeded. */
@@ -73,7 +74,12 @@ async function createLocalUsers(store: Store, settings: StartSettings, log: Log)
     }
     return hasTeam ? undefined : localUser;
   };
-  return { identify, routes: createHealthRoutes(store), start: () => async () => {} };
+  return {
+    identify,
+    createRoutes: () => createHealthRoutes(store),
+    start: () => async () => {},
+    close: async () => {},
+  };
 }
 
 /**
@@ -98,7 +104,12 @@ export async function start(
   const store = await openFieldbookStore(settings);
   try {
     const builds = new BuildStatus(store);
-    const context = { store, settings, teamSettings, log, builds };
+    const people =
+      teamSettings === undefined
+        ? await createLocalUsers(store, settings, log)
+        : // Load the account code only if accounts are enabled.
+          await (await import("./accounts/open-team.ts")).openTeam(store, { settings, teamSettings, log, builds });
+    const context = { store, settings, teamSettings, log, builds, people };
     let site = await openSite(options, context);
     const server = await listen(site.options);
     let jobs = Promise.resolve(site.startJobs());
@@ -109,8 +120,7 @@ export async function start(
       return notices.run();
     };
     const reopenSite = async (): Promise<ServeOptions> => {
-      await site.retire();
-      site = await openSite(options, context, site.text);
+      site = await openSite(options, context, site);
       // A slow mail server can delay the old jobs, and requests shouldn't wait for that.
       jobs = jobs
         .then((stopJobs) => stopJobs())
@@ -125,7 +135,7 @@ export async function start(
       stop: async () => {
         await server.close();
         await site.retire();
-        await jobs.then((stopJobs) => stopJobs());
+        await Promise.all([jobs.then((stopJobs) => stopJobs()), people.close()]);
         await Promise.all([stopSweeping(), notices.stop()]);
         await store.close();
       },
@@ -144,27 +154,38 @@ interface ServerContext {
   readonly teamSettings: TeamSettings | undefined;
   readonly log: Log;
   readonly builds: BuildStatus;
+  readonly people: Users;
 }
+
+/** The build that's being served while the next one opens. */
+interface ReplacedSite {
+  readonly text: PublishedText | undefined;
+  retire(): Promise<void>;
+}
+
+/** The account API uses no page IDs, so an owner can still revoke access during an unfinished publish. */
+const accountApis = new Set(["account", "people", "invitations"].map((name) => `/api/v1/${name}`));
+
+const isDiscussionWrite = ({ method, path }: HonoRequest): boolean =>
+  method !== "GET" && method !== "HEAD" && !accountApis.has(path.split("/", 4).join("/"));
 
 /** Creates the routes and background jobs for one build of the site. */
 async function openSite(
   options: ServeOptions,
-  { store, settings, teamSettings, log, builds }: ServerContext,
-  replaced?: PublishedText,
+  { store, settings, teamSettings, log, builds, people }: ServerContext,
+  replaced?: ReplacedSite,
 ) {
   const { folder } = options;
-  const people =
-    teamSettings === undefined
-      ? await createLocalUsers(store, settings, log)
-      : // Load the account code only if accounts are enabled.
-        await (
-          await import("./accounts/open-team.ts")
-        ).openTeam(store, { settings, teamSettings, siteDir: folder, log, builds });
-  const { counterexamples, ...subjects } = await openSubjects(store, folder, replaced);
+  // Read the files first, so that a bad one leaves the replaced site fully working.
+  const text = readPublishedText(folder);
   const services = await openServices(settings, folder, store);
+  await replaced?.retire();
+  const resolver = text && new AnchorResolver(store, text);
+  await resolver?.publish(replaced?.text);
+  const counterexamples = new Counterexamples(store, new Replayer());
   const discussion = createDiscussion({
     store,
-    subjects: { ...subjects, counterexamples },
+    subjects: { resolver, counterexamples },
     services,
     builds,
     identify: people.identify,
@@ -175,15 +196,18 @@ async function openSite(
     team: people.team,
     sendsMail: people.team !== undefined && store.sendsMail,
   });
-  const text = subjects.resolver?.text;
   const redirects = await createPageRedirects(store, text);
   const header = createHeaderRoutes({ store, identify: people.identify, text, builds, onError: log.error });
   const theme = readSiteTheme(folder);
   let isRetired = false;
-  const routes = new Hono().use(async (context, next) =>
-    isRetired && !["GET", "HEAD"].includes(context.req.method) ? sendError(context, unfinishedPublish, theme) : next(),
-  );
-  routes.route("/", header).route("/", people.routes).route("/", redirects).route("/", discussion);
+  const routes = new Hono()
+    .route("/", header)
+    .route("/", people.createRoutes(theme))
+    .use(async (context, next) =>
+      isRetired && isDiscussionWrite(context.req) ? sendError(context, unfinishedPublish, theme) : next(),
+    )
+    .route("/", redirects)
+    .route("/", discussion);
   const marks = createDisputeMarkLoader(counterexamples, log.error);
   const linked = services === undefined ? marks : withServicesLink(marks);
   const additions = teamSettings === undefined ? linked : withAccountMark(linked);
@@ -193,31 +217,17 @@ async function openSite(
     options: { ...options, discussion: routes, additions },
     /** Sends email, and replays disputes in case the engine or a claim has changed. Returns a function that stops both. */
     startJobs: () => {
-      const stopMailing = people.start(services, text);
+      const stopMailing = people.start(theme, services, text);
       const stopReplaying = text && startJob(() => counterexamples.replayAll(), log.error);
       return async (): Promise<void> => void (await Promise.all([stopReplaying?.(), stopMailing()]));
     },
     /** Stops the writes that use this build's page IDs, which the next build may change. */
     retire: async (): Promise<void> => {
       isRetired = true;
-      await subjects.resolver?.retire();
+      await resolver?.retire();
       await stopReminders();
     },
   };
-}
-
-/** Locates all threads in the published text. */
-async function openSubjects(
-  store: Store,
-  siteDir: string,
-  replaced: PublishedText | undefined,
-): Promise<Subjects & { readonly counterexamples: Counterexamples }> {
-  const text = readPublishedText(siteDir);
-  const counterexamples = new Counterexamples(store, new Replayer());
-  if (text === undefined) return { resolver: undefined, counterexamples };
-  const resolver = new AnchorResolver(store, text);
-  await resolver.publish(replaced);
-  return { resolver, counterexamples };
 }
 
 /** Opens the organization's services, if configured. The code is imported lazily because it's large. */

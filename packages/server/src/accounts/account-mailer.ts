@@ -57,7 +57,7 @@ export class AccountMailer {
   /** Held only in memory because the links are secret. After a restart, users request a new one. */
   readonly #unsent: { readonly mail: Mail; readonly until: number; readonly retryAt: number }[] = [];
   /** Reset requests that have no link yet, because the database was down. Their deadlines, by address. */
-  readonly #interrupted = new Map<string, number>();
+  readonly #pendingResets = new Map<string, number>();
 
   constructor(options: AccountMailerOptions) {
     this.#options = options;
@@ -127,7 +127,7 @@ export class AccountMailer {
     } catch (error) {
       this.#options.onError(error);
       // The user has already been told to check their inbox.
-      if (!isRejectedStatement(error)) this.#interrupted.set(email, deadline);
+      if (!isRejectedStatement(error)) this.#pendingResets.set(email, deadline);
     }
   }
 
@@ -156,9 +156,9 @@ export class AccountMailer {
     const { store, deliver, publicUrl } = this.#options;
     if (deliver === undefined) return;
     const now = store.now();
-    const interrupted = [...this.#interrupted].filter(([, deadline]) => deadline > now);
-    this.#interrupted.clear();
-    for (const [email, deadline] of interrupted) await this.#tryPasswordReset(email, deadline);
+    const pending = [...this.#pendingResets].filter(([, deadline]) => deadline > now);
+    this.#pendingResets.clear();
+    for (const [email, deadline] of pending) await this.#tryPasswordReset(email, deadline);
     const valid = this.#unsent.splice(0).filter(({ until }) => until > now);
     const waiting = valid.filter(({ retryAt }) => retryAt <= now);
     this.#unsent.push(...valid.filter(({ retryAt }) => retryAt > now));

@@ -30,7 +30,7 @@ beforeEach(async () => {
   team = createTeam({ store, settings });
   const { accounts, identify } = team;
   app = new Hono();
-  app.route("/", team.routes);
+  app.route("/", team.createRoutes());
   app.route("/", createDiscussion({ store, team, identify, localOnly: false, publicUrl: origin }));
   const { person } = await createUser(accounts, "Ada");
   token = await createApiToken(store, person, { name: "tests", scope: "manage" });

@@ -19,7 +19,7 @@ describe("failed sign-ins", () => {
       const store = await open(() => now);
       const team = createTeam({ store, settings: createTestSettings(origin, 1) });
       const { accounts, identify } = team;
-      const app = new Hono().route("/", team.routes);
+      const app = new Hono().route("/", team.createRoutes());
       app.route("/", createDiscussion({ store, identify, team, localOnly: false, publicUrl: origin }));
       const { person: owner, cookie } = await createUser(accounts, "ada");
       const { person: ben } = await createUser(accounts, "ben", await accounts.invite(owner, "reader"));

@@ -59,13 +59,13 @@ export async function startFakeProvider(claimedIssuer?: string) {
   bodies.set("/keys", { keys: [jwk] });
 
   const signIn = async (team: Team, chosen: ProviderResponse) => {
-    const started = await team.routes.request(`${origin}/sign-in/oidc/`);
+    const started = await team.createRoutes().request(`${origin}/sign-in/oidc/`);
     const params = new URL(started.headers.get("Location") ?? "", origin).searchParams;
     const idToken = createIdToken({ iss: issuer, nonce: params.get("nonce") }, chosen);
     bodies.set("/token", { access_token: "any", token_type: "Bearer", expires_in: 300, id_token: idToken });
     bodies.set("/userinfo", chosen.userInfo);
     const query = new URLSearchParams({ code: "any", state: params.get("state") ?? "" });
-    const { headers } = await team.routes.request(`${origin}/api/auth/callback/oidc?${query.toString()}`, {
+    const { headers } = await team.createRoutes().request(`${origin}/api/auth/callback/oidc?${query.toString()}`, {
       headers: { Cookie: toCookieHeader(started.headers) },
     });
     const session = new Headers({ Cookie: toCookieHeader(headers) });

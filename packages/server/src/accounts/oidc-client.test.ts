@@ -141,7 +141,7 @@ describe("the OIDC client", () => {
         onError: (error) => log.push(error),
       });
     const start = async (issuer?: string) =>
-      (await restart(issuer).routes.request(`${origin}/sign-in/oidc/`)).headers.get("Location");
+      (await restart(issuer).createRoutes().request(`${origin}/sign-in/oidc/`)).headers.get("Location");
     expect(await start()).toContain("error=provider_away");
     expect(log.splice(0)).toEqual([
       expect.stringContaining(`"${other.issuer}". If that's your provider, set OIDC_ISSUER`),
@@ -167,13 +167,13 @@ describe("a failed sign-in", () => {
     ["unheard_of", "settings at the provider", "contact your administrator"],
   ] as const)("explains the provider's %s", async ([error, advice, message]) => {
     const { provider, team, log } = await setUp();
-    const started = await team.routes.request(`${origin}/sign-in/oidc/`);
+    const started = await team.createRoutes().request(`${origin}/sign-in/oidc/`);
     const state = new URL(started.headers.get("Location") ?? "").searchParams.get("state") ?? "";
     const query = new URLSearchParams({ error, error_description: "two\nlines", state, iss: provider.issuer });
-    const response = await team.routes.request(`${origin}/api/auth/callback/oidc?${query.toString()}`, {
+    const response = await team.createRoutes().request(`${origin}/api/auth/callback/oidc?${query.toString()}`, {
       headers: { Cookie: toCookieHeader(started.headers) },
     });
-    const page = await team.routes.request(new URL(response.headers.get("Location") ?? "", origin));
+    const page = await team.createRoutes().request(new URL(response.headers.get("Location") ?? "", origin));
     expect(await page.text()).toContain(message);
     expect(log).toEqual([expect.stringContaining(`"${error}: two\\nlines"`)]);
     expect(log[0]).toContain(advice);
@@ -184,7 +184,7 @@ describe("a failed sign-in", () => {
     provider.claims.set("ada", { email: undefined });
     const { to, actor } = await signInWithSso(team, "ada");
     expect(actor).toBeUndefined();
-    expect(await (await team.routes.request(origin + to)).text()).toContain("send your email address");
+    expect(await (await team.createRoutes().request(origin + to)).text()).toContain("send your email address");
     expect(log).toEqual([expect.stringContaining("sent no email address")]);
   });
 });
@@ -212,7 +212,7 @@ describe("with OIDC_DEFAULT_ROLE=none", () => {
   it("only group members get an account or a session", async () => {
     const { provider, team, signIn, log } = await setUp({}, {}, ["leads"], { hasNoDefaultRole: true });
     const { to } = await signInWithSso(team, "grace");
-    expect(await (await team.routes.request(origin + to)).text()).toContain("in a group that has access");
+    expect(await (await team.createRoutes().request(origin + to)).text()).toContain("in a group that has access");
     expect(await team.accounts.listUsers()).toEqual([]);
     expect(log).toEqual([expect.stringContaining("no group in OIDC_ROLES")]);
     expect((await signIn())?.role).toBe("editor");

@@ -69,9 +69,11 @@ export async function signInAtProvider(start: string, login = "grace"): Promise<
 
 /** Signs in with SSO. Returns the redirect target and the signed-in user, if any. */
 export async function signInWithSso(team: Team, login: string, onCookie?: (cookie: string) => void) {
-  const started = await team.routes.request(`${origin}/sign-in/oidc/`);
+  const started = await team.createRoutes().request(`${origin}/sign-in/oidc/`);
   const callbackUrl = await signInAtProvider(started.headers.get("Location") ?? "", login);
-  const response = await team.routes.request(callbackUrl, { headers: { Cookie: toCookieHeader(started.headers) } });
+  const response = await team
+    .createRoutes()
+    .request(callbackUrl, { headers: { Cookie: toCookieHeader(started.headers) } });
   const cookie = toCookieHeader(response.headers);
   onCookie?.(cookie);
   const actor = await team.accounts.identify(new Headers({ Cookie: cookie }));

@@ -37,20 +37,22 @@ it("creates a reader on first SSO sign-in and rejects an unsolicited callback", 
   const discoveryUrl = `${issuer}/.well-known/openid-configuration`;
   const settings = createTestSettings(origin);
   const team = createTeam({ store, settings: { ...settings, oidc: { ...client, discoveryUrl } } });
-  const started = await team.routes.request(`${origin}/sign-in/oidc/`);
+  const started = await team.createRoutes().request(`${origin}/sign-in/oidc/`);
   expect(started.status).toBe(303);
   const location = started.headers.get("Location") ?? "";
   expect(new URL(location).searchParams.get("code_challenge_method")).toBe("S256");
   const callbackUrl = await signInAtProvider(location);
-  const stolen = await team.routes.request(callbackUrl);
+  const stolen = await team.createRoutes().request(callbackUrl);
   expect(await team.accounts.identify(new Headers({ Cookie: toCookieHeader(stolen.headers) }))).toBeUndefined();
-  const second = await team.routes.request(`${origin}/sign-in/oidc/?to=${encodeURIComponent("/threads/1/?a=b&c=d")}`);
+  const second = await team
+    .createRoutes()
+    .request(`${origin}/sign-in/oidc/?to=${encodeURIComponent("/threads/1/?a=b&c=d")}`);
   const response = await signInAtProvider(second.headers.get("Location") ?? "");
-  const signedIn = await team.routes.request(response, { headers: { Cookie: toCookieHeader(second.headers) } });
+  const signedIn = await team.createRoutes().request(response, { headers: { Cookie: toCookieHeader(second.headers) } });
   expect([signedIn.status, signedIn.headers.get("Location")]).toEqual([302, "/threads/1/?a=b&c=d"]);
-  const malicious = await team.routes.request(`${origin}/sign-in/oidc/?to=//evil.example`);
+  const malicious = await team.createRoutes().request(`${origin}/sign-in/oidc/?to=//evil.example`);
   const maliciousCallback = await signInAtProvider(malicious.headers.get("Location") ?? "");
-  const redirect = await team.routes.request(maliciousCallback, {
+  const redirect = await team.createRoutes().request(maliciousCallback, {
     headers: { Cookie: toCookieHeader(malicious.headers) },
   });
   expect(redirect.headers.get("Location")).toBe("/");
@@ -89,7 +91,7 @@ it("logs which setting the provider rejected", async () => {
   await new Promise<void>((resolve) => brokenServer.listen(0, "127.0.0.1", resolve));
   const host = `127.0.0.1:${(brokenServer.address() as AddressInfo).port}`;
   for (const discoveryUrl of [`${issuer}/nowhere`, `http://${host}/`]) {
-    const unreachable = await withOidc({ discoveryUrl }, record).routes.request(`${origin}/sign-in/oidc/`);
+    const unreachable = await withOidc({ discoveryUrl }, record).createRoutes().request(`${origin}/sign-in/oidc/`);
     expect(unreachable.headers.get("Location")).toContain("error=provider_away");
   }
   brokenServer.close();
@@ -126,9 +128,11 @@ it("syncs the role, name, and address, and stores no provider tokens", async () 
 
 it("ends an SSO session after a day, even if it's active", async () => {
   const team = withOidc({});
-  const started = await team.routes.request(`${origin}/sign-in/oidc/`);
+  const started = await team.createRoutes().request(`${origin}/sign-in/oidc/`);
   const callbackUrl = await signInAtProvider(started.headers.get("Location") ?? "", "leaver");
-  const signedIn = await team.routes.request(callbackUrl, { headers: { Cookie: toCookieHeader(started.headers) } });
+  const signedIn = await team
+    .createRoutes()
+    .request(callbackUrl, { headers: { Cookie: toCookieHeader(started.headers) } });
   const headers = new Headers({ Cookie: toCookieHeader(signedIn.headers) });
   vi.useFakeTimers({ toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());

@@ -4,12 +4,12 @@ import type { Store } from "../data/store.ts";
 import type { ServicesFeature } from "../discussion.ts";
 import type { BuildStatus } from "../edition/build-status.ts";
 import { mailBuildNotices } from "../edition/mail-build-notices.ts";
-import { openMailServer } from "../mail/mail-server.ts";
+import { openMailServer, tagSubject } from "../mail/mail-server.ts";
 import { startMailing } from "../mail/start-mailing.ts";
 import type { MailRound } from "../mail/start-mailing.ts";
 import type { Log } from "../operations/log.ts";
 import type { Settings } from "../settings.ts";
-import { readSiteTheme } from "../threads/pages/site-theme.ts";
+import type { SiteTheme } from "../threads/pages/site-theme.ts";
 import { getAccountDatabase } from "./account-tables.ts";
 import type { Actor } from "./actor.ts";
 import { buildSecretUrl } from "./link-emails.ts";
@@ -18,54 +18,53 @@ import type { Team } from "./team.ts";
 import type { TeamSettings } from "./team-settings.ts";
 import { endPasswordSessions } from "./password-sessions.ts";
 
-/** The handbook's users: either a team with accounts or the local user. */
+/** The handbook's users: either a team with accounts or the local user. Rate limits and unsent email outlast a build. */
 export interface Users {
   readonly identify: (request: Request) => Promise<Actor | undefined>;
-  /** Authentication and health routes, which are mounted first. */
-  readonly routes: Hono;
   readonly team?: Team;
+  /** Creates the authentication and health routes for one build. Mount them first. */
+  createRoutes(theme: SiteTheme): Hono;
   /**
-   * Starts background work once the server is listening.
+   * Starts one build's background work once the server is listening.
    * @returns A function that stops it.
    */
-  start(services: ServicesFeature | undefined, text?: PublishedText): () => Promise<void>;
+  start(theme: SiteTheme, services: ServicesFeature | undefined, text?: PublishedText): () => Promise<void>;
+  /** Waits briefly for password reset emails, then aborts them. */
+  close(): Promise<void>;
 }
 
 export interface OpenTeamOptions {
   readonly settings: Settings;
   readonly teamSettings: TeamSettings;
-  readonly siteDir: string;
   readonly log: Log;
   readonly builds: BuildStatus;
 }
 
 /** Sets up accounts and email for a team. Until there's an owner, every start prints the setup link. */
-export async function openTeam(
-  store: Store,
-  { settings, teamSettings, siteDir, log, builds }: OpenTeamOptions,
-): Promise<Users> {
+export async function openTeam(store: Store, { settings, teamSettings, log, builds }: OpenTeamOptions): Promise<Users> {
   const { publicUrl } = teamSettings;
-  const theme = readSiteTheme(siteDir);
-  const { company } = theme;
-  const mailServer = settings.mail === undefined ? undefined : openMailServer({ ...settings.mail, publicUrl, company });
+  let company: string | undefined;
+  const mailServer = settings.mail === undefined ? undefined : openMailServer({ ...settings.mail, publicUrl });
   const team = createTeam({
     store,
     settings: teamSettings,
-    theme: { ...theme, hasServices: settings.readinessDir !== undefined },
-    deliver: mailServer?.deliver,
+    deliver: mailServer && ((mail) => mailServer.deliver({ ...mail, subject: tagSubject(mail.subject, company) })),
     onError: log.error,
   });
   // Requests check this too, but an idle session would come back if the setting were turned off again.
   if (team.accounts.limitsPasswords) await endPasswordSessions(getAccountDatabase(store));
-  const secret = await team.accounts.setUp();
+  let secret = await team.accounts.setUp();
   return {
     identify: team.identify,
-    routes: team.routes,
     team,
-    start: (services, text) => {
+    createRoutes: (theme) => team.createRoutes({ ...theme, hasServices: settings.readinessDir !== undefined }),
+    start: (theme, services, text) => {
+      company = theme.company;
       if (secret !== undefined) {
         const link = buildSecretUrl(publicUrl, "invitation", secret);
         log.print(`There's no owner yet. Open this link to become the owner: ${link}`);
+        // By the next publish, someone may have used the link.
+        secret = undefined;
       }
       const sendAccountMail: MailRound = async (round) => {
         await team.mailer.sendUnsent();
@@ -82,8 +81,9 @@ export async function openTeam(
         extraRound: sendAccountMail,
         onError: log.error,
       });
-      return async () => void (await Promise.all([mailing.stop(), mailServer?.close(team.mailer.idle())]));
+      return () => mailing.stop();
     },
+    close: async () => mailServer?.close(team.mailer.idle()),
   };
 }
 

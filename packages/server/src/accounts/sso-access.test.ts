@@ -120,7 +120,7 @@ describeEachStore(({ open, newSettings }) => {
   it("sends invitees to single sign-on when passwords are limited to owners", async () => {
     const store = await open();
     const readPage = async (passwords?: "owners") =>
-      (await createSsoTeam(store, {}, passwords).routes.request(`${origin}/invitation/`)).text();
+      (await createSsoTeam(store, {}, passwords).createRoutes().request(`${origin}/invitation/`)).text();
     expect(await readPage("owners")).toContain('href="/sign-in/oidc/"');
     expect(await readPage()).not.toContain("only for new owners");
   });

@@ -37,7 +37,7 @@ beforeEach(async () => {
   store = await openFieldbookStore({ dataDir: dir });
   team = createTeam({ store, settings, deliver: async (mail) => void emails.push(mail) });
   app = new Hono();
-  app.route("/", team.routes);
+  app.route("/", team.createRoutes());
   app.get("*", (context) => context.html("<p>a private chapter"));
   await createUserPerRole(team.accounts, roles.slice(0, 3), cookies);
 }, 60_000);
@@ -163,7 +163,7 @@ describe("a team's handbook", { timeout: 60_000 }, () => {
   it("limits failed sign-ins per account and writes per user behind a shared IP address", async () => {
     vi.useFakeTimers({ toFake: ["Date"] });
     onTestFinished(() => void vi.useRealTimers());
-    app = createTeam({ store, settings }).routes;
+    app = createTeam({ store, settings }).createRoutes();
     const invalid = { email: "owner@example.org", password: "wrong" };
     for (let attempt = 0; attempt < 10; attempt += 1) await send("/sign-in/", { form: invalid });
     expect((await send("/sign-in/", { form: invalid })).status).toBe(429);
@@ -178,7 +178,8 @@ describe("a team's handbook", { timeout: 60_000 }, () => {
   it("warns about an unconfigured proxy", async () => {
     const errors: unknown[] = [];
     const onError = (error: unknown): void => void errors.push(error);
-    const { routes, warnings } = createTeam({ store, settings: { ...settings, trustedProxies: 0 }, onError });
+    const { createRoutes, warnings } = createTeam({ store, settings: { ...settings, trustedProxies: 0 }, onError });
+    const routes = createRoutes();
     await routes.request(`${origin}/sign-in/`);
     expect(warnings()).toEqual([]);
     for (let count = 0; count < 2; count += 1) {
@@ -258,7 +259,7 @@ describe("a team's handbook", { timeout: 60_000 }, () => {
   });
 
   it("tells users to ask an owner for a reset link if email isn't configured", async () => {
-    const { routes } = createTeam({ store, settings });
+    const routes = createTeam({ store, settings }).createRoutes();
     expect((await routes.request(`${origin}/forgotten-password/`)).status).toBe(404);
     expect(await (await routes.request(`${origin}/sign-in/`)).text()).toContain("Ask an owner for a reset link");
   });
@@ -298,7 +299,7 @@ describe("a team's handbook", { timeout: 60_000 }, () => {
     expect((await send("/sign-out/", { who: "editor", form: {} })).headers.get("Clear-Site-Data")).toContain("storage");
     expect((await send("/sign-in/")).headers.get("Strict-Transport-Security")).toBeNull();
     const secure = createTeam({ store, settings: { ...settings, publicUrl: "https://handbook.example.org" } });
-    const response = await secure.routes.request("https://handbook.example.org/sign-in/");
+    const response = await secure.createRoutes().request("https://handbook.example.org/sign-in/");
     expect(response.headers.get("Strict-Transport-Security")).toBe("max-age=63072000; includeSubDomains");
     expect(response.status).toBe(200);
   });
@@ -372,7 +373,7 @@ describe("a team's handbook", { timeout: 60_000 }, () => {
     // Freeze the clock so that a slow machine doesn't refill the token bucket.
     vi.useFakeTimers({ toFake: ["Date"] });
     onTestFinished(() => void vi.useRealTimers());
-    app = createTeam({ store, settings }).routes;
+    app = createTeam({ store, settings }).createRoutes();
     const statuses = [];
     for (let index = 0; index < 11; index += 1) statuses.push((await guess(`198.51.100.${index}, 203.0.113.9`)).status);
     expect(statuses).toEqual([...Array.from({ length: 10 }, () => 401), 429]);

@@ -27,7 +27,6 @@ import type { TeamSettings } from "./team-settings.ts";
 export interface TeamOptions {
   readonly store: Store;
   readonly settings: TeamSettings;
-  readonly theme?: SiteTheme;
   /** Sends invitations and reset links. Default: owners share the links themselves. */
   readonly deliver?: Deliver;
   /** Called with server errors. */
@@ -42,9 +41,10 @@ export interface Team {
   /** Returns warnings about settings that don't match how the server is being reached. */
   readonly warnings: () => readonly string[];
   /**
-   * The auth middleware, health checks, and account pages. Mount these first, because they protect every later route.
+   * Creates the auth middleware, health checks, and account pages. Mount these first, because they protect every later
+   * route. Rate limits are shared between calls.
    */
-  readonly routes: Hono;
+  readonly createRoutes: (theme?: SiteTheme) => Hono;
 }
 
 const attemptBurst = 10;
@@ -56,7 +56,7 @@ const userWriteLimit = { burst: 60, perMinute: 120 };
 const anonymousWriteLimit = { burst: 300, perMinute: 600 };
 
 /** Creates the authentication layer that sits in front of all other routes. */
-export function createTeam({ store, settings, theme = plainTheme, deliver, onError = () => {} }: TeamOptions): Team {
+export function createTeam({ store, settings, deliver, onError = () => {} }: TeamOptions): Team {
   const accounts = new Accounts(store, settings);
   const mailer = new AccountMailer({ store, accounts, publicUrl: settings.publicUrl, deliver, onError });
   const invitations = new InvitationQueue({ ...settings, store, sendsMail: mailer.sendsMail });
@@ -68,46 +68,49 @@ export function createTeam({ store, settings, theme = plainTheme, deliver, onErr
   const attempts = new AttemptLimiter({ burst: attemptBurst, perMinute: attemptsPerMinute });
   const userWriteLimiter = new RateLimiter(userWriteLimit);
   const anonymousWriteLimiter = new RateLimiter(anonymousWriteLimit);
-  const routes = new Hono();
-  routes.onError(async (error, context) => {
-    onError(error);
-    return sendError(context, await classifyError(store, error), theme);
-  });
-  routes.use("*", async (context: Context, next) => {
-    proxyCheck.observe(context.req.header("X-Forwarded-For"));
-    if (context.req.method === "GET" || context.req.method === "HEAD") return next();
-    const actor = await identify(context.req.raw);
-    const address = getIpAddress(context);
-    const seconds =
-      actor === undefined ? anonymousWriteLimiter.take(address) : userWriteLimiter.take(`${actor.id} ${address}`);
-    return seconds === 0 ? next() : sendError(context, createRateLimitedResponse(seconds), theme);
-  });
-  routes.use("*", markAccount(identify, settings.publicUrl));
-  routes.use("*", async (context, next) => {
-    await next();
-    const { headers, status } = context.res;
-    // RFC 9110, section 11.6.1, requires a challenge with every 401.
-    if (status === 401 && !headers.has("WWW-Authenticate")) headers.set("WWW-Authenticate", bearerChallenge);
-    // Sign-in and sign-out have already set their cookies.
-    if (headers.has("Set-Cookie")) return;
-    for (const cookie of renewedCookies.get(context.req.raw) ?? []) headers.append("Set-Cookie", cookie);
-  });
-  if (settings.publicUrl.startsWith("https:")) {
-    routes.use("*", async (context, next) => {
-      await next();
-      addHeaders(context, { "Strict-Transport-Security": "max-age=63072000; includeSubDomains" });
-    });
-  }
-  routes.use("*", requireSignIn(identify));
-  routes.route("/", createHealthRoutes(store));
   const { publicUrl, oidc } = settings;
   const singleSignOn = oidc === undefined ? undefined : new SingleSignOn(store, { ...settings, oidc }, onError);
   const limits = { attempts, attemptsByIp: new AttemptLimiter(attemptsByIp), getIpAddress };
-  routes.route(
-    "/",
-    createAccountPages({ store, accounts, mailer, invitations, publicUrl, singleSignOn, theme, ...limits }),
-  );
-  return { accounts, mailer, invitations, identify, warnings: () => proxyCheck.warnings, routes };
+  const createRoutes = (theme = plainTheme): Hono => {
+    const routes = new Hono();
+    routes.onError(async (error, context) => {
+      onError(error);
+      return sendError(context, await classifyError(store, error), theme);
+    });
+    routes.use("*", async (context: Context, next) => {
+      proxyCheck.observe(context.req.header("X-Forwarded-For"));
+      if (context.req.method === "GET" || context.req.method === "HEAD") return next();
+      const actor = await identify(context.req.raw);
+      const address = getIpAddress(context);
+      const seconds =
+        actor === undefined ? anonymousWriteLimiter.take(address) : userWriteLimiter.take(`${actor.id} ${address}`);
+      return seconds === 0 ? next() : sendError(context, createRateLimitedResponse(seconds), theme);
+    });
+    routes.use("*", markAccount(identify, settings.publicUrl));
+    routes.use("*", async (context, next) => {
+      await next();
+      const { headers, status } = context.res;
+      // RFC 9110, section 11.6.1, requires a challenge with every 401.
+      if (status === 401 && !headers.has("WWW-Authenticate")) headers.set("WWW-Authenticate", bearerChallenge);
+      // Sign-in and sign-out have already set their cookies.
+      if (headers.has("Set-Cookie")) return;
+      for (const cookie of renewedCookies.get(context.req.raw) ?? []) headers.append("Set-Cookie", cookie);
+    });
+    if (settings.publicUrl.startsWith("https:")) {
+      routes.use("*", async (context, next) => {
+        await next();
+        addHeaders(context, { "Strict-Transport-Security": "max-age=63072000; includeSubDomains" });
+      });
+    }
+    routes.use("*", requireSignIn(identify));
+    routes.route("/", createHealthRoutes(store));
+    routes.route(
+      "/",
+      createAccountPages({ store, accounts, mailer, invitations, publicUrl, singleSignOn, theme, ...limits }),
+    );
+    return routes;
+  };
+  return { accounts, mailer, invitations, identify, warnings: () => proxyCheck.warnings, createRoutes };
 }
 
 /** Returns "unknown" if there's no socket, as in tests. */

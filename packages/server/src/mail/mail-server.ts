@@ -49,13 +49,17 @@ function findDomainName(url = ""): string | undefined {
   return hostname.includes(".") && isIP(hostname) === 0 ? hostname : undefined;
 }
 
-/** Creates an SMTP client. It connects once per message. A company's name replaces Fieldbook's in the subject's tag. */
+/** Replaces Fieldbook's name in a subject's tag with the company's. */
+export const tagSubject = (subject: string, company = "Fieldbook"): string =>
+  subject.replace(/^\[Fieldbook\]/, () => `[${company}]`);
+
+/** Creates an SMTP client. It connects once per message. */
 export function openMailServer(
   {
     url,
     from,
     publicUrl,
-    company = "Fieldbook",
+    company,
   }: MailSettings & { readonly publicUrl?: string; readonly company?: string | undefined },
   timeouts: Partial<typeof smtpTimeouts> = {},
 ): MailServer {
@@ -87,7 +91,7 @@ export function openMailServer(
       const deadline = AbortSignal.timeout(deliveryTimeoutMs);
       const signal = AbortSignal.any([closing.signal, deadline]);
       try {
-        const tagged = subject.replace(/^\[Fieldbook\]/, () => `[${company}]`);
+        const tagged = tagSubject(subject, company);
         await transport.sendMail({ from, to, subject: tagged, text, headers, messageId, signal });
       } catch (error) {
         // Some replies name the mailbox without its domain.

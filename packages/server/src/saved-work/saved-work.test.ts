@@ -30,7 +30,7 @@ const toValues = ({ items }: SavedWork) => Object.fromEntries(items.map(({ key, 
 async function openTeam(store: Store) {
   const team = createTeam({ store, settings: createTestSettings(origin) });
   const discussion = createDiscussion({ store, identify: team.identify, team, localOnly: false, publicUrl: origin });
-  const app = new Hono().route("/", team.routes).route("/", discussion);
+  const app = new Hono().route("/", team.createRoutes()).route("/", discussion);
   const signUp = async (name: string, invitation?: string) => {
     const { person, cookie } = await createUser(team.accounts, name, invitation);
     const send = async (path: string, method = "GET", body?: string | URLSearchParams): Promise<Response> =>

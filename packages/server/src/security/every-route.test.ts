@@ -114,7 +114,7 @@ beforeAll(async () => {
   const team = createTeam({ store, settings, deliver: async () => {} });
   const { identify } = team;
   routes = new Hono();
-  routes.route("/", team.routes);
+  routes.route("/", team.createRoutes());
   services = createServicesFeature(openServices(dirs.dir, dirs.site, store), store);
   routes.route("/", createDiscussion({ store, identify, team, localOnly: false, publicUrl: origin, services }));
   app = createApp(dir, routes);

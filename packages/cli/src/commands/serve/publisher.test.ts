@@ -91,13 +91,14 @@ it("serves the last site before it builds, and retries a failed build with backo
 });
 
 const outage = new Error("The database is down.");
+const unpublished = `Can't publish yet: ${outage.message}`;
 
-it("keeps serving if a reload fails, and retries it without another build", async () => {
+it("keeps serving if a reload fails, reports the cause, and retries it without another build", async () => {
   const { site, serve, printed, errors } = await serveOnce();
   expect(await serve(["v2"], ours, [outage, outage])).toBe(
-    "serve v1, build, v1 to v2 failed, ok, v1 to v2 failed, v1 to v2",
+    `serve v1, build, v1 to v2 failed, ${unpublished}, v1 to v2 failed, v1 to v2, ok`,
   );
-  expect(errors.join("")).toBe(`Can't publish yet: ${outage.message}\nServing the previous build, and retrying.\n`);
+  expect(errors.join("")).toBe(`${unpublished}\nServing the previous build, and retrying.\n`);
   expect(printed.at(-1)).toBe(`v2: Published the new version of ${ours}.`);
   expect(readdirSync(dirname(site))).toEqual(["site"]);
 });
@@ -106,10 +107,18 @@ it("keeps the served site through the builds of an outage, and reports the last 
   const { site, serve } = await serveOnce();
   const failed = "edition.yaml:2: Unknown key.";
   expect(await serve(["v2", "v3", invalid], ours, [outage, outage, outage])).toBe(
-    "serve v1, build, v1 to v2 failed, ok, build, v1 to v3 failed, ok, " +
+    `serve v1, build, v1 to v2 failed, ${unpublished}, build, v1 to v3 failed, ${unpublished}, ` +
       `build, v1 to v3 failed, ${failed}, wait 30 s, v1 to v3, ${failed}`,
   );
   expect(readdirSync(dirname(site))).toEqual(["site"]);
+});
+
+it("reports a reload's new cause", async () => {
+  const { serve } = await serveOnce();
+  const missing = new Error("There's no fieldbook.yaml.");
+  expect(await serve(["v2"], ours, [outage, missing])).toBe(
+    `serve v1, build, v1 to v2 failed, ${unpublished}, v1 to v2 failed, Can't publish yet: ${missing.message}, v1 to v2, ok`,
+  );
 });
 
 it("only announces a fallback that it can serve", async () => {

@@ -23,7 +23,9 @@ export interface PublisherOptions {
 }
 
 const installPollMs = 2_000;
-const reloadRetryMs = 2_000;
+const firstReloadRetryMs = 2_000;
+/** Comments can be paused until a reload succeeds, so this stays short. */
+const maxReloadRetryMs = 30_000;
 const firstRetryMs = 30_000;
 const maxRetryMs = 15 * 60_000;
 const fallbackNotice = "Serving the previous build instead.\n";
@@ -36,7 +38,7 @@ export class Publisher {
   /** The latest build's error, if it failed. */
   #failure: Error | undefined;
   /** Set while the server hasn't switched to the latest build. It's still serving `staging.previous`. */
-  #pendingReload: { readonly staging: Staging; printedError?: string } | undefined;
+  #pendingReload: { readonly staging: Staging; error?: string } | undefined;
 
   constructor(options: PublisherOptions) {
     this.#options = options;
@@ -84,29 +86,38 @@ export class Publisher {
     const { watcher, terminal, signal } = this.#options;
     let failures = 0;
     for (;;) {
-      await server.reportBuild(this.#failure && extractErrors(this.#failure));
+      await this.#report(server);
       const needsInstall = this.#failure instanceof MissingInstallError;
       failures = this.#failure === undefined || needsInstall ? 0 : failures + 1;
       const backoffMs = failures === 0 ? Infinity : Math.min(firstRetryMs * 2 ** (failures - 1), maxRetryMs);
-      const isDue = watcher.waitForChange(signal, needsInstall ? installPollMs : backoffMs);
-      await this.#retryReload(server, isDue);
-      if (!(await isDue)) return;
+      const nextBuild = watcher.waitForChange(signal, needsInstall ? installPollMs : backoffMs);
+      await this.#retryReload(server, nextBuild);
+      if (!(await nextBuild)) return;
       await this.#build(server, true);
       const isStillAwaitingInstall = needsInstall && this.#failure instanceof MissingInstallError;
       if (this.#failure !== undefined && !isStillAwaitingInstall) terminal.err(fallbackNotice);
-      await this.#publish(server);
+      await this.#reloadAndAnnounce(server);
     }
   }
 
-  /** Retries until the next build is due, since an edit may be the fix. */
-  async #retryReload(server: Server, isBuildDue: Promise<boolean>): Promise<void> {
+  /** Tells editors why their latest edit isn't published, or clears the notice. */
+  #report(server: Server): Promise<void> {
+    return server.reportBuild(this.#failure === undefined ? this.#pendingReload?.error : extractErrors(this.#failure));
+  }
+
+  /** Retries the reload until it succeeds or a new build starts. */
+  async #retryReload(server: Server, nextBuild: Promise<boolean>): Promise<void> {
+    let delayMs = firstReloadRetryMs;
     while (this.#pendingReload !== undefined) {
-      if ((await Promise.race([isBuildDue, wait(reloadRetryMs, undefined, { ref: false })])) !== undefined) return;
-      await this.#publish(server);
+      if ((await Promise.race([nextBuild, wait(delayMs, undefined, { ref: false })])) !== undefined) return;
+      const previousError = this.#pendingReload.error;
+      await this.#reloadAndAnnounce(server);
+      if (this.#pendingReload?.error !== previousError) await this.#report(server);
+      delayMs = Math.min(2 * delayMs, maxReloadRetryMs);
     }
   }
 
-  async #publish(server: Server): Promise<void> {
+  async #reloadAndAnnounce(server: Server): Promise<void> {
     if (await this.#reload(server)) this.#options.terminal.out(`Published the new version of ${this.#name}.\n`);
   }
 
@@ -117,16 +128,13 @@ export class Publisher {
     try {
       await server.reload(pending.staging.previous);
     } catch (error) {
-      const reason = describeError(error);
-      if (reason !== pending.printedError) {
-        this.#options.terminal.err(`Can't publish yet: ${reason}\nServing the previous build, and retrying.\n`);
-      }
-      pending.printedError = reason;
+      const message = `Can't publish yet: ${describeError(error)}`;
+      if (message !== pending.error)
+        this.#options.terminal.err(`${message}\nServing the previous build, and retrying.\n`);
+      pending.error = message;
       return false;
     }
     this.#pendingReload = undefined;
-    // A reload clears the failure, but a later build than this one may have failed.
-    if (this.#failure !== undefined) await server.reportBuild(extractErrors(this.#failure));
     await this.#cleanUp(pending.staging);
     return true;
   }

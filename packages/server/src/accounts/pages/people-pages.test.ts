@@ -34,7 +34,7 @@ afterEach(async () => {
 async function send(path: string, { who, form }: { who: Role; form?: Record<string, string> }): Promise<Response> {
   const headers = { Accept: "text/html", "Sec-Fetch-Site": "same-origin", Cookie: cookies.get(who) ?? "" };
   const init = form === undefined ? {} : { method: "POST", body: new URLSearchParams(form) };
-  return team.routes.request(origin + path, { headers, ...init });
+  return team.createRoutes().request(origin + path, { headers, ...init });
 }
 
 describe("the people pages", { timeout: 60_000 }, () => {
