@@ -1,5 +1,7 @@
 /**
  * Records a release's results in testdata/recordings. It only runs the cases that are new or have changed.
+ * If testdata/own-tests doesn't have the release yet, it also records the release's own tests and its `docs` IDs there.
+ * That needs the release's dev dependencies.
  *
  *   node tests/releases/record.ts                  # this checkout, as the version in package.json
  *   node tests/releases/record.ts RELEASE SCRIPT   # an earlier release
@@ -9,6 +11,7 @@
  *
  *   0.1.0-1  742ae87    0.1.0-3  fe077304   0.3.0  4c1325db9   0.5.0  9a7636525
  *   0.1.0-2  fc8ef0de   0.2.0    d9429fb8   0.4.0  2b367ca10   0.6.0  56edabdb8
+ *   0.7.0    76efb3305
  *
  * Later releases have a tag.
  */
@@ -17,6 +20,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { repoPath } from "../../tools/shared/paths.mjs";
 import type { Case } from "./case.ts";
 import { cases } from "./cases/all.ts";
+import { recordOwnTests } from "./own-tests/record-release.ts";
 import type { Entry } from "./recordings.ts";
 import { compareReleases, listReleases, readRecording, writeRecording } from "./recordings.ts";
 import { hashCase, listMissingPrograms, runCase } from "./run-case.ts";
@@ -65,3 +69,4 @@ for (const [name, testCase] of Object.entries(cases)) {
   }
 }
 save();
+await recordOwnTests(release, resolve(script, "../../../.."));

@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { accepted } from "./accepted.ts";
 import { cases } from "./cases/all.ts";
+import { mergeInvocations, readOwnRecordings } from "./own-tests/recording.ts";
 import { listReleases, readRecording } from "./recordings.ts";
 import { hashCase } from "./run-case.ts";
 
@@ -18,8 +19,9 @@ it.each(listReleases())("%s was recorded with today's cases and inputs (see reco
 });
 
 it("gives every accepted difference a case, an allowed reason, and a sentence", () => {
+  const caseNames = new Set([...Object.keys(cases), ...mergeInvocations(readOwnRecordings()).keys()]);
   for (const { case: name, releases, differences, reason, because } of accepted) {
-    expect(cases).toHaveProperty([name]);
+    expect(caseNames.has(name), name).toBe(true);
     expect(releases, name).not.toEqual([]);
     expect(differences, name).not.toEqual([]);
     expect(["wrong", "guess", "disagree"], name).toContain(reason);

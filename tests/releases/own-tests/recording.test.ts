@@ -1,0 +1,33 @@
+import { expect, it } from "vitest";
+import manifest from "../../../package.json" with { type: "json" };
+import { compareReleases, listReleases } from "../recordings.ts";
+import { nameInvocation, replayedCommands } from "./invocation.ts";
+import { mergeInvocations, readOwnRecordings } from "./recording.ts";
+
+const recordings = readOwnRecordings();
+const invocations = [...mergeInvocations(recordings)];
+
+it("has the IDs of every release with `docs` (node tests/releases/record.ts)", () => {
+  const withIds = [...recordings].filter(([, { docsIds }]) => docsIds.length > 500).map(([release]) => release);
+  expect(withIds).toEqual(listReleases().filter((release) => compareReleases(release, "0.3.0") >= 0));
+});
+
+it("has this version's result for every invocation", () => {
+  const { results } = recordings.get(manifest.version)!;
+  expect(new Set(Object.keys(results))).toEqual(new Set(invocations.map(([name]) => name)));
+});
+
+it.each(replayedCommands)("has a JSON result of %s that isn't an error", (command) => {
+  const { results } = recordings.get(manifest.version)!;
+  const own = invocations.filter(([, { args }]) => args[0] === command).map(([name]) => results[name]!);
+  expect(own.some(({ exit, keys }) => exit !== 2 && "$" in keys)).toBe(true);
+});
+
+it("has unedited inputs, without the paths of a machine", () => {
+  const invalid = invocations.filter(
+    ([name, invocation]) =>
+      name !== nameInvocation(invocation) ||
+      /fieldbook-(?:cli|replay)-|\.\.\/shared\//.test(JSON.stringify(invocation)),
+  );
+  expect(invalid.map(([name]) => name)).toEqual([]);
+});

@@ -1,0 +1,29 @@
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import type { Invocation, Output } from "./invocation.ts";
+
+export interface Replayer extends Disposable {
+  /** Only one invocation can run at a time, because it changes the process's directory and clock. */
+  readonly run: (invocation: Invocation) => Promise<Output>;
+}
+
+/** Starts one process for many invocations, since starting the CLI takes longer than most of them. */
+export function startReplayer(checkout: string): Replayer {
+  const { PATH, TMPDIR, NODE_COMPILE_CACHE } = process.env;
+  const child = fork(join(import.meta.dirname, "replay-process.ts"), [checkout], {
+    env: { PATH, TMPDIR, NODE_COMPILE_CACHE, TZ: "UTC" },
+    execArgv: ["--max-semi-space-size=64", "--disable-warning=ExperimentalWarning"],
+    stdio: ["ignore", "inherit", "inherit", "ipc"],
+  });
+  const exited = new AbortController();
+  child.once("exit", (code) => exited.abort(new Error(`The replay process exited with ${code}.`)));
+  return {
+    async run({ args, before, files, now }) {
+      child.send({ args, before, files, now });
+      const [output] = (await once(child, "message", { signal: exited.signal })) as [Output];
+      return output;
+    },
+    [Symbol.dispose]: () => void child.kill(),
+  };
+}
