@@ -37,6 +37,13 @@ it.each([
   expect(await record(args, seen)).toEqual([{ skipped: expect.any(String) as string }]);
 });
 
+it("gives each of two overlapping invocations its own output", async () => {
+  const run = (file: string) => replayer.run({ args: ["import", file], files: {}, now: "2026-12-01T00:00:00Z" });
+  const [first, second] = await Promise.all([run("first.json"), run("second.json")]);
+  expect(first.stderr).toContain("first.json");
+  expect(second.stderr).toContain("second.json");
+});
+
 it("notices when two items swap verdicts, though the exit code stays", () => {
   const report = (probe: string, limit: string) => {
     const results = [

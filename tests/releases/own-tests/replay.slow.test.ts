@@ -18,20 +18,24 @@ const getReleased = (name: string) =>
 const replayer = startReplayer(repoPath());
 afterAll(() => replayer[Symbol.dispose]());
 
-describe("a command line from a release's own tests keeps its exit code, JSON keys, and verdicts", () => {
-  for (const [name, invocation] of mergeInvocations(recordings)) {
-    it(`${name} ${invocation.source}`, async () => {
-      const output = await replayer.run(invocation);
-      const problems = await findProblems({
-        current: summarizeOutput(output),
-        released: getReleased(name),
-        accepted: accepted.filter((acceptance) => acceptance.case === name),
-        async getStrictExit() {
-          const { exit, stderr } = await replayer.run({ ...invocation, args: [...invocation.args, "--strict"] });
-          return stderr.includes("unknown option") ? undefined : exit;
-        },
+describe(
+  "a command line from a release's own tests keeps its exit code, JSON keys, and verdicts",
+  { timeout: 290_000 },
+  () => {
+    for (const [name, invocation] of mergeInvocations(recordings)) {
+      it(`${name} ${invocation.source}`, async () => {
+        const output = await replayer.run(invocation);
+        const problems = await findProblems({
+          current: summarizeOutput(output),
+          released: getReleased(name),
+          accepted: accepted.filter((acceptance) => acceptance.case === name),
+          async getStrictExit() {
+            const { exit, stderr } = await replayer.run({ ...invocation, args: [...invocation.args, "--strict"] });
+            return stderr.includes("unknown option") ? undefined : exit;
+          },
+        });
+        expect(problems, `fieldbook ${invocation.args.join(" ")}\n${output.stderr}`).toEqual([]);
       });
-      expect(problems, `fieldbook ${invocation.args.join(" ")}\n${output.stderr}`).toEqual([]);
-    });
-  }
-});
+    }
+  },
+);

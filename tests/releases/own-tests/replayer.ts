@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Invocation, Output } from "./invocation.ts";
 
 export interface Replayer extends Disposable {
-  /** Only one invocation can run at a time, because it changes the process's directory and clock. */
+  /** Runs one invocation at a time, because each changes the process's directory and clock. */
   readonly run: (invocation: Invocation) => Promise<Output>;
 }
 
@@ -18,12 +18,15 @@ export function startReplayer(checkout: string): Replayer {
   });
   const exited = new AbortController();
   child.once("exit", (code) => exited.abort(new Error(`The replay process exited with ${code}.`)));
+  async function send({ args, before, files, now }: Invocation): Promise<Output> {
+    child.send({ args, before, files, now });
+    const [output] = (await once(child, "message", { signal: exited.signal })) as [Output];
+    return output;
+  }
+  let latest: Promise<Output> | undefined;
   return {
-    async run({ args, before, files, now }) {
-      child.send({ args, before, files, now });
-      const [output] = (await once(child, "message", { signal: exited.signal })) as [Output];
-      return output;
-    },
+    // After a test times out, the next one would otherwise get its output.
+    run: (invocation) => (latest = Promise.resolve(latest).then(() => send(invocation))),
     [Symbol.dispose]: () => void child.kill(),
   };
 }
