@@ -7,6 +7,7 @@ import type { FactKind } from "./item.ts";
 import type { ItemResult, Result } from "./item-result.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { startOfDay, formatDate } from "../input/timestamp.ts";
+import type { PeerCandidate } from "./peers.ts";
 import { formatWorkload, groupByWorkload, toPossibleOverride } from "./workloads.ts";
 
 export type CheckResult = Omit<ItemResult, "item">;
@@ -22,8 +23,7 @@ export const toResult = (result: Result, says: string, overrides: Partial<CheckR
 });
 
 /** A workload that shares a Kubernetes Service with another one. It may be listed as a separate service. */
-export interface Peer {
-  readonly pod: Fact;
+export interface Peer extends PeerCandidate {
   readonly facts: readonly Fact[];
 }
 
@@ -35,7 +35,7 @@ export interface ServiceFiles {
   readonly unmatched: readonly Fact[];
   /** The kinds of facts that the files could have contained. */
   readonly coveredKinds: ReadonlySet<Fact["kind"]>;
-  readonly findPeers?: (manifest: Fact) => readonly Peer[];
+  readonly findPeers?: (manifests: readonly Fact[]) => readonly Peer[];
 }
 
 const formatLocation = ({ path, line }: FileLocation): string => `${path}:${line}`;
@@ -233,26 +233,28 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
   const check = checkSetting("copies", own, files);
   if (check.result === "passed") return check;
   const shared = files.facts.filter(({ appliesTo, isForChart }) => appliesTo !== undefined || isForChart === true);
-  const peers = (files.findPeers?.(own[0]!) ?? []).flatMap(({ pod, facts: peerFacts }) => {
+  const manifests = own.filter(({ labelsAndPorts }) => labelsAndPorts !== undefined);
+  const candidates = (files.findPeers?.(manifests) ?? []).flatMap(({ pod, doubt, facts: peerFacts }) => {
     const workload = formatWorkload(pod);
     const counts = [...peerFacts, ...shared].filter(({ kind }) => kind === "copies");
     const facts = groups.get(workload) ?? new Map(groupByWorkload(counts)).get(workload);
     if (facts === undefined || facts.every(({ replicas }) => replicas === 0)) return [];
-    return { name: pod.service, workload, facts, check: checkSetting("copies", facts, files) };
+    return { name: pod.service, workload, doubt, facts, check: checkSetting("copies", facts, files) };
   });
+  const peers = candidates.filter(({ doubt }) => doubt === undefined);
   const withPeer = (result: Result, peer: (typeof peers)[number]): CheckResult => ({
     ...check,
     result,
-    says: `${check.says}, and shares a Service with ${peer.workload} (${peer.check.says})`,
+    says: `${check.says}, and shares a Service with ${peer.workload} (${peer.check.says})${peer.doubt === undefined ? "" : `, which may not replace it: ${peer.doubt}`}`,
   });
-  const runsOne = (member: { check: CheckResult; facts: readonly Fact[] }): boolean =>
+  const hasOneReplica = (member: { check: CheckResult; facts: readonly Fact[] }): boolean =>
     member.check.result === "failed" && member.facts.every(({ replicas }) => replicas !== 0);
-  const singles = peers.filter(runsOne);
-  const total = new Set(singles.map(({ name }) => name)).size + Number(runsOne({ check, facts: own }));
-  const enough = peers.find((peer) => peer.check.result === "passed") ?? (total > 1 ? singles[0] : undefined);
-  if (enough !== undefined) return withPeer("passed", enough);
-  const undecided = peers.find((peer) => peer.check.result === "unknown");
-  return undecided === undefined ? check : withPeer("unknown", undecided);
+  const singles = peers.filter(hasOneReplica);
+  const total = new Set(singles.map(({ name }) => name)).size + Number(hasOneReplica({ check, facts: own }));
+  const coveringPeer = peers.find((peer) => peer.check.result === "passed") ?? (total > 1 ? singles[0] : undefined);
+  if (coveringPeer !== undefined) return withPeer("passed", coveringPeer);
+  const undecided = candidates.find((peer) => peer.doubt !== undefined || peer.check.result === "unknown");
+  return undecided === undefined ? check : withPeer(check.result, undecided);
 }
 
 /** Checks a setting in each of a service's workloads, and returns the worst result. */

@@ -7,7 +7,7 @@ import type { FactKind, Item } from "./item.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { msPerDay, startOfDay, formatDate } from "../input/timestamp.ts";
 import type { ReadinessRecord, SignOffRecord, WaiverRecord } from "./records.ts";
-import { isPod, isSelector, listPeers } from "./peers.ts";
+import { hasPodTemplate, isSelector, listPeers } from "./peers.ts";
 import { collectServiceFacts } from "./workloads.ts";
 
 export interface ServiceReport {
@@ -82,10 +82,11 @@ export function checkServices(
     .filter(({ appliesTo }) => appliesTo !== undefined)
     .map((fact) => (isStrict ? trustNames(fact) : fact));
   const unmatched = shared.filter(({ appliesTo }) => !names.some((name) => appliesTo!(name, names)));
-  const [selectors, pods] = [evidence.facts.filter(isSelector), evidence.facts.filter(isPod)];
-  const findPeers = (manifest: Fact): readonly Peer[] =>
-    listPeers(manifest, selectors, pods).map((pod) => ({
+  const [selectors, pods] = [evidence.facts.filter(isSelector), evidence.facts.filter(hasPodTemplate)];
+  const findPeers = (manifests: readonly Fact[]): readonly Peer[] =>
+    listPeers(manifests, selectors, pods).map(({ pod, doubt }) => ({
       pod,
+      doubt,
       facts: collectServiceFacts(pod.service.toLowerCase(), facts, declared),
     }));
   return declaration.services.map((service) => {

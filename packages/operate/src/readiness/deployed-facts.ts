@@ -87,12 +87,14 @@ export function findBuilds(files: readonly ListedFile[]): readonly Build[] {
 export function listDeployedFacts(files: readonly ListedFile[], builds: readonly Build[]): readonly Fact[] {
   const listed = new Set(files.map(({ file }) => resolve(file)));
   const units: Unit[] = [];
-  const others = builds.flatMap(({ isComponent, selectors }) => (isComponent ? [] : selectors));
+  const others = builds.flatMap(({ path, isComponent, selectors }): readonly Fact[] =>
+    isComponent ? [] : selectors.map((selector) => ({ ...selector, build: path })),
+  );
   for (const { path, isComponent, facts } of builds) {
     // Listing one manifest doesn't list its neighbors, but their overrides still apply to it.
-    const relevant = facts.filter(
-      (fact) => listed.has(path) || isOverride(fact) || listed.has(resolve(fact.location.path)),
-    );
+    const relevant = facts
+      .filter((fact) => listed.has(path) || isOverride(fact) || listed.has(resolve(fact.location.path)))
+      .map((fact) => (fact.labelsAndPorts === undefined ? fact : { ...fact, build: path }));
     if (isComponent) others.push(...relevant.flatMap(toUncertain));
     else units.push({ facts: relevant, isBuild: true });
   }

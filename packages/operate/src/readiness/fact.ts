@@ -15,16 +15,20 @@ type Distance = (typeof distances)[keyof typeof distances];
 export const precedences = { patch: 1, autoscaler: 2 } as const;
 
 /** A pod's labels and ports, or the ones that a Kubernetes Service looks for. A port is a name or a number. */
-export interface Endpoint {
+export interface LabelsAndPorts {
   readonly labels: Readonly<Record<string, unknown>>;
   readonly ports: readonly string[];
+  /** For a pod, the parts that decide what it does, as JSON. A canary has the same program as its stable version. */
+  readonly program?: string;
+  /** For a Service, whether it only publishes its pods' addresses instead of balancing requests across them. */
+  readonly isHeadless?: boolean;
 }
 
 /** Something a file says about a service. */
 export interface Fact {
   /**
    * A component is a service in a catalog or cluster. A trait is something it has, such as data. A selector is a
-   * Kubernetes Service.
+   * Kubernetes Service, or a patch that may change which pods one selects.
    */
   readonly kind: FactKind | "component" | "trait" | "selector";
   /** Empty if `appliesTo` is set. */
@@ -44,7 +48,9 @@ export interface Fact {
   /** A workload's containers. For a patch, those with no memory limit, which only matter if they're new. */
   readonly containers?: readonly string[];
   /** It's set for a selector, and for the replica count in a full manifest. */
-  readonly endpoint?: Endpoint;
+  readonly labelsAndPorts?: LabelsAndPorts;
+  /** For a pod template or a selector, the path of the outermost Kustomization that deploys it. */
+  readonly build?: string;
   /** The replica count, if it's a number. */
   readonly replicas?: number;
   /** The Kubernetes namespace, if the object names one. */

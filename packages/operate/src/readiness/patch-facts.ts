@@ -35,7 +35,7 @@ const container = [...pod, "containers", "*"];
 const initContainer = [...pod, "initContainers", "*"];
 const memoryLimit = ["resources", "limits", "memory"];
 
-/** An optional path is in a part of the pod that a replacement for the whole pod can leave out. */
+/** `isOptional`: a patch that replaces the pod can omit this field. */
 const settingPaths: readonly (Change & { readonly path: readonly string[]; readonly isOptional?: true })[] = [
   { kind: "probe", path: [...container, "readinessProbe"] },
   { kind: "limit", path: [...container, ...memoryLimit] },
@@ -54,6 +54,25 @@ function listWrites(value: unknown, [key, ...rest]: readonly string[], replaces:
   if (key === undefined) return [value];
   const children = key === "*" ? asList(value) : [asData(value)[key]];
   return children.flatMap((child) => listWrites(child, rest, replaces || directive === "replace"));
+}
+
+const routingPaths = [
+  ["spec", "selector"],
+  ["spec", "ports"],
+  ["spec", "template", "metadata", "labels"],
+];
+
+/** Whether a patch may change which pods a Service sends requests to. */
+export function mayReroute(patch: Data): boolean {
+  if (patch["op"] === "test") return false;
+  if (patch["op"] === "move") return [patch["from"], patch["path"]].some((path) => mayReroute({ path }));
+  const isOperation = typeof patch["path"] === "string";
+  const keys = asText(patch["path"]).split("/").filter(Boolean);
+  return routingPaths.some(
+    (path) =>
+      keys.slice(0, path.length).every((key, index) => path[index] === key) &&
+      listWrites(isOperation ? patch["value"] : patch, path.slice(keys.length), isOperation).length > 0,
+  );
 }
 
 /** Lists the changes from one JSON Patch operation or one strategic merge patch. */

@@ -1,72 +1,140 @@
 /** Finds workloads that can replace each other, such as a Deployment and its canary, because one Service selects both. */
 import type { Data } from "../input/yaml-documents.ts";
-import { asData, asList } from "../input/yaml-documents.ts";
-import type { Endpoint, Fact } from "./fact.ts";
+import { asData, asList, asText } from "../input/yaml-documents.ts";
+import type { LabelsAndPorts, Fact } from "./fact.ts";
 import { mayShareNamespace } from "./fact.ts";
-import { hasAffixesOf } from "./workloads.ts";
+import { kustomizeHint } from "./patch-facts.ts";
+import { formatWorkload, getName, hasAffixesOf } from "./workloads.ts";
 
 const listPorts = (values: readonly unknown[]): readonly string[] =>
   values.filter((value) => typeof value === "number" || typeof value === "string").map(String);
 
+const withoutVersion = (image: unknown): string => asText(image).replace(/(?::[^/:@]*)?(?:@.*)?$/, "");
+
 /** Reads a pod template's labels, and the ports that its containers declare or probe. */
-export function readPod(template: Data): Endpoint {
-  const ports = asList(asData(template["spec"])["containers"])
-    .map(asData)
-    .flatMap((container) => [
+export function readLabelsAndPorts(template: Data): LabelsAndPorts {
+  const spec = asData(template["spec"]);
+  const containers = asList(spec["containers"]).map(asData);
+  const ports = listPorts(
+    containers.flatMap((container) => [
       ...asList(container["ports"]).flatMap((port) => [asData(port)["name"], asData(port)["containerPort"]]),
       ...Object.values(asData(container["readinessProbe"])).map((action) => asData(action)["port"]),
-    ]);
-  return { labels: asData(asData(template["metadata"])["labels"]), ports: listPorts(ports) };
+    ]),
+  );
+  const processes = containers.map(({ image, command, args, env, envFrom }) => [
+    withoutVersion(image),
+    command,
+    args,
+    env,
+    envFrom,
+  ]);
+  const program = JSON.stringify([processes, ports, spec["volumes"]]);
+  return { labels: asData(asData(template["metadata"])["labels"]), ports, program };
 }
 
 /** Reads a Service's selector and target ports. Without a selector, it has no pods. */
-export function extractSelectorFacts(spec: Data, location: Fact["location"]): readonly Fact[] {
+export function extractSelectorFacts(name: string, spec: Data, location: Fact["location"]): readonly Fact[] {
   const labels = asData(spec["selector"]);
   if (Object.keys(labels).length === 0 || spec["type"] === "ExternalName") return [];
   const ports = listPorts(asList(spec["ports"]).map((port) => asData(port)["targetPort"] ?? asData(port)["port"]));
-  const endpoint = { labels, ports };
-  return [
-    { kind: "selector", service: "", appliesTo: () => false, value: JSON.stringify(endpoint), location, endpoint },
-  ];
+  const labelsAndPorts = { labels, ports, isHeadless: spec["clusterIP"] === "None" };
+  const value = JSON.stringify(labelsAndPorts);
+  return [{ kind: "selector", service: "", workload: name, appliesTo: () => false, value, location, labelsAndPorts }];
 }
 
 export const isSelector = ({ kind }: Fact): boolean => kind === "selector";
 
 /** Whether a fact has a workload's pod template. Each label repeats the fact, so only the one under its own name counts. */
-export const isPod = ({ kind, endpoint, workload }: Fact): boolean =>
-  kind === "copies" && endpoint !== undefined && workload === undefined;
+export const hasPodTemplate = ({ kind, labelsAndPorts, workload }: Fact): boolean =>
+  kind === "copies" && labelsAndPorts !== undefined && workload === undefined;
 
 export const selects = (selector: Fact, pod: Fact): boolean =>
+  selector.isPatch !== true &&
   mayShareNamespace(selector, pod) &&
   hasAffixesOf(pod, selector) &&
-  Object.entries(selector.endpoint!.labels).every(([key, value]) => pod.endpoint!.labels[key] === value);
+  Object.entries(selector.labelsAndPorts!.labels).every(([key, value]) => pod.labelsAndPorts!.labels[key] === value);
 
-/** Declaring a numbered port is optional. But if only some pods do, the others may be workers that share their label. */
-function listServers(port: string, selected: readonly Fact[]): readonly Fact[] {
-  const declaring = selected.filter(({ endpoint }) => endpoint!.ports.includes(port));
-  return declaring.length > 0 || Number.isNaN(Number(port)) ? declaring : selected;
+/** A workload that shares a Service with another one. */
+export interface PeerCandidate {
+  readonly pod: Fact;
+  /** The reason that it may not replace the other workload. Undefined if the files show that it does. */
+  readonly doubt: string | undefined;
+}
+
+const listPodsOnPort = (port: string, pods: readonly Fact[]): readonly Fact[] =>
+  pods.filter(({ labelsAndPorts }) => labelsAndPorts!.ports.includes(port));
+
+const listTargetPorts = (services: readonly Fact[]): readonly string[] =>
+  services.flatMap(({ labelsAndPorts }) => labelsAndPorts!.ports);
+
+/** A patch can name its target with or without the prefixes and suffixes that it has gained. */
+const mayTarget = ({ service }: Fact, target: Fact): boolean =>
+  service === "" ||
+  service === getName(target) ||
+  (Boolean(target.namePrefix || target.nameSuffix) && service.includes(getName(target)));
+
+/** Explains why the files may not show which pods end up behind the same Service. */
+function findDeploymentDoubt(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
+  if (own.build !== peer.build) return "they aren't in the same Kustomization, so they may run in different clusters";
+  const services = selectors.filter((selector) => selects(selector, own) || selects(selector, peer));
+  const patches = selectors.filter(({ isPatch }) => isPatch === true);
+  if (patches.some((patch) => [own, peer, ...services].some((target) => mayTarget(patch, target))))
+    return `a patch may change which pods the Service selects; ${kustomizeHint}`;
+  const isOneFile = own.location.path === peer.location.path;
+  const isRedefined = (a: Fact): boolean =>
+    services.some((b) => a !== b && formatWorkload(a) === formatWorkload(b) && (a.value !== b.value || !isOneFile));
+  return services.some(isRedefined)
+    ? "the Service is defined more than once; list only one cluster's files"
+    : undefined;
+}
+
+/** Explains why a peer may not handle a workload's requests, as a read replica can't handle its primary's. */
+function findRoleDoubt(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
+  const pods = [own, peer];
+  if (pods.some(({ workloadKind }) => workloadKind === "StatefulSet"))
+    return "a StatefulSet's pods have their own data";
+  const ownServices = selectors.filter((selector) => selects(selector, own));
+  const peerServices = selectors.filter((selector) => selects(selector, peer));
+  const shared = ownServices.filter((service) => peerServices.includes(service));
+  const isBalanced = shared.some(({ labelsAndPorts }) => labelsAndPorts!.isHeadless !== true);
+  const isSameProgram = own.labelsAndPorts!.program === peer.labelsAndPorts!.program;
+  // A canary can have a preview Service, as long as the stable version is only reached through the shared ones.
+  const isPreviewed = isSameProgram && isBalanced && peerServices.length === shared.length;
+  if (ownServices.length > shared.length && !isPreviewed) return "another Service only selects one of them";
+  // Declaring a numbered port is optional, but a Service skips pods that lack a named one.
+  const ports = listTargetPorts(ownServices).filter(
+    (port) => Number(port) > 0 || listPodsOnPort(port, [own]).length > 0,
+  );
+  const isServedByBoth = (port: string): boolean =>
+    listTargetPorts(shared).includes(port) &&
+    (isSameProgram || (isBalanced && listPodsOnPort(port, pods).length === 2));
+  return ports.length > 0 && ports.every(isServedByBoth)
+    ? undefined
+    : "nothing shows that they serve the same requests";
 }
 
 /**
- * Lists the workloads that share a Service with this one on every port that it serves. A Service that only collects
- * metrics from an API and an admin console doesn't make them peers.
+ * Lists the workloads that share a Service with this one.
  *
- * @param manifest The replica count in a workload's manifest.
+ * @param manifests The workload's replica count in each manifest or build. A peer has to be deployed with all of them.
  */
-export function listPeers(manifest: Fact, selectors: readonly Fact[], pods: readonly Fact[]): readonly Fact[] {
-  if (manifest.endpoint === undefined) return [];
-  // One workload can be listed twice, with and without its namespace.
-  const others = pods.filter(
-    (pod) => pod.service !== (manifest.workload ?? manifest.service) && mayShareNamespace(pod, manifest),
-  );
-  const routes = selectors
-    .filter((selector) => selects(selector, manifest))
-    .flatMap((selector) => {
-      const selected = [manifest, ...others.filter((pod) => selects(selector, pod))];
-      return selector.endpoint!.ports.map((port) => ({ port, servers: listServers(port, selected) }));
-    })
-    .filter(({ servers }) => servers.includes(manifest));
-  const byPort = [...Map.groupBy(routes, ({ port }) => port).values()];
-  if (byPort.length === 0) return [];
-  return others.filter((pod) => byPort.every((group) => group.some(({ servers }) => servers.includes(pod))));
+export function listPeers(
+  manifests: readonly Fact[],
+  selectors: readonly Fact[],
+  pods: readonly Fact[],
+): readonly PeerCandidate[] {
+  const perManifest = manifests.map((own) => {
+    const deployed = selectors.filter(({ build }) => build === undefined || build === own.build);
+    const services = deployed.filter((selector) => selects(selector, own));
+    // One workload can be listed twice, with and without its namespace.
+    return pods
+      .filter((pod) => pod.service !== getName(own) && mayShareNamespace(pod, own))
+      .filter((pod) => services.some((service) => selects(service, pod)))
+      .map((pod) => ({ pod, doubt: findDeploymentDoubt(own, pod, deployed) ?? findRoleDoubt(own, pod, deployed) }));
+  });
+  return [...Map.groupBy(perManifest.flat(), ({ pod }) => formatWorkload(pod)).values()].map((candidates) => {
+    const certain = candidates.filter(({ doubt }) => doubt === undefined);
+    if (perManifest.every((found) => found.some((candidate) => certain.includes(candidate)))) return certain[0]!;
+    return certain.length === 0 ? candidates[0]! : { ...certain[0]!, doubt: "they aren't always deployed together" };
+  });
 }

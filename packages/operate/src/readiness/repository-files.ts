@@ -16,7 +16,7 @@ import { chooseBuilds } from "./kustomize/choose-builds.ts";
 import { isKustomization } from "./kustomize/builds.ts";
 import type { FileFacts } from "./facts.ts";
 import { readFacts } from "./facts.ts";
-import { isPod, isSelector, selects } from "./peers.ts";
+import { hasPodTemplate, isSelector, selects } from "./peers.ts";
 import { isPipeline } from "./pipeline-facts.ts";
 import { formatWorkload, mayShareWorkload } from "./workloads.ts";
 
@@ -162,13 +162,18 @@ function readFiles(root: string, paths: readonly string[]) {
       ? facts.filter(({ location }) => posix.relative(posix.dirname(path), location.path).startsWith("../"))
       : [],
   );
-  const pods = parsed.flatMap(({ facts }) => facts.filter(isPod));
-  const joinsWorkloads = (selector: Fact): boolean =>
-    new Set(pods.filter((pod) => selects(selector, pod)).map(({ service }) => service)).size > 1;
+  const pods = parsed.flatMap(({ facts }) => facts.filter(hasPodTemplate));
+  const sharingPods = parsed
+    .flatMap(({ facts }) => facts.filter(isSelector))
+    .map((selector) => pods.filter((pod) => selects(selector, pod)))
+    .filter((selected) => new Set(selected.map(({ service }) => service)).size > 1)
+    .flat();
+  const affectsPeers = (selector: Fact): boolean =>
+    selector.isPatch === true ? sharingPods.length > 0 : sharingPods.some((pod) => selects(selector, pod));
   return parsed.map((file) => ({
     ...file,
     // A Service only has to be listed if it can change a result.
-    facts: file.facts.filter((fact) => !isSelector(fact) || joinsWorkloads(fact)),
+    facts: file.facts.filter((fact) => !isSelector(fact) || affectsPeers(fact)),
     hasValues: changes.some(({ location }) => location.path === file.path) && isValidYaml(join(root, file.path)),
   }));
 }

@@ -3,7 +3,7 @@ import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
 import { listChanges, toPatchFacts } from "./patch-facts.ts";
-import { extractSelectorFacts, readPod } from "./peers.ts";
+import { extractSelectorFacts, readLabelsAndPorts } from "./peers.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
@@ -119,7 +119,7 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
       return facts.map((fact) => ({ ...fact, service, location, ...match }));
     });
   if (kind === "Ingress") return extractIngressFacts(spec, location);
-  if (kind === "Service") return extractSelectorFacts(spec, location);
+  if (kind === "Service") return extractSelectorFacts(resourceName, spec, location);
   if (kind === "PodDisruptionBudget") {
     const { minAvailable = "some" } = spec;
     const value = `a disruption budget keeps ${String(minAvailable)} of its replicas, but no file has the replica count`;
@@ -160,7 +160,7 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
   const service = names[0] ?? "";
   const component: Fact = { kind: "component", service, value: "cluster", location, names, workload: resourceName };
   const isComplete = isResource || isFullManifest(data);
-  const pod = isComplete && { endpoint: readPod(asData(spec["template"])) };
+  const pod = isComplete && { labelsAndPorts: readLabelsAndPorts(asData(spec["template"])) };
   const replicaFacts =
     kind === "DaemonSet" ? [] : extractReplicaFacts(spec, isComplete).map((fact) => ({ ...fact, ...pod }));
   const allFacts = buildServiceFacts(names, [...(isComplete ? extractPodFacts(spec) : []), ...replicaFacts]);

@@ -2,7 +2,7 @@
 import type { Fact } from "./fact.ts";
 import { distances, isOverride, isSetting, mayShareNamespace } from "./fact.ts";
 
-const getName = ({ workload, service }: Fact): string => workload ?? service;
+export const getName = ({ workload, service }: Fact): string => workload ?? service;
 
 /** Formats a workload's identity, such as "Deployment shop/worker". */
 export function formatWorkload(fact: Fact): string {

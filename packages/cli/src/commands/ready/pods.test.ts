@@ -32,14 +32,22 @@ describe("workloads behind one Service", () => {
     ["a canary", [stable, canary, service()], "passed"],
     ["a named port", [stable, canary, service("app: web", "port: 1, targetPort: http")], "passed"],
     ["no declared ports", [workload("web", 5, ""), workload("canary", 1, ""), service()], "passed"],
-    ["a canary that has its own Service too", [stable, canary, service(), service("track: canary")], "passed"],
+    [
+      "a canary that has its own Service too",
+      [stable, canary, service(), service("track: canary", "port: 80", "preview")],
+      "passed",
+    ],
     ["a canary that's scaled to zero", [stable, workload("canary", 0), service()], "passed"],
     ["one replica each", [workload("web", 1), canary, service()], "passed"],
     ["an autoscaler", [workload("web", 0), autoscaler, canary, service()], "passed"],
-    ["a placeholder count", [workload("web", "$N"), canary, service()], "unknown"],
+    ["a placeholder count", [workload("web", "$N"), canary, service()], "failed"],
     ["one replica in total", [workload("web", 0), canary, service()], "failed"],
     ["no Service", [stable, canary], "failed"],
-    ["a Service each", [stable, canary, service("track: web"), service("track: canary")], "failed"],
+    [
+      "a Service each",
+      [stable, canary, service("track: web"), service("track: canary", "port: 80", "preview")],
+      "failed",
+    ],
     ["an empty selector", [stable, canary, service("")], "failed"],
     ["a worker that doesn't listen", [stable, workload("worker", 1, ""), service()], "failed"],
     ["a Service in another namespace", [stable, inNamespace("a", canary), inNamespace("b", service())], "failed"],
@@ -50,7 +58,7 @@ describe("workloads behind one Service", () => {
       [
         workload("web", 5, metrics),
         workload("admin", 1, metrics),
-        service("track: admin"),
+        service("track: admin", "port: 80", "admin"),
         service("app: web", "port: 9090"),
       ],
       "failed",
@@ -84,6 +92,91 @@ describe("workloads behind one Service", () => {
       });
     const parts = { ...part("a", stable), ...part("b", canary), "kustomization.yaml": "resources: [a, b]" };
     expect(await checkReplicas(parts, "kustomization.yaml")).toBe("failed");
+  });
+
+  const single = workload("web", 1);
+  const headless = service("app: web", "port: 80", "all").replace("spec: {", "spec: { clusterIP: None,");
+  const ownService = service("track: web", "port: 80", "primary");
+  const follower = workload("read", 3, "args: [--replicaof], ports: [{ name: http, containerPort: 80 }]");
+  const stateful = (text: string): string => text.replace("Deployment", "StatefulSet");
+
+  it.each([
+    [
+      "a newer image and no ports",
+      [workload("web", 5, ""), workload("canary", 1, "").replace("image: web", "image: web:2"), service()],
+      "passed",
+    ],
+    ["other arguments on the same port", [single, follower, service()], "passed"],
+    ["a canary behind a headless Service", [stable, canary, headless], "passed"],
+    ["a primary that has its own Service", [single, follower, service(), ownService], "failed"],
+    ["a primary and a headless Service", [single, workload("read", 3), headless, ownService], "failed"],
+    ["another program behind a headless Service", [single, follower, headless], "failed"],
+    ["StatefulSets", [stateful(single), stateful(workload("read", 3)), service()], "failed"],
+    [
+      "blue and green Services",
+      [single, workload("green", 3), service(), ownService, service("track: green", "port: 80", "green")],
+      "failed",
+    ],
+    ["two versions of the Service", [single, canary, service(), service("track: web")], "failed"],
+    ["workers and no ports", [workload("web", 1, ""), workload("jobs", 3, "command: [celery]"), service()], "failed"],
+    [
+      "workers that an environment variable selects",
+      [workload("web", 1, ""), workload("jobs", 3, "env: [{ name: JOBS }]"), service()],
+      "failed",
+    ],
+  ])("need evidence that they replace each other: %s", async (_, objects, result) => {
+    expect(await checkReplicas({ "a.yaml": objects.join("---\n") }, "a.yaml")).toBe(result);
+  });
+
+  it("get a draft that lists the primary's own Service", async () => {
+    const given = { "a.yaml": single, "b.yaml": follower, "c.yaml": service(), "d.yaml": ownService };
+    expect(await checkReplicas(given)).toBe("failed");
+  });
+
+  it.each([
+    ["the selector", object("Service", "selector: { track: web }"), "", "failed"],
+    [
+      "one key of the selector",
+      "[{ op: add, path: /spec/selector/track, value: web }]",
+      "target: { kind: Service }",
+      "failed",
+    ],
+    [
+      "a pod's labels",
+      object("Deployment", "template: { metadata: { labels: { app: old } } }", "canary"),
+      "",
+      "failed",
+    ],
+    ["the Service's type", object("Service", "type: LoadBalancer"), "", "passed"],
+    ["another Service", object("Service", "selector: { app: db }", "db"), "", "passed"],
+  ])("with a patch to %s", async (_, patch, target, result) => {
+    const given = { ...base([single, canary, service()].join("---\n")), ...patched("prod", patch, target) };
+    expect(await checkReplicas(given, "prod/kustomization.yaml")).toBe(result);
+  });
+
+  const cluster = (name: string, objects: readonly string[], settings = ""): Files =>
+    inDir(name, { "a.yaml": objects.join("---\n"), "kustomization.yaml": `${settings}\nresources: [a.yaml]` });
+
+  it.each([
+    ["one replica in each", [single, service()], [canary, service()], "failed"],
+    ["a peer in only one", [single, canary, service()], [single, service()], "failed"],
+    ["a canary in each", [stable, canary, service()], [stable, canary, service()], "passed"],
+  ])("in separate Kustomizations, with %s", async (_, eu, us, result) => {
+    expect(await checkReplicas({ ...cluster("eu", eu), ...cluster("us", us) }, "*/kustomization.yaml")).toBe(result);
+  });
+
+  it("don't count together if each file has its own copy of the Service", async () => {
+    const given = { "eu.yaml": `${single}---\n${service()}`, "us.yaml": `${canary}---\n${service()}` };
+    expect(await checkReplicas(given, "*.yaml")).toBe("failed");
+  });
+
+  it("don't count together if they're installed under different prefixes", async () => {
+    const given = {
+      ...cluster("eu", [single, service()], "namePrefix: eu-"),
+      ...cluster("us", [canary, service()], "namePrefix: us-"),
+      "kustomization.yaml": "resources: [eu, us]",
+    };
+    expect(await checkReplicas(given, "kustomization.yaml")).toBe("failed");
   });
 
   it("each need their own probe and limit", async () => {

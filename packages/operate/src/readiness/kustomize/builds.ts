@@ -23,7 +23,7 @@ export interface Build {
   readonly patchFiles: ReadonlySet<string>;
   /** The probes, limits, and replica counts in those files. */
   readonly facts: readonly Fact[];
-  /** The Services in those files. */
+  /** The Services in those files, and the patches that may change which pods they select. */
   readonly selectors: readonly Fact[];
 }
 
@@ -99,9 +99,12 @@ function addLabels(facts: readonly Fact[], { commonLabels, labels }: Data): read
   const added = [commonLabels, ...pairs.map((entry) => entry["pairs"])].flatMap((map) => Object.entries(asData(map)));
   if (added.length === 0) return facts;
   return facts.map((fact) => {
-    const { endpoint } = fact;
-    if (endpoint === undefined) return fact;
-    return { ...fact, endpoint: { ...endpoint, labels: { ...endpoint.labels, ...Object.fromEntries(added) } } };
+    const { labelsAndPorts } = fact;
+    if (labelsAndPorts === undefined) return fact;
+    return {
+      ...fact,
+      labelsAndPorts: { ...labelsAndPorts, labels: { ...labelsAndPorts.labels, ...Object.fromEntries(added) } },
+    };
   });
 }
 
@@ -111,13 +114,12 @@ function readBuild(path: string, readIncluded: (path: string) => Build): Build {
   const files = new Set([resolve(path)]);
   const patchFiles = new Set<string>();
   const resources: Fact[] = [];
-  const selectors: Fact[] = [];
-  const patches = [
-    ...readPatches(data, locate, (file) => {
-      patchFiles.add(resolve(dirname(path), file));
-      return loadFile(join(dirname(path), file));
-    }),
-  ];
+  const ownPatches = readPatches(data, locate, (file) => {
+    patchFiles.add(resolve(dirname(path), file));
+    return loadFile(join(dirname(path), file));
+  });
+  const selectors = ownPatches.filter(isSelector);
+  const patches = ownPatches.filter((fact) => !isSelector(fact));
   const addUnread = (changes: readonly Change[], location: Fact["location"]): void =>
     void patches.push(
       ...toPatchFacts(changes, "", location, `part of its Kustomization wasn't read; ${kustomizeHint}`),

@@ -4,7 +4,7 @@ import { asData, asList, asText, readDocuments } from "../../input/yaml-document
 import type { Fact } from "../fact.ts";
 import { distances, precedences } from "../fact.ts";
 import type { Change } from "../patch-facts.ts";
-import { anyChange, listChanges, toPatchFacts } from "../patch-facts.ts";
+import { anyChange, listChanges, mayReroute, toPatchFacts } from "../patch-facts.ts";
 import { createReplicasFact, workloads } from "../workload-facts.ts";
 
 /** Reads a file that a Kustomization refers to. Returns undefined if that's not possible. */
@@ -38,6 +38,19 @@ function assignChanges(changes: readonly Change[], target: Data, location: Locat
   );
 }
 
+/** Records that a patch may change a Service's selector or a pod's labels. */
+function assignRerouting(target: Data, location: Location): readonly Fact[] {
+  const [kind = "", name = ""] = [target["kind"], target["name"]].map(asLiteral);
+  return kind === "" || kind === "Service" || workloads.has(kind)
+    ? toPatchFacts([{ kind: "selector" }], name, location)
+    : [];
+}
+
+const assignAnyChange = (target: Data, location: Location): readonly Fact[] => [
+  ...assignChanges(anyChange, target, location),
+  ...assignRerouting(target, location),
+];
+
 function readCount(count: unknown, service: string, location: Location): readonly Fact[] {
   const precedence = precedences.patch;
   return typeof count === "number" && count > 0
@@ -49,7 +62,10 @@ function readPatch({ data, locate }: YamlDocument, target: unknown): readonly Fa
   const location = locate(["metadata", "name"]);
   const name = asText(asData(data["metadata"])["name"]);
   const selector = asData(target ?? { kind: data["kind"], name, namespace: asData(data["metadata"])["namespace"] });
-  const facts = assignChanges(listChanges(data), selector, location);
+  const facts = [
+    ...assignChanges(listChanges(data), selector, location),
+    ...(mayReroute(data) ? assignRerouting(selector, location) : []),
+  ];
   const { replicas } = asData(data["spec"]);
   const isExact = selector["name"] === name && !Object.keys(selector).some((key) => key.endsWith("Selector"));
   if (!isExact || !workloads.has(asText(data["kind"])) || typeof replicas !== "number") return facts;
@@ -63,14 +79,17 @@ const readReplacement = ({ data, locate }: YamlDocument): readonly Fact[] =>
   asList(data["targets"])
     .map(asData)
     .flatMap(({ select, fieldPaths }) => {
-      const changes = asList(fieldPaths).flatMap((path) => listChanges({ path: asText(path).replaceAll(".", "/") }));
-      return assignChanges(changes, asData(select), locate([]));
+      const writes = asList(fieldPaths).map((path) => ({ path: asText(path).replaceAll(".", "/") }));
+      return [
+        ...assignChanges(writes.flatMap(listChanges), asData(select), locate([])),
+        ...(writes.some(mayReroute) ? assignRerouting(asData(select), locate([])) : []),
+      ];
     });
 
 /** A plugin can change anything. Most built-in transformers only change names, labels, and images. */
 function readTransformer({ data, locate }: YamlDocument): readonly Fact[] {
   const isHarmless = data["apiVersion"] === "builtin" && !/^(?:Patch|Replica|Replacement)/.test(asText(data["kind"]));
-  return isHarmless ? [] : assignChanges(anyChange, asData(data["target"]), locate([]));
+  return isHarmless ? [] : assignAnyChange(asData(data["target"]), locate([]));
 }
 
 const readers = Object.entries({
@@ -98,7 +117,7 @@ export function readPatches(data: Data, locate: Locate, load: LoadFile): readonl
       const { target } = asData(entry);
       return (
         readEntry(entry, location)?.flatMap((document) => read(document, target)) ??
-        assignChanges(anyChange, asData(target), location)
+        assignAnyChange(asData(target), location)
       );
     }),
   );
