@@ -273,6 +273,38 @@ describe.each([
     expect(omitted).toContainEqual(expect.stringMatching(/retried.*: web/));
   });
 
+  const importCalls = (children: Tree[], count: number, singles: number) => {
+    const traces = [...repeat(singles, { ...caller, children: [web] }), ...repeat(count, { ...caller, children })];
+    const { text, omitted } = importGraph(serialize(flatten(traces)), "traces.json");
+    const services = Object.keys(readServiceGraph(text, "graph.yaml").services).toSorted();
+    return { services, hasRetry: omitted.some((note) => note.includes("retried")) };
+  };
+  const paying = { children: [span("payments", 0, 1)] };
+
+  it.each([
+    ["parallel calls in every trace", repeat(5, web), 20, 0, []],
+    ["parallel calls in one trace", repeat(5, web), 1, 19, []],
+    ["a pair of parallel calls in one trace", repeat(2, web), 1, 19, []],
+    ["sequential calls in every trace", [attempt(0, 1), web], 20, 0, []],
+    ["a failed call to another route", [{ ...failed, name: "POST /pay" }, web], 1, 19, []],
+    ["a failed call to another service", [{ ...failed, name: "GET /", service: "old" }, web], 1, 19, ["old"]],
+    ["a service that only the failed attempt reached", [{ ...failed, ...paying }, web], 1, 19, ["payments"]],
+  ])("and keeps %s", (_, children, count, singles, others) => {
+    expect(importCalls(children, count, singles)).toMatchObject({
+      services: ["app", ...others, "web"],
+      hasRetry: false,
+    });
+  });
+
+  it("with a failed attempt in every trace", () => {
+    expect(importCalls([failed, web], 20, 0)).toMatchObject({ services: ["web"], hasRetry: true });
+  });
+
+  it("and keeps the successful attempt if a later one failed", () => {
+    const children = [attempt(0, 1, paying), { ...web, tags: { error: "true" } }];
+    expect(importCalls(children, 1, 19)).toMatchObject({ services: ["payments", "web"], hasRetry: true });
+  });
+
   it("with a client that calls two operations of one service", () => {
     const children = [attempt(0, 1, { name: "GET /login" }), web];
     const { latency } = importGraph(serialize(asTrace({ ...caller, children })), "traces.json");

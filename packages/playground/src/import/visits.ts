@@ -7,6 +7,7 @@ import type { CallTiming } from "./call-timing.ts";
 import { mayBeSkewed, timeCall } from "./call-timing.ts";
 import { AcyclicCalls, assertSize, ImportError, formatNote } from "./draft.ts";
 import { linkSpans } from "./link-spans.ts";
+import { chooseAttempt, createRetryTest, formatOperation } from "./retries.ts";
 import type { Span } from "./spans.ts";
 
 /** One request handled by one service. Times are in µs. */
@@ -85,32 +86,33 @@ function chooseRoot(topSpans: readonly Span[]): Span | undefined {
   return rankBy(overlapping, ({ start, end }) => end - start)[0];
 }
 
-const hasFailed = ({ spans }: Visit): boolean => spans[0]?.isError === true;
-
-/** Whether two calls are attempts at one request. A failed attempt may have another name, or go to another service. */
-function isSameRequest(attempt: Visit, last: Visit): boolean {
-  const isSameOperation = attempt.operation === last.operation;
-  if (attempt.service !== last.service) return isSameOperation && hasFailed(attempt);
-  return isSameOperation || hasFailed(attempt) || attempt.spans.length === 0;
+/** A trace's request, and whether its root span belongs to the user's client rather than a service. */
+interface Root {
+  readonly visit: Visit;
+  readonly isClient: boolean;
 }
 
-/**
- * Returns the user's request for a trace that starts with a client span. If the client made several different calls,
- * it stays in the graph so that they're still one request.
- */
-function unwrapClient(client: Visit, { ledger, retried }: Findings): readonly Visit[] {
-  const last = client.calls.findLast((call) => !hasFailed(call)) ?? client.calls.at(-1);
-  if (last === undefined) return [];
-  const others = client.calls.filter((call) => call !== last);
-  if (!others.every((attempt) => isSameRequest(attempt, last))) return [client];
-  if (others.length > 0) retried.push(last.service);
-  for (const span of flattenVisits(others).flatMap(({ spans }) => spans))
-    ledger.record(span, omitted("in an extra attempt"));
-  return [last];
+/** Replaces each client with its request. A client that made several stays in the graph, so that they're still one. */
+function unwrapClients(roots: readonly Root[], { ledger, retried }: Findings): readonly Visit[] {
+  const kept = flattenVisits(roots.flatMap(({ visit, isClient }) => (isClient ? (chooseAttempt(visit) ?? []) : visit)));
+  const operations = new Set(kept.map(formatOperation));
+  const isRetry = createRetryTest(roots.filter(({ isClient }) => isClient).map(({ visit }) => visit));
+  return roots.flatMap(({ visit, isClient }) => {
+    if (!isClient) return [visit];
+    if (visit.calls.length <= 1) return visit.calls;
+    const request = chooseAttempt(visit)!;
+    const extra = visit.calls.filter((call) => call !== request);
+    const downstream = flattenVisits(extra.flatMap(({ calls }) => calls));
+    if (!isRetry(visit) || !downstream.every((call) => operations.has(formatOperation(call)))) return [visit];
+    retried.push(request.service);
+    for (const span of [...extra, ...downstream].flatMap(({ spans }) => spans))
+      ledger.record(span, omitted("in an extra attempt"));
+    return [request];
+  });
 }
 
 /** Turns one trace's spans into at most one request, and records how each span was handled. */
-function readTrace(spans: readonly Span[], findings: Findings): readonly Visit[] {
+function readTrace(spans: readonly Span[], findings: Findings): Root | undefined {
   const { ledger, detached, extraRoots, asynchronous, unnamed, ambiguous } = findings;
   const children = groupBy(spans, ({ parent }) => parent);
   const listTree = (topSpans: readonly Span[]): ReadonlySet<Span> => {
@@ -167,17 +169,19 @@ function readTrace(spans: readonly Span[], findings: Findings): readonly Visit[]
     detached.push(span);
     ledger.record(span, unresolved("under a missing parent"));
   }
-  if (root === undefined || !isRequest(root))
-    return roots.flatMap((span) => skipTree(span, omitted("outside any request")));
+  if (root === undefined || !isRequest(root)) {
+    for (const span of roots) skipTree(span, omitted("outside any request"));
+    return undefined;
+  }
   for (const extra of roots.filter((span) => span !== root)) {
     extraRoots.push(extra);
     skipTree(extra, unresolved("under an extra root"));
   }
   const visit = toVisit(root, { offset: 0, isAwaited: true }, `${root.service} ${root.operation}`, 0);
-  const isCaller =
+  const isClient =
     root.kind === "client" &&
     children.get(root.id)?.some(({ kind, service }) => kind === "server" && service === root.service) !== true;
-  return isCaller ? unwrapClient(visit, findings) : [visit];
+  return { visit, isClient };
 }
 
 /** Lists visits breadth first. A callback can remove a visit's calls before they're listed. */
@@ -208,10 +212,10 @@ export function readVisits(unlinked: readonly Span[]): Visits {
     .toSorted()
     .map((key) => unique.get(key)!);
   const findings = createFindings(ledger);
-  const traces = [...groupBy(sorted, ({ trace }) => trace).values()]
-    .map((trace) => readTrace(trace, findings))
-    .filter((visits) => visits.length > 0);
-  const entries = traces.flat();
+  const roots = [...groupBy(sorted, ({ trace }) => trace).values()].flatMap(
+    (trace) => readTrace(trace, findings) ?? [],
+  );
+  const entries = unwrapClients(roots, findings);
   assertSize(new Set(flattenVisits(entries).map(({ service }) => service)).size, "Export traces for fewer endpoints.");
   const graph = new AcyclicCalls();
   flattenVisits(entries, (visit) => {
@@ -227,7 +231,7 @@ export function readVisits(unlinked: readonly Span[]): Visits {
   const listServices = (list: readonly Span[]): string[] => list.map(({ service }) => service);
   return {
     entries,
-    traces: traces.length,
+    traces: entries.length,
     input: [ledger.close()],
     omitted: [
       ...formatNote("Asynchronous work", listServices(findings.asynchronous)),
