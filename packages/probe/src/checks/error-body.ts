@@ -17,7 +17,10 @@ function isErrorBehind2xx(response: Response, good: Response): boolean {
   return !isAcknowledged(response, { status, body: good.body }) || (mentionsError(response) && !mentionsError(good));
 }
 
-/** Whether a request or its retry got such a response, and its work wasn't done. Example: `200 {"error":"No database"}`. */
+/**
+ * Whether a request or its retry got a 2xx with an error body, and its work wasn't done. Example:
+ * `200 {"error":"No database"}`.
+ */
 export function isLostBehindError(normalizer: Normalizer, baseline: Baseline, run: FaultRun): boolean {
   const { step, once } = baseline;
   return [run, ...(run.retry ? [run.retry] : [])].some(({ response, effect }) => {
@@ -28,7 +31,10 @@ export function isLostBehindError(normalizer: Normalizer, baseline: Baseline, ru
   });
 }
 
-/** Returns the request that only got such a response because of an overlap, if a write is missing from either order. */
+/**
+ * Returns the request that only got a 2xx with an error body because of an overlap, if a write is missing from either
+ * order.
+ */
 export function findLostInOverlap(
   normalizer: Normalizer,
   { pair, alone, orders }: Race,
