@@ -55,6 +55,20 @@ const maxScrapeSkew = 1.5;
 /** Rising counts that are misread as counters usually have a higher error rate than this. Real services rarely do. */
 const maxLikelyErrorRate = 0.05;
 
+const minRises = 3;
+
+/**
+ * Whether a column climbs like a counter and starts over at each drop. Values of 300, 300, 0, 0 don't: they could be
+ * the counts from an outage that ended.
+ */
+function climbsAgain({ values }: TimeSeries): boolean {
+  const steps = Array.from(values.slice(1), (value, index) => ({ before: values[index]!, value }));
+  const rises = steps.map(({ before, value }) => value > before);
+  const firstDrop = steps.findIndex(({ before, value }) => value < before);
+  const startsOver = steps.every(({ before, value }) => value >= before || value <= before / 2);
+  return startsOver && rises.includes(true, firstDrop) && rises.filter(Boolean).length >= minRises;
+}
+
 /** Whether a column's drops are counter resets, as when an application restarts and its load balancer doesn't. */
 function isReset(column: TimeSeries, busiest: TimeSeries, isDeclared: boolean): boolean {
   const [own, all] = [countEvents(column), countEvents(busiest)];
@@ -63,8 +77,10 @@ function isReset(column: TimeSeries, busiest: TimeSeries, isDeclared: boolean): 
   const drops = listDropTimes(column).length;
   const rises = values.filter((value, index) => value > (values[index - 1] ?? Infinity)).length;
   if (drops > Math.max(1, rises / 3)) return false;
+  if (isDeclared) return true;
+  if (!climbsAgain(column)) return false;
   // Counts return to their usual level after an outage, but a counter starts over from below its first value.
-  if (isDeclared || values.some((value) => value < values[0]!)) return true;
+  if (values.some((value) => value < values[0]!)) return true;
   return detectKind(column) === "counters" && own.total <= maxLikelyErrorRate * all.total;
 }
 

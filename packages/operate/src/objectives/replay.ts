@@ -103,12 +103,12 @@ function measureTable(
   run: () => Measurement,
 ): Measurement {
   const isGuessed = options.numbers === undefined;
-  const hasLoneDrop = isGuessed && numbers === "counters" && listDroppingColumns(series).length > 0;
-  if (hasLoneDrop && mayBeRisingCounts(series, hasCounters)) {
+  const hasPartialReset = isGuessed && numbers === "counters" && listDroppingColumns(series).length > 0;
+  if (hasPartialReset && mayBeRisingCounts(series, hasCounters)) {
     const message = "One column only rises, like a counter, but another also falls, like counts per row.";
     return { ...createUnknownResult(message, "Add --numbers counts, rates, or counters."), numbers };
   }
-  const measurement = { ...measureOrUnknown(run), numbers, ...(hasLoneDrop && { assumesReset: true }) };
+  const measurement = { ...measureOrUnknown(run), numbers, ...(hasPartialReset && { assumesReset: true }) };
   const { unknownReason } = measurement;
   if (!isGuessed || unknownReason === undefined) return measurement;
   const hint = `${unknownReason.mend} Values were read as ${numbers}. Use --numbers to override this.`.trim();

@@ -32,12 +32,28 @@ describe("counters of which only one resets", () => {
   it.each<[string, Record<string, Column>, string]>([
     ["once", { errors: restarted }, "99.983%"],
     ["twice", { errors: (minute) => (minute % 50) + 1 }, "99.983%"],
-    ["with no errors since", { errors: (minute) => (minute < 60 ? 900 : 0) }, "100%"],
     ["in the successes", { good: (minute) => 5_999 * (minute < 60 ? 900 + minute : minute - 59) }, "99.983%"],
   ])("are measured after a reset %s", async (_, columns, measured) => {
     const { code, out } = await backtest({ total, ...columns }, "");
     expect([code, out]).toEqual([0, expect.stringContaining(`measured: ${measured}`)]);
     expect(out).toMatch(/Warning: .* counter reset.*--numbers/);
+  });
+
+  it("need counter: true if there have been no errors since", async () => {
+    const columns = { total, errors: (minute: number) => (minute < 60 ? 900 : 0) };
+    expect((await backtest(columns, "")).code).toBe(2);
+    const { code, out } = await backtest(columns, "counter: true");
+    expect([code, out]).toEqual([0, expect.stringContaining("measured: 100%")]);
+  });
+
+  it.each<[string, Column]>([
+    ["ends", (minute) => (minute < 20 ? 300 : 0)],
+    ["grows and then ends", (minute) => (minute < 20 ? 300 + minute : 0)],
+    ["is followed by a few errors", (minute) => (minute < 20 ? 300 : Number(minute > 100))],
+    ["only eases", (minute) => (minute < 20 ? 300 : 200 + Math.floor(minute / 20))],
+  ])("aren't assumed for an outage that %s", async (_, errors) => {
+    const { code, out } = await backtest({ total: (minute) => 1_000 + 10 * minute, errors }, "");
+    expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
   });
 
   it("only pass --strict with --numbers", async () => {
