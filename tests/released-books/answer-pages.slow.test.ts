@@ -1,3 +1,4 @@
+import { bookDir } from "@fieldbook/book/folder";
 import { findAnswerUrl, listAnswerPages } from "@fieldbook/content";
 import { splitMarkdown, toSearchEntry } from "@fieldbook/content/internal";
 import { buildMarkdownPages } from "@fieldbook/site/internal";
@@ -184,6 +185,7 @@ describe.each(versions)("an edition that replaced every first paragraph of %s", 
     expect(entries.length).toBeGreaterThan(0);
     const { book, pages, findUrls } = await build("blocks", entries);
     const markdown = buildMarkdownPages(book, []);
+    const released = new Set(readChapters(version).flatMap(({ blocks }) => blocks.map(({ hash }) => hash)));
     for (const [url, group] of Map.groupBy(entries, (entry) => entry.url)) {
       const { body, chapter, heading } = pages.get(url)!;
       const texts = group.map(({ text }) => text);
@@ -194,6 +196,11 @@ describe.each(versions)("an edition that replaced every first paragraph of %s", 
         id.endsWith(`#${heading.id}`),
       )!;
       expect.soft(toSearchEntry(section).lead, url).toContain(body[0]!.text);
+      // A block that was released next to the replaced one is never half of it.
+      const shown = body.map(({ hash }) => hash);
+      for (const { hash, text } of stockPages.find((page) => page.url === url)!.body)
+        if (released.has(hash) && !group.some(({ base }) => base.hash === hash))
+          expect.soft(shown, text).toContain(hash);
       const replaced = group.map(({ base }) => base.text).join(" ");
       const warnings = stockPages
         .find((page) => page.url === url)!
@@ -206,4 +213,27 @@ describe.each(versions)("an edition that replaced every first paragraph of %s", 
       }
     }
   });
+});
+
+it("lists only splits of a released paragraph into one that the book has today", () => {
+  const file = readFileSync(join(bookDir, "split-paragraphs.json"), "utf8");
+  const listHashes = (chapters: ReleasedBook["chapters"]) =>
+    chapters.flatMap(({ blocks }) => blocks.map(({ hash }) => hash));
+  const current = new Set(
+    stock.parts.flatMap(({ chapters }) => chapters).flatMap(({ blocks }) => blocks.map(({ hash }) => hash)),
+  );
+  const releases = versions.map((version) => new Set(listHashes(readChapters(version))));
+  for (const [pin, hashes] of Object.entries(JSON.parse(file) as Record<string, string[]>)) {
+    const withPin = releases.filter((release) => release.has(pin));
+    expect.soft(withPin.length, `No release has ${pin}.`).toBeGreaterThan(0);
+    for (const hash of hashes) {
+      expect.soft(current.has(hash), `${hash} has changed. Update or remove it in split-paragraphs.json.`).toBe(true);
+      expect
+        .soft(
+          withPin.some((release) => release.has(hash)),
+          `${hash} was released with ${pin}.`,
+        )
+        .toBe(false);
+    }
+  }
 });

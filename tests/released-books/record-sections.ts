@@ -58,6 +58,15 @@ function listBases(releases: readonly RecordedChapter[]): string {
   return [...new Set(texts.filter((text) => text.startsWith("Basis: ")))].join("\n");
 }
 
+/** Returns the tools that today's results name, and those that were recorded before. */
+function listTools(): readonly string[] {
+  const read = (file: string) =>
+    JSON.parse(readFileSync(join(bookDir, file), "utf8")) as { with?: string[]; tools?: string[] };
+  const current = globSync("tried/**/*.json", { cwd: bookDir }).flatMap((file) => read(file).with ?? []);
+  const names = [...current, ...(read("released-answers.json").tools ?? [])].flatMap((item) => item.split(", "));
+  return [...new Set(names)].toSorted();
+}
+
 export function recordSections(): void {
   const chapters = [...readChapters()];
   const mapChapters = (list: (releases: readonly RecordedChapter[]) => unknown): object =>
@@ -65,5 +74,9 @@ export function recordSections(): void {
   const write = (file: string, data: object): void =>
     writeFileSync(join(bookDir, file), `${JSON.stringify(data, null, 2)}\n`);
   write("released-sections.json", mapChapters(listSections));
-  write("released-answers.json", { releases: mapChapters(listAnswerReleases), bases: mapChapters(listBases) });
+  write("released-answers.json", {
+    releases: mapChapters(listAnswerReleases),
+    bases: mapChapters(listBases),
+    tools: listTools(),
+  });
 }

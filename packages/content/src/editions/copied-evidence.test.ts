@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { describeReview } from "../lifecycle/review-status.ts";
@@ -18,6 +20,9 @@ useEdition();
 const page = "operate/series";
 const basis = "We ran every step on three servers, with stand-ins for SSH and fencing.";
 const olderBasis = "We followed the guide , and ran the steps on two servers in a sandbox.";
+const disclaimer = "We haven't tested these steps on any of our servers or clouds. They're our judgment.";
+const nineWords = "We ran every step on one server by hand.";
+const tenWords = "We ran every step on one small server by hand.";
 const untested = "Basis: The handbook's tests don't cover this version.";
 
 beforeEach(() => {
@@ -26,9 +31,13 @@ beforeEach(() => {
     write(`answers/${id}.md`, `---\ntitle: ${title}\ntopic: databases\n---\n\n${body}\n`, paths.book);
   writeAnswer("restart", "A restart", `Use this rarely.\n\n1. Stop it.\n\n::runbook[${basis}]`);
   writeAnswer("size", "How big?", "Use ten.\n\n```sql\nSELECT 10\n```\n\n**Basis:** We tested the query.");
-  const bases = { [page]: `Basis: ${olderBasis}\nBasis: ${basis}\nBasis: Our judgment.` };
-  write("released-answers.json", JSON.stringify({ bases }), paths.book);
+  const released = [olderBasis, basis, "Our judgment.", disclaimer, nineWords, tenWords];
+  const bases = { [page]: released.map((text) => `Basis: ${text}`).join("\n") };
+  const tools = ["PostgreSQL 15.14", "PgBouncer 1.18.0", "Redis 7.0"];
+  write("released-answers.json", JSON.stringify({ bases, tools }), paths.book);
 });
+
+const listRemovals = () => assemble().notices!.filter((notice) => notice.includes("left out"));
 
 function listBetweenMarks(texts: readonly string[]): readonly string[] {
   return texts.slice(texts.indexOf("Start.") + 1, texts.indexOf("End."));
@@ -54,31 +63,76 @@ describe.each([
       `**Basis:** ${basis}`,
       `::runbook[${basis}]`,
       "**Basis:** We followed the guide ([Ann](https://example.org/)), and ran the steps on two servers in a sandbox.",
-      "**Rehearsal:** Restored service in 3 of 6 complications, and stopped safely in 3. Run on 2026-12-01 with PostgreSQL 15.14. To rehearse it on Linux, run `fieldbook rehearse failover`.",
+      "**Rehearsal:** Restored service in 3 of 6 complications, and stopped safely in 3. Run on 2026-12-01 with PostgreSQL 15.14.",
       "**Rehearsal:** Dienst bei allen 6 Komplikationen wiederhergestellt. Am 2026-12-01 mit Redis 7.0 ausgeführt.",
       "**Review status:** Drafted and checked by a model; not yet reviewed by a person.",
-      "**Review status:** Owner: Ann. Reviewed by Bo on 2026-11-20. The next review is due by 2027-02-18.",
     ];
     expect(listShown(copied)).toEqual([untested, untested, untested]);
+    expect(listRemovals()).toHaveLength(9);
+    expect(assemble().warnings.filter(({ problem }) => !problem.includes("isn't pinned"))).toEqual([]);
   });
 
-  it("keeps its own evidence", () => {
+  it("loses our Basis however it's formatted", () => {
+    const labels = ["Basis:", "**Basis**:", "> **Basis:**", "- **Basis:**", "Done.\n**Basis:**", "Done\nBasis:"];
+    expect(listShown(labels.map((label) => `${label} ${basis}`))).toEqual([
+      ...labels.slice(0, 4).map(() => untested),
+      `Done.\n${untested}`,
+      `Done\n${untested}`,
+    ]);
+  });
+
+  it("keeps its own evidence, and sentences of ours that claim nothing", () => {
     const own = [
+      basis,
       "**Basis:** We ran every step.",
       "**Basis:** Our judgment.",
-      "**Rehearsal:** Every March.",
-      "**Review status:** Approved by Ann.",
+      `**Basis:** ${disclaimer}`,
+      "**Test status:** Rehearsed with the payments team in March, and step 4 failed.",
+      "**Test status:** Rehearsed with PostgreSQL 16.2.",
+      "**Test status:** No automated test.",
+      "**Rehearsal:** Restored service in 12 minutes. Run on 2026-11-03 with the DBA team on staging.",
+      "**Review status:** Owner: DBA team. Do not run this in production. Not yet reviewed by a person.",
+      "**Review status:** Owner: Ann. Reviewed by Bo on 2026-11-20. The next review is due by 2027-02-18.",
     ];
+    expect(listShown(own)).toEqual(own.map((text) => text.replaceAll("**", "")));
+    expect(listRemovals()).toEqual([]);
+  });
+
+  it("keeps the sentences that it added to ours", () => {
     const extended = [
       `**Basis:** ${basis} Ann ran \`ours.sh\` in staging.`,
       "**Rehearsal:** Restored service in all 6 complications. Run on 2026-12-01 with Redis 7.0. Ours is in March.",
     ];
-    expect(listShown([...own, ...extended])).toEqual([
-      ...own.map((text) => text.replaceAll("**", "")),
-      `${untested} Ann ran ours.sh in staging.`,
-      "Rehearsal: Ours is in March.",
-    ]);
+    expect(listShown(extended)).toEqual([`${untested} Ann ran ours.sh in staging.`, "Rehearsal: Ours is in March."]);
   });
+});
+
+it("names the file and line of each sentence that it leaves out", () => {
+  const text = `Start.\n\n**Basis:** ${basis}\n`;
+  writeEdition(stringify({ blocks: [{ after: `${page}#limits`, why: "Ours.", text: `**Basis:** ${basis}` }] }), {
+    "answers/restart.md": text,
+    "pages/ours.md": `# Ours\n\n${text}`,
+  });
+  const line =
+    readFileSync(join(paths.dir, "edition.yaml"), "utf8")
+      .split("\n")
+      .findIndex((item) => item.includes("Basis")) + 1;
+  expect(listRemovals()).toEqual(
+    [`edition.yaml:${line}`, "answers/restart.md:3", "pages/ours.md:5"].map(
+      (place) => `ours/${place}: This describes the handbook's text, not yours, so it's left out: ${basis}`,
+    ),
+  );
+});
+
+it.each([
+  ["answers/restart.md", nineWords, untested],
+  ["pages/ours.md", nineWords, `Basis: ${nineWords}`],
+  ["pages/ours.md", tenWords, untested],
+])("needs ten words to recognize a copy outside its chapter: %s with %j", (file, sentence, expected) => {
+  writeEdition("", { [file]: `**Basis:** ${sentence}` });
+  const book = assemble();
+  const { blocks } = book.pages[0] ?? findChapter(book, page)!;
+  expect(blocks.find(({ text }) => text.startsWith("Basis:"))!.text).toBe(expected);
 });
 
 const qualify = (text: string): string => `Basis: (the handbook's text only) ${text}`;

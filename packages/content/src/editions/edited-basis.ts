@@ -15,7 +15,7 @@ function listAddedNodes({ nodes }: Patch): readonly RootContent[] {
   return end < 0 ? nodes : nodes.slice(0, end);
 }
 
-function findEditedPart(basis: Block, { blocks }: Chapter, patches: readonly Patch[]): "steps" | "prose" | undefined {
+function findEditScope(basis: Block, { blocks }: Chapter, patches: readonly Patch[]): "steps" | "prose" | undefined {
   const isRunbook = basis.kind === "paragraph" && basis.content.data?.runbook !== undefined;
   const heading = blocks
     .slice(0, blocks.indexOf(basis))
@@ -26,7 +26,7 @@ function findEditedPart(basis: Block, { blocks }: Chapter, patches: readonly Pat
     blocks[blockIndex] === heading ? action === "after" : body.includes(blocks[blockIndex]!),
   );
   const removed = edits
-    .flatMap((patch) => [...(removesBlock(patch) ? [patch.blockIndex] : []), ...(patch.partIndexes ?? [])])
+    .flatMap((patch) => [...(removesBlock(patch) ? [patch.blockIndex] : []), ...(patch.splitOffIndexes ?? [])])
     .map((index) => blocks[index]!);
   const removesStep = removed.some(
     (block) => "content" in block && block.kind !== "heading" && isStepPart(block.content),
@@ -45,10 +45,8 @@ export const markEditedBases = (draft: ChapterDraft, chapter: Chapter, patches: 
   ...draft,
   nodes: draft.nodes.map((item, index) => {
     const block = chapter.blocks[index];
-    if (block === undefined || !isBasis(block) || item.node.data?.editedPart === "steps") return item;
-    const editedPart = findEditedPart(block, chapter, patches);
-    return editedPart === undefined
-      ? item
-      : { ...item, node: { ...item.node, data: { ...item.node.data, editedPart } } };
+    if (block === undefined || !isBasis(block) || item.node.data?.editScope === "steps") return item;
+    const editScope = findEditScope(block, chapter, patches);
+    return editScope === undefined ? item : { ...item, node: { ...item.node, data: { ...item.node.data, editScope } } };
   }),
 });

@@ -21,6 +21,12 @@ export interface Placement {
   readonly nodes: readonly RootContent[];
 }
 
+/** Returns the index of the first block after the lesson. */
+export function findLessonEnd({ blocks }: Chapter): number {
+  const index = blocks.findIndex(({ id }) => ["in-production", "limits", "try-it-yourself"].includes(id));
+  return index < 0 ? blocks.length : index;
+}
+
 /** Returns the section that took over from a block's or a heading's, or else an empty one that ends the lesson. */
 export function findFormerSection(
   home: Chapter,
@@ -31,8 +37,7 @@ export function findFormerSection(
   const headingId = findReleasedHeading(home.id, blockId, vocabulary) ?? blockId;
   const heading = findBlock(home, headingId, undefined, chapters);
   if (heading === undefined && headingId !== introductionId) {
-    const index = home.blocks.findIndex(({ id }) => ["in-production", "limits", "try-it-yourself"].includes(id));
-    const end = index < 0 ? home.blocks.length : index;
+    const end = findLessonEnd(home);
     return { chapter: home, start: end, end };
   }
   const chapter = chapters.find(({ id }) => id === heading?.chapter) ?? home;

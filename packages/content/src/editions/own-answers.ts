@@ -29,7 +29,7 @@ import { pinAnswer } from "./pins.ts";
 import { readReleasedAnswers } from "./released-book.ts";
 
 /** The base's answer that a file is named after. */
-type Subject =
+type ReplacedAnswer =
   | { readonly id: string; readonly page: AnswerPage }
   /** It was cut, or merged with another, so the file replaces nothing. */
   | { readonly id: string; readonly section: FormerSection };
@@ -69,15 +69,18 @@ function fitUnderHeading({ title, body, errors = [], questions }: AnswerDraft, p
 const toSlug = (file: string): string => slugify(posix.parse(file).name);
 
 /** Follows a slug to its answer, even if the base has renamed, merged, or cut it since. */
-function findSubject(
+function findReplacedAnswer(
   slug: string,
   pages: readonly AnswerPage[],
   chapters: readonly Chapter[],
   { dir, vocabulary }: OwnAnswerContext,
-): Subject | undefined {
-  const toSubject = (page: AnswerPage): Subject => ({ id: `${page.chapter.id}#${page.heading.id}`, page });
+): ReplacedAnswer | undefined {
+  const toReplacedAnswer = (page: AnswerPage): ReplacedAnswer => ({
+    id: `${page.chapter.id}#${page.heading.id}`,
+    page,
+  });
   const named = pages.find(({ id }) => id === `answers/${slug}`);
-  if (named !== undefined) return toSubject(named);
+  if (named !== undefined) return toReplacedAnswer(named);
   const { releases } = readReleasedAnswers(vocabulary);
   const home = chapters.find(({ id }) => Object.hasOwn(releases[id] ?? {}, slug));
   if (home === undefined) return undefined;
@@ -91,15 +94,15 @@ function findSubject(
     !dir.listAnswers().some(hasOwnFile) &&
     !isMergedAnswer(home, slug, successor!, chapters, vocabulary)
   )
-    return toSubject(page);
+    return toReplacedAnswer(page);
   return { id: `${home.id}#${slug}`, section: findFormerSection(home, slug, chapters, vocabulary) };
 }
 
 /** Returns no patches if the file has no text, as when the editor's template is saved unchanged. */
-function readOwnAnswer(file: string, subject: Subject, context: OwnAnswerContext): readonly Patch[] {
+function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswerContext): readonly Patch[] {
   const { plan, dir, base, vocabulary, reader } = context;
-  const page = "page" in subject ? subject.page : undefined;
-  const draft = reader.draftAnswer(dir, file, "page" in subject ? subject.page : subject.section, vocabulary);
+  const page = "page" in replaced ? replaced.page : undefined;
+  const draft = reader.draftAnswer(dir, file, "page" in replaced ? replaced.page : replaced.section, vocabulary);
   if (draft.body.length === 0) return [];
   const path = dir.resolvePath(file);
   const text = dir.read(file);
@@ -112,7 +115,7 @@ function readOwnAnswer(file: string, subject: Subject, context: OwnAnswerContext
   const override: Override = {
     edition: plan.title,
     target: "block",
-    id: subject.id,
+    id: replaced.id,
     action: "replace",
     why: "",
     place: { path, line: 1 },
@@ -124,9 +127,9 @@ function readOwnAnswer(file: string, subject: Subject, context: OwnAnswerContext
     ours: text.trim(),
   };
   const patch = { override, report: (problem: ContentError) => void reader.warnings.push(problem) };
-  if ("section" in subject)
-    return placePassage(nodes, subject.section, true).map((placement) => ({ ...placement, ...patch }));
-  const { chapter, heading, body } = subject.page;
+  if ("section" in replaced)
+    return placePassage(nodes, replaced.section, true).map((placement) => ({ ...placement, ...patch }));
+  const { chapter, heading, body } = replaced.page;
   const position = { chapter: chapter.id, blockIndex: chapter.blocks.indexOf(heading) };
   return [{ ...patch, ...position, action: "replace", answer: coverAnswer(chapter, heading, body), nodes }];
 }
@@ -141,14 +144,14 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
     const skip = (problem: string, hint: string): void =>
       void reader.warnings.push(new ContentError({ path, line: 1 }, `${problem}, so this file isn't published.`, hint));
     const slug = toSlug(file);
-    const subject = findSubject(slug, pages, chapters, context);
+    const replaced = findReplacedAnswer(slug, pages, chapters, context);
     const isReadable = dir.has(file) && dir.getSize(file) <= sizeLimits.page;
     if (isReadable && isUnpublished(dir, file)) reader.unpublished.set(path, file);
     else if (!/\.(?:md|markdown)$/i.test(file)) {
-      if (subject === undefined)
+      if (replaced === undefined)
         reader.notices.push(`${path}: The name doesn't end in .md, so this file isn't published.`);
       else skip("The name doesn't end in .md", "Rename it.");
-    } else if (subject === undefined) {
+    } else if (replaced === undefined) {
       const problem = `There's no answer at /answers/${slug}/`;
       const slugs = pages.map(({ id }) => posix.basename(id));
       const hint = `${suggestNames(slug, slugs)} To add a new answer, put it in pages/.`;
@@ -158,15 +161,15 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
       else reader.notices.push(`${path}: ${problem}, so this file isn't published. ${hint}`);
     } else if (!isReadable) {
       skip(`An answer has to be a regular file of up to ${describeLimit(sizeLimits.page)}`, "Put its text here.");
-    } else if (answers.has(subject.id)) {
-      skip(`${answers.get(subject.id)![0]!.override.file} replaces the same answer`, "Combine them.");
+    } else if (answers.has(replaced.id)) {
+      skip(`${answers.get(replaced.id)![0]!.override.file} replaces the same answer`, "Combine them.");
     } else {
-      const patches = readOwnAnswer(file, subject, context);
+      const patches = readOwnAnswer(file, replaced, context);
       if (patches.length === 0) skip("The answer is empty", "Add your text, or delete the file.");
       else {
-        answers.set(subject.id, patches);
-        if ("page" in subject)
-          reader.notices.push(`${path}: This file replaces the answer "${subject.page.heading.text}"`);
+        answers.set(replaced.id, patches);
+        if ("page" in replaced)
+          reader.notices.push(`${path}: This file replaces the answer "${replaced.page.heading.text}"`);
       }
     }
   }

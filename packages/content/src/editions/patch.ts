@@ -15,7 +15,7 @@ export interface Patch {
   /** Set if the patch replaces or hides an answer or its heading. */
   readonly answer?: CoveredAnswer;
   /** The indexes of the paragraphs that were split off the target, which go away with it. */
-  readonly partIndexes?: readonly number[];
+  readonly splitOffIndexes?: readonly number[];
   readonly nodes: readonly RootContent[];
   readonly override: Override;
   /** Throws for a new entry, and only warns for a pinned one, where a change in the base may be the cause. */

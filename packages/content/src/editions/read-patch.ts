@@ -20,8 +20,8 @@ import { removesBlock } from "./patch.ts";
 import type { BlockAction, Patch } from "./patch.ts";
 import { isAnswerPin, pinBlock, pinParts } from "./pins.ts";
 import { readPassage } from "./read-passage.ts";
-import { findReleasedHeading } from "./released-book.ts";
-import { findSplitParts, restates } from "./split-paragraph.ts";
+import { findReleasedHeading, listRewordedSplits } from "./released-book.ts";
+import { comesFrom, findSplitOffBlocks, isVerbatimIn } from "./split-paragraph.ts";
 
 export interface PatchContext extends OwnAnswerContext {
   /** The IDs of the chapters that are left out as drafts, along with their passages. */
@@ -36,6 +36,7 @@ interface Target {
   readonly blockId: string;
   readonly pin: string | undefined;
   readonly pinnedText: string | undefined;
+  readonly rewordedHashes: readonly string[];
 }
 
 const getTarget = (entry: BlockEntry): string => entry.replace ?? entry.before ?? entry.after ?? entry.hide ?? "";
@@ -43,9 +44,10 @@ const getTarget = (entry: BlockEntry): string => entry.replace ?? entry.before ?
 export const getTargetPage = (entry: BlockEntry): string => getTarget(entry).split("#")[0]!;
 
 /** Whether a warning only shares words with a pinned paragraph. It may say more, or the paragraph's advice may be gone. */
-function isOtherWarning({ action, blockId, pinnedText = "" }: Target, block: Block): boolean {
+function isNewWarning({ action, blockId, pinnedText = "", rewordedHashes }: Target, block: Block): boolean {
   if (!isWarning(block) || block.id === blockId || pinnedText.startsWith("Warning:")) return false;
-  return !restates(block.text, pinnedText) || (action === "replace" && !restates(pinnedText, block.text));
+  if (!comesFrom(block, { pinnedText, rewordedHashes })) return true;
+  return action === "replace" && !isVerbatimIn(pinnedText, block.text);
 }
 
 /** Returns the target's successor, or nothing if the entry would remove text that it wasn't written for. */
@@ -58,19 +60,22 @@ function findSuccessor(
   const found = findBlock(home, blockId, pinnedText, chapters, () => findReleasedHeading(home.id, blockId, vocabulary));
   if (found === undefined || !removesBlock(target)) return { found };
   const answer = findCoveredAnswer(target, found, chapters);
-  const isOtherText = isAnswerPin(pin, pinnedText)
+  const wouldHideNewText = isAnswerPin(pin, pinnedText)
     ? answer === undefined || isMergedAnswer(home, blockId, found, chapters, vocabulary)
-    : isOtherWarning(target, found.block);
-  return isOtherText ? {} : { found, answer };
+    : isNewWarning(target, found.block);
+  return wouldHideNewText ? {} : { found, answer };
 }
 
 /** Finds the paragraphs that were split off the target, and pins them with it, so that pinning again keeps them. */
-function listParts(target: Target, { chapter, block }: FoundBlock, chapters: readonly Chapter[]) {
+function findSplitOffParagraphs(target: Target, { chapter, block }: FoundBlock, chapters: readonly Chapter[]) {
   const { blocks } = chapters.find(({ id }) => id === chapter)!;
-  const { pin, pinnedText } = target;
+  const { pin, pinnedText, rewordedHashes } = target;
   const mayBeSplit = removesBlock(target) && block.kind === "paragraph" && block.hash !== pin;
   const section = blocks.filter((item) => item.section === block.section && item !== block);
-  const others = mayBeSplit && pinnedText !== undefined ? findSplitParts(section, pinnedText) : [];
+  const others =
+    mayBeSplit && pinnedText !== undefined
+      ? findSplitOffBlocks(section, { pinnedText, rewordedHashes }, block.text)
+      : [];
   return {
     pinned: others.length === 0 ? pinBlock(block) : pinParts(block, others),
     indexes: others.map((item) => blocks.indexOf(item)),
@@ -79,7 +84,7 @@ function listParts(target: Target, { chapter, block }: FoundBlock, chapters: rea
 
 /** Places the text of an entry whose target is gone. Any parts that are left of a replaced paragraph stay replaced. */
 function placeLostEntry(
-  { action, home, blockId, pin, pinnedText = "" }: Target,
+  { action, home, blockId, pin, pinnedText = "", rewordedHashes }: Target,
   nodes: readonly RootContent[],
   chapters: readonly Chapter[],
   vocabulary: Vocabulary,
@@ -88,9 +93,11 @@ function placeLostEntry(
   const { blocks } = section.chapter;
   const isAnswer = isAnswerPin(pin, pinnedText);
   const body = action === "replace" && !isAnswer ? blocks.slice(section.start, section.end) : [];
-  const partIndexes = findSplitParts(body, pinnedText).map((block) => blocks.indexOf(block));
+  const splitOffIndexes = findSplitOffBlocks(body, { pinnedText, rewordedHashes }).map((block) =>
+    blocks.indexOf(block),
+  );
   const passage = isAnswer ? addFormerTitle(nodes, pinnedText) : nodes;
-  return placePassage(passage, section, isAnswer).map((placement) => ({ ...placement, partIndexes }));
+  return placePassage(passage, section, isAnswer).map((placement) => ({ ...placement, splitOffIndexes }));
 }
 
 /** @throws ContentError if the target never existed or the text is invalid */
@@ -110,7 +117,8 @@ export function readPatches(
     const ids = chapters.map((item) => item.id);
     throw new ContentError(location, `Unknown page "${page}".`, suggestNames(page, ids));
   }
-  const target = { action, home, blockId, pin: entry.pin, pinnedText: base.text(entry.pin) };
+  const rewordedHashes = listRewordedSplits(entry.pin, vocabulary);
+  const target = { action, home, blockId, pin: entry.pin, pinnedText: base.text(entry.pin), rewordedHashes };
   const { found, answer } = findSuccessor(target, chapters, vocabulary);
   if (found === undefined && target.pinnedText === undefined) {
     const ids = home.blocks.map((item) => item.id);
@@ -121,12 +129,12 @@ export function readPatches(
     if (entry.pin === undefined) throw problem;
     warnings.push(problem);
   };
-  const parts = found && listParts(target, found, chapters);
+  const parts = found && findSplitOffParagraphs(target, found, chapters);
   const current = answer?.pinned ?? parts?.pinned;
   const { text } = entry;
   const passage = { location: plan.locationOf("blocks", index, "text"), chapter: page, vocabulary, report };
   const nodes = (text === undefined ? [] : readPassage(text, passage)).flatMap((node) =>
-    removeCopiedEvidence(node, home, vocabulary),
+    removeCopiedEvidence(node, { chapter: home, vocabulary, path: location.path, notices: context.reader.notices }),
   );
   const override: Override = {
     edition: plan.title,
@@ -145,7 +153,7 @@ export function readPatches(
     return placeLostEntry(target, nodes, chapters, vocabulary).map((placement) => ({ ...placement, override, report }));
   const isBelow = isAddedBelow(action, blockId, found.block, nodes);
   const position = { action: isBelow ? "after" : action, chapter: found.chapter, blockIndex: found.index } as const;
-  return [{ ...position, nodes, override, report, answer, partIndexes: parts?.indexes }];
+  return [{ ...position, nodes, override, report, answer, splitOffIndexes: parts?.indexes }];
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Facts about earlier releases that a pin doesn't record. `tests/released-books/record.ts` writes both files. */
+/** Facts about earlier releases that a pin doesn't record. `tests/released-books/record.ts` writes the `released-*` files. */
 import type { Vocabulary } from "../parse/inline.ts";
 
 type ByChapter<Value> = Readonly<Partial<Record<string, Value>>>;
@@ -9,6 +9,8 @@ interface ReleasedAnswers {
   readonly releases?: ByChapter<Readonly<Record<string, string>>>;
   /** The text of every "Basis" paragraph, one per line. */
   readonly bases?: ByChapter<string>;
+  /** Every tool that a stored result has named, such as "PostgreSQL 15.18". */
+  readonly tools?: readonly string[];
 }
 
 /** Stands for the heading of a chapter's introduction. */
@@ -19,6 +21,7 @@ const readJson = (file: string, { readFile }: BookFiles): unknown => JSON.parse(
 export const readReleasedAnswers = (book: BookFiles): Required<ReleasedAnswers> => ({
   releases: {},
   bases: {},
+  tools: [],
   ...(readJson("released-answers.json", book) as ReleasedAnswers),
 });
 
@@ -26,4 +29,10 @@ export const readReleasedAnswers = (book: BookFiles): Required<ReleasedAnswers> 
 export function findReleasedHeading(page: string, blockId: string, book: BookFiles): string | undefined {
   const sections = readJson("released-sections.json", book) as ByChapter<Readonly<Record<string, string>>>;
   return Object.entries(sections[page] ?? {}).find(([, ids]) => ids.split(" ").includes(blockId))?.[0];
+}
+
+/** Returns the hashes of the paragraphs that were split off a pinned one and reworded. Contributors keep this list. */
+export function listRewordedSplits(pin: string | undefined, book: BookFiles): readonly string[] {
+  const splits = readJson("split-paragraphs.json", book) as Readonly<Partial<Record<string, readonly string[]>>>;
+  return splits[pin ?? ""] ?? [];
 }

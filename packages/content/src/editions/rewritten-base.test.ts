@@ -106,7 +106,7 @@ it("leads the introduction with a passage whose block there is gone", () => {
 
 it.each([
   ["advice and a warning", `${advice}\n\n**Warning:** ${risk}`, []],
-  ["advice and a reworded warning", `${advice}\n\n**Warning:** Never mix green paint with blue or yellow.`, []],
+  ["advice and a repunctuated warning", `${advice}\n\n**Warning:** never mix green with blue, or yellow!`, []],
   ["two paragraphs", `${advice}\n\n${risk}`, []],
   [
     "a warning below new advice",
@@ -121,6 +121,55 @@ it.each([
   pin();
   expect(listTexts().join("|")).toContain(["Ours.", ...rest, "Last."].join("|"));
   expect(assemble().overrides).toMatchObject([{ state: state === "base gone" ? state : "fits" }]);
+});
+
+it("covers a reworded half only while the book lists its exact text", () => {
+  const reworded = "Never mix green paint with blue or yellow.";
+  const texts = rewriteAnswer("replace", "Ours.", whole, `${advice}\n\n**Warning:** ${reworded}`);
+  expect(texts).toEqual(["Ours.", `Warning: ${reworded}`, "Last."]);
+  const splits = { [hashContent("paragraph", whole)]: [hashContent("paragraph", `Warning: ${reworded}`)] };
+  write("split-paragraphs.json", JSON.stringify(splits), paths.book);
+  expect(listTexts().join("|")).toContain("Ours.|Last.");
+  editBase(page, "green paint", "green lead paint");
+  expect(listTexts().join("|")).toContain("Ours.|Warning: Never mix green lead paint with blue or yellow.|Last.");
+});
+
+it.each([
+  ["Restart the replica before you promote it.", "Restart the replica after you promote it."],
+  ["Don't run the migration during peak traffic.", "Don't run the DDL during peak traffic."],
+  [
+    "Delete the old files to free disk space, but don't delete the logs.",
+    "Don't delete the WAL files to free disk space.",
+  ],
+  ["Stop the job once the lag is > 5 s. Then page the database team and wait.", "Stop the job once the lag is < 5 s."],
+])("keeps a warning that only resembles %j", (before, warning) => {
+  const after = `${before.slice(0, -1)}, every time.\n\n**Warning:** ${warning}`;
+  expect(rewriteAnswer("replace", "Ours.", before, after)).toEqual(["Ours.", `Warning: ${warning}`, "Last."]);
+});
+
+it.each([
+  ["a paragraph that it still repeats", `${whole} Be quick.`, risk],
+  ["a lead-in", `${whole} Be quick.`, "To paint the door:"],
+  ["a step", `${advice} Never mix green with blue.`, `**3. ${risk}**`],
+  ["a Why line", `${advice} Never mix green with blue.`, `**Why:** ${risk}`],
+])("doesn't take %s for half of an edited paragraph", (_, edited, other) => {
+  const texts = rewriteAnswer("replace", "Ours.", whole, `${edited}\n\n${other}`);
+  expect(texts).toEqual(["Ours.", other.replaceAll("**", ""), "Last."]);
+});
+
+it("keeps a lost passage off the previous answer when the edition hides its own", () => {
+  const answers = `## In production\n\n### Which brush?\n\nA wide one.\n\n### Which color?\n\n${whole}\n\nLast.`;
+  editBase(page, "## Limits", `${answers}\n\n## Limits`);
+  const id = `b-${hashContent("paragraph", whole)}`;
+  write("released-sections.json", JSON.stringify({ "operate/series": { "which-color": id } }), paths.book);
+  const blocks = [
+    { hide: "operate/series#which-color", why: "Ours." },
+    { after: `operate/series#${id}`, why: "Ours.", text: "Ours." },
+  ];
+  writeEdition(stringify({ blocks }));
+  pin();
+  editBase(page, whole, "Something else.");
+  expect(listTexts().join("|")).toContain("Ours.|In production|Which brush?|A wide one.|Limits");
 });
 
 it("hides both halves, and shows both in the note", () => {

@@ -64,9 +64,10 @@ export class PageReader {
     const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|_?index))?\.\w+$/i, ""));
     const heading = takeTitle(tree, frontMatter.title, anchors);
     resolveDirectives(tree, context);
+    const copy = { chapter: { id }, vocabulary, path: source.path, notices: this.notices };
     // An answer that the page includes is still our text, from our file.
     tree.children = tree.children.flatMap((node) =>
-      node.data?.file === undefined ? removeCopiedEvidence(node, { id }, vocabulary) : node,
+      node.data?.file === undefined ? removeCopiedEvidence(node, copy) : node,
     );
     const links = collectTargets(tree, anchors);
     this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors });
@@ -93,7 +94,8 @@ export class PageReader {
     const title = frontMatter.title || (first?.type === "heading" && first.depth === 1 ? text! : "");
     if (text === title || (text !== undefined && text === heading?.text)) tree.children.shift();
     resolveDirectives(tree, context);
-    tree.children = tree.children.flatMap((node) => removeCopiedEvidence(node, chapter, vocabulary));
+    const copy = { chapter, vocabulary, path: context.source.path, notices: this.notices };
+    tree.children = tree.children.flatMap((node) => removeCopiedEvidence(node, copy));
     const anchors = new Map<string, string>();
     this.answers.push({ id: chapter.id, source: context.source, dir, links: collectTargets(tree, anchors), anchors });
     return { title, body: tree.children, errors: frontMatter.errors, questions: frontMatter.questions };

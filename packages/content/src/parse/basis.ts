@@ -7,14 +7,14 @@ export const untestedBasis = "The handbook's tests don't cover this version.";
 
 export const isBasis = ({ kind, text }: Block): boolean => kind === "paragraph" && text.startsWith("Basis:");
 
-/** Applies a paragraph's `editedPart`. It keeps its ID and hash, which threads and other editions refer to. */
+/** Applies a paragraph's `editScope`. It keeps its ID and hash, which threads and other editions refer to. */
 export function reviseBasis(block: Block): Block {
   if (block.kind !== "paragraph" || block.content.type !== "paragraph") return block;
-  const editedPart = block.content.data?.editedPart;
+  const editScope = block.content.data?.editScope;
   const [label, ...rest] = block.content.children;
-  if (editedPart === undefined || label === undefined) return block;
+  if (editScope === undefined || label === undefined) return block;
   const body: readonly PhrasingContent[] =
-    editedPart === "steps"
+    editScope === "steps"
       ? [{ type: "text", value: ` ${untestedBasis}` }]
       : [{ type: "text", value: " (the handbook's text only)" }, ...rest];
   const content: Paragraph = { ...block.content, children: [label, ...body] };

@@ -129,12 +129,12 @@ const formatTemplate = ({ id, heading }: AnswerPage): string =>
 /**
  * Returns the URL that edits the edition's version of an answer, or else creates `answers/SLUG.md`.
  *
- * @param hasSource Whether a new file starts with the answer's source, if it fits in a URL.
+ * @param prefillSource Whether a new file starts with the answer's source, if it fits in a URL.
  */
 export function findAnswerEditUrl(
   page: AnswerPage,
   book: EditionSource,
-  { hasSource = true } = {},
+  { prefillSource = true } = {},
 ): string | undefined {
   const base = findEditBase(book);
   if (base === undefined || book.edition === undefined) return undefined;
@@ -143,7 +143,7 @@ export function findAnswerEditUrl(
   const file = findOwnAnswerFile(page, book);
   if (file !== undefined) return `${base}/${encodePath(prefix + file)}`;
   const toUrl = (text: string) => toNewPageUrl(base, `${prefix}answers`, `${posix.basename(page.id)}.md`, text);
-  const source = hasSource ? findAnswerSource(page, book) : undefined;
+  const source = prefillSource ? findAnswerSource(page, book) : undefined;
   const url = source === undefined ? undefined : toUrl(source);
   if (url !== undefined && url.length <= maxUrlLength) return url;
   return toUrl(setBasedOn(formatTemplate(page), findBasePin(page, title)));

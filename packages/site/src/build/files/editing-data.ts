@@ -11,7 +11,7 @@ export function listEditLinks(book: SiteBook) {
     blocks: [page.heading, ...page.body].map(({ id }) => id),
     // These links are also printed in emails, so they stay short.
     url:
-      findAnswerEditUrl(page, book, { hasSource: false }) ??
+      findAnswerEditUrl(page, book, { prefillSource: false }) ??
       findEditUrl(page.chapter.id, page.heading.file ?? page.chapter.path, book),
   }));
   const pages = listAllPages(book).map(({ id, path }) => ({ chapter: id, url: findEditUrl(id, path, book) }));

@@ -27,7 +27,7 @@ it("replaces every answer with the file that an empty editor link starts", { tim
   const editor = "https://git.example/acme/docs/edit/main";
   vi.stubEnv("FIELDBOOK_EDIT_URL", editor);
   for (const [index, page] of answers.entries()) {
-    const query = new URL(findAnswerEditUrl(page, stock, { hasSource: false })!).searchParams;
+    const query = new URL(findAnswerEditUrl(page, stock, { prefillSource: false })!).searchParams;
     const searchKeys = index === 0 ? "questions: [Who pays]\nerrors: [ledger is sealed]\n" : "";
     const template = query.get("value")!.replace("basedOn", `${searchKeys}basedOn`);
     writeFileSync(join(dir, query.get("filename")!), `${template}Our rule ${index}.\n`);
@@ -63,15 +63,15 @@ async function publishCopies(copy: (page: AnswerPage) => string) {
   const book = await readSiteBook(dir);
   for (const page of listAnswerPages(book)) {
     const bases = page.body.map(({ text }) => text).filter(isBasis);
-    // A Basis that's only "Our judgment." claims no test, and could be the author's.
+    // Sentences such as "The rest is our judgment." claim no test, so they stay.
     for (const text of bases)
-      expect.soft(text, page.id).toMatch(/^Basis: (?:The handbook's tests don't cover this version|Our judgment)\.$/);
+      expect.soft(text, page.id).not.toMatch(/\b(?:ran|(?:are|is) tested|we(?:'ve| also| only)? (?:saw|\w+ed))\b/i);
     const section = findSection(page, book);
     expect.soft(section.markdown, page.id).toMatch(/^\*\*Test status:\*\* (?:No automated test|Parts tested)/m);
     expect.soft(toSearchEntry(section).lead, page.id).not.toContain("Test status");
     expect
       .soft(section.markdown + buildAnswerPage(page, book).html, page.id)
-      .not.toMatch(/Restored service in|Rehearsed with|Example output|checked by a model/);
+      .not.toMatch(/Restored service in|Run on \d|Rehearsed with|Example output|checked by a model/);
   }
   return book;
 }

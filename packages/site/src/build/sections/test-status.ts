@@ -24,7 +24,7 @@ export function formatTestStatus(blockId: string, chapter: Chapter, book: Book):
   if (page === undefined) return "";
   const isEdited = page.body.some(
     (block) =>
-      block.override !== undefined || (block.kind === "paragraph" && block.content.data?.editedPart !== undefined),
+      block.override !== undefined || (block.kind === "paragraph" && block.content.data?.editScope !== undefined),
   );
   return isEdited || chapter.isEditionPage === true ? `**Test status:** ${summarizeTests(page)}.` : "";
 }
