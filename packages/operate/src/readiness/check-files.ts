@@ -234,18 +234,18 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
   if (check.result === "passed") return check;
   const shared = files.facts.filter(({ appliesTo, isForChart }) => appliesTo !== undefined || isForChart === true);
   const manifests = own.filter(({ labelsAndPorts }) => labelsAndPorts !== undefined);
-  const candidates = (files.findPeers?.(manifests) ?? []).flatMap(({ pod, doubt, facts: peerFacts }) => {
+  const candidates = (files.findPeers?.(manifests) ?? []).flatMap(({ pod, caveat, facts: peerFacts }) => {
     const workload = formatWorkload(pod);
     const counts = [...peerFacts, ...shared].filter(({ kind }) => kind === "copies");
     const facts = groups.get(workload) ?? new Map(groupByWorkload(counts)).get(workload);
     if (facts === undefined || facts.every(({ replicas }) => replicas === 0)) return [];
-    return { name: pod.service, workload, doubt, facts, check: checkSetting("copies", facts, files) };
+    return { name: pod.service, workload, caveat, facts, check: checkSetting("copies", facts, files) };
   });
-  const peers = candidates.filter(({ doubt }) => doubt === undefined);
+  const peers = candidates.filter(({ caveat }) => caveat === undefined);
   const withPeer = (result: Result, peer: (typeof peers)[number]): CheckResult => ({
     ...check,
     result,
-    says: `${check.says}, and shares a Service with ${peer.workload} (${peer.check.says})${peer.doubt === undefined ? "" : `, which may not replace it: ${peer.doubt}`}`,
+    says: `${check.says}, and shares a Service with ${peer.workload} (${peer.check.says})${peer.caveat === undefined ? "" : `, which may not replace it: ${peer.caveat}`}`,
   });
   const hasOneReplica = (member: { check: CheckResult; facts: readonly Fact[] }): boolean =>
     member.check.result === "failed" && member.facts.every(({ replicas }) => replicas !== 0);
@@ -253,7 +253,7 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
   const total = new Set(singles.map(({ name }) => name)).size + Number(hasOneReplica({ check, facts: own }));
   const coveringPeer = peers.find((peer) => peer.check.result === "passed") ?? (total > 1 ? singles[0] : undefined);
   if (coveringPeer !== undefined) return withPeer("passed", coveringPeer);
-  const undecided = candidates.find((peer) => peer.doubt !== undefined || peer.check.result === "unknown");
+  const undecided = candidates.find((peer) => peer.caveat !== undefined || peer.check.result === "unknown");
   return undecided === undefined ? check : withPeer(check.result, undecided);
 }
 

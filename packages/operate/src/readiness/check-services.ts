@@ -84,9 +84,9 @@ export function checkServices(
   const unmatched = shared.filter(({ appliesTo }) => !names.some((name) => appliesTo!(name, names)));
   const [selectors, pods] = [evidence.facts.filter(isSelector), evidence.facts.filter(hasPodTemplate)];
   const findPeers = (manifests: readonly Fact[]): readonly Peer[] =>
-    listPeers(manifests, selectors, pods).map(({ pod, doubt }) => ({
+    listPeers(manifests, selectors, pods).map(({ pod, caveat }) => ({
       pod,
-      doubt,
+      caveat,
       facts: collectServiceFacts(pod.service.toLowerCase(), facts, declared),
     }));
   return declaration.services.map((service) => {

@@ -58,7 +58,7 @@ export const selects = (selector: Fact, pod: Fact): boolean =>
 export interface PeerCandidate {
   readonly pod: Fact;
   /** The reason that it may not replace the other workload. Undefined if the files show that it does. */
-  readonly doubt: string | undefined;
+  readonly caveat: string | undefined;
 }
 
 const listPodsOnPort = (port: string, pods: readonly Fact[]): readonly Fact[] =>
@@ -74,7 +74,7 @@ const mayTarget = ({ service }: Fact, target: Fact): boolean =>
   (Boolean(target.namePrefix || target.nameSuffix) && service.includes(getName(target)));
 
 /** Explains why the files may not show which pods end up behind the same Service. */
-function findDeploymentDoubt(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
+function findDeploymentCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
   if (own.build !== peer.build) return "they aren't in the same Kustomization, so they may run in different clusters";
   const services = selectors.filter((selector) => selects(selector, own) || selects(selector, peer));
   const patches = selectors.filter(({ isPatch }) => isPatch === true);
@@ -89,7 +89,7 @@ function findDeploymentDoubt(own: Fact, peer: Fact, selectors: readonly Fact[]):
 }
 
 /** Explains why a peer may not handle a workload's requests, as a read replica can't handle its primary's. */
-function findRoleDoubt(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
+function findRoleCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
   const pods = [own, peer];
   if (pods.some(({ workloadKind }) => workloadKind === "StatefulSet"))
     return "a StatefulSet's pods have their own data";
@@ -130,11 +130,11 @@ export function listPeers(
     return pods
       .filter((pod) => pod.service !== getName(own) && mayShareNamespace(pod, own))
       .filter((pod) => services.some((service) => selects(service, pod)))
-      .map((pod) => ({ pod, doubt: findDeploymentDoubt(own, pod, deployed) ?? findRoleDoubt(own, pod, deployed) }));
+      .map((pod) => ({ pod, caveat: findDeploymentCaveat(own, pod, deployed) ?? findRoleCaveat(own, pod, deployed) }));
   });
   return [...Map.groupBy(perManifest.flat(), ({ pod }) => formatWorkload(pod)).values()].map((candidates) => {
-    const certain = candidates.filter(({ doubt }) => doubt === undefined);
+    const certain = candidates.filter(({ caveat }) => caveat === undefined);
     if (perManifest.every((found) => found.some((candidate) => certain.includes(candidate)))) return certain[0]!;
-    return certain.length === 0 ? candidates[0]! : { ...certain[0]!, doubt: "they aren't always deployed together" };
+    return certain.length === 0 ? candidates[0]! : { ...certain[0]!, caveat: "they aren't always deployed together" };
   });
 }
