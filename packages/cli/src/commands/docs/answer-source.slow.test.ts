@@ -10,7 +10,7 @@ it("prints an answer's source, which reads back as the edition's untested answer
   writeTempFile("edition.yaml", "title: Ours\ncompany: Acme\nowner: Us\nbase: fieldbook\n");
   writeTempFile(`${id}.md`, source.replace('fence "$PRIMARY" && echo fenced', "echo fenced"));
   const { out } = await runFieldbook("docs", "--from", dir, id);
-  expect(out).toMatch(/^### A manual PostgreSQL failover\n\n\*\*Test status:\*\* (?:No automated test|Parts tested)/);
+  expect(out).toMatch(/^### A manual PostgreSQL failover\n\n\*\*Test status:\*\* No automated test/);
   expect(out).toContain("\necho fenced\n");
   expect(source + out).not.toMatch(/We ran every step|Restored service|checked by a model/);
 });

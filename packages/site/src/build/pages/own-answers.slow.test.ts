@@ -67,7 +67,7 @@ async function publishCopies(copy: (page: AnswerPage) => string) {
     for (const text of bases)
       expect.soft(text, page.id).not.toMatch(/\b(?:ran|(?:are|is) tested|we(?:'ve| also| only)? (?:saw|\w+ed))\b/i);
     const section = findSection(page, book);
-    expect.soft(section.markdown, page.id).toMatch(/^\*\*Test status:\*\* (?:No automated test|Parts tested)/m);
+    expect.soft(section.markdown, page.id).toMatch(/^\*\*Test status:\*\* No automated test/m);
     expect.soft(toSearchEntry(section).lead, page.id).not.toContain("Test status");
     expect
       .soft(section.markdown + buildAnswerPage(page, book).html, page.id)

@@ -9,10 +9,16 @@ function getTestName(block: Block): string | undefined {
   return block.kind === "code" && block.content.type === "code" ? parseCodeMeta(block.content).test : undefined;
 }
 
+/** Whether a block shows that an edition replaced the whole answer, or changed one of its steps. */
+const showsOwnSteps = (block: Block): boolean =>
+  block.override?.file !== undefined || (block.kind === "paragraph" && block.content.data?.editScope === "steps");
+
 /** Counts only the results for this version of the text. A test rarely covers a whole answer, hence "Parts tested". */
 export function summarizeTests({ chapter, body }: AnswerPage): string {
   const rehearsal = getRehearsals(chapter).find(({ basisId }) => body.some(({ id }) => id === basisId))?.result;
   if (rehearsal !== undefined) return text.rehearsed(rehearsal.with.join(", "));
+  // A script of ours that the edition kept has its own note. At the top, it would seem to vouch for their steps.
+  if (body.some(showsOwnSteps)) return text.untested;
   const results = collectTestResults(chapter);
   const tools = new Set(body.flatMap((block) => results.get(getTestName(block) ?? "")?.with ?? []));
   return tools.size === 0 ? text.untested : text.partlyTested([...tools].join(", "));
