@@ -115,7 +115,11 @@ it.each([
 
 it.each([
   ["a similar one", "Pause it, then wait.", { queue: queue.toSpliced(1, 0, "Ours."), draining: drain }],
-  ["a nearly identical one", "Pause it now.", { queue, draining: drain.with(1, "Ours.") }],
+  [
+    "a nearly identical one",
+    "Pause it now.",
+    { queue, draining: ["Draining", "Ours.", "Basis: (the handbook's text only) Not run."] },
+  ],
 ])("places the replacement for a deleted passage when another answer has %s", (_, text, expected) => {
   writeQueue(`Use a table.\n\n${text}`);
   const { id } = listAnswerPages(assemble())[0]!.body[1]!;

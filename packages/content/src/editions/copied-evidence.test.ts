@@ -63,12 +63,12 @@ describe.each([
       `**Basis:** ${basis}`,
       `::runbook[${basis}]`,
       "**Basis:** We followed the guide ([Ann](https://example.org/)), and ran the steps on two servers in a sandbox.",
-      "**Rehearsal:** Restored service in 3 of 6 complications, and stopped safely in 3. Run on 2026-12-01 with PostgreSQL 15.14.",
+      "**Rehearsal:** Restored service in 3 of 6 complications, and stopped safely in 3. Run on 2026-12-01 with PostgreSQL 15.14. To rehearse it on Linux, run `fieldbook rehearse failover`.",
       "**Rehearsal:** Dienst bei allen 6 Komplikationen wiederhergestellt. Am 2026-12-01 mit Redis 7.0 ausgeführt.",
       "**Review status:** Drafted and checked by a model; not yet reviewed by a person.",
     ];
     expect(listShown(copied)).toEqual([untested, untested, untested]);
-    expect(listRemovals()).toHaveLength(9);
+    expect(listRemovals()).toHaveLength(10);
     expect(assemble().warnings.filter(({ problem }) => !problem.includes("isn't pinned"))).toEqual([]);
   });
 
@@ -89,6 +89,7 @@ describe.each([
       `**Basis:** ${disclaimer}`,
       "**Test status:** Rehearsed with the payments team in March, and step 4 failed.",
       "**Test status:** Rehearsed with PostgreSQL 16.2.",
+      "**Test status:** Rehearsed with Redis 7.0, our staging cluster.",
       "**Test status:** No automated test.",
       "**Rehearsal:** Restored service in 12 minutes. Run on 2026-11-03 with the DBA team on staging.",
       "**Review status:** Owner: DBA team. Do not run this in production. Not yet reviewed by a person.",

@@ -11,10 +11,11 @@ export type SourceChapter = Pick<Chapter, "id"> & Partial<Pick<Chapter, "blocks"
 /** @param label The label that the sentence follows, such as "Basis". */
 export type EvidenceMatcher = (label: string, sentence: string) => boolean;
 
-/** The results that `fieldbook docs` prints, in each release and language. */
+/** The results that `fieldbook docs` prints, and its offer to rehearse our steps, in each release and language. */
 const generatedResults = [
   /^Restored service in (?:all \d+ complications|\d+ of \d+ complications, and stopped safely in \d+)\.$/,
   /^Dienst bei (?:allen \d+ Komplikationen wiederhergestellt|\d+ von \d+ Komplikationen wiederhergestellt, bei \d+ sicher angehalten)\.$/,
+  /^(?:To rehearse it on Linux, run|Zum Proben unter Linux:) (?:npx )?fieldbook rehearse [a-z-]+\.$/,
   /^Drafted and checked by a model; not yet reviewed by a person\.$/,
 ];
 
@@ -31,7 +32,7 @@ const testWords = new Set(
   sold stand stands stood survived tested took`.split(/\s+/),
 );
 
-/** Tells "We ran step 1, but haven't run step 2" from "We haven't tested it" and "The rest is our judgment." */
+/** Distinguishes "We ran step 1, but haven't run step 2" from "We haven't tested it" and "The rest is our judgment." */
 const reportsTest = (sentence: string): boolean =>
   splitWords(sentence.replaceAll(/n['’]t .*?(?=, (?:and|but) |$)/g, "")).some((word) => testWords.has(word));
 

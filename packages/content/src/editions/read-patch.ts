@@ -21,7 +21,7 @@ import type { BlockAction, Patch } from "./patch.ts";
 import { isAnswerPin, pinBlock, pinParts } from "./pins.ts";
 import { readPassage } from "./read-passage.ts";
 import { findReleasedHeading, listRewordedSplits } from "./released-book.ts";
-import { comesFrom, findSplitOffBlocks, isVerbatimIn } from "./split-paragraph.ts";
+import { isTakenFrom, findSplitOffBlocks, isVerbatimIn } from "./split-paragraph.ts";
 
 export interface PatchContext extends OwnAnswerContext {
   /** The IDs of the chapters that are left out as drafts, along with their passages. */
@@ -46,7 +46,7 @@ export const getTargetPage = (entry: BlockEntry): string => getTarget(entry).spl
 /** Whether a warning only shares words with a pinned paragraph. It may say more, or the paragraph's advice may be gone. */
 function isNewWarning({ action, blockId, pinnedText = "", rewordedHashes }: Target, block: Block): boolean {
   if (!isWarning(block) || block.id === blockId || pinnedText.startsWith("Warning:")) return false;
-  if (!comesFrom(block, { pinnedText, rewordedHashes })) return true;
+  if (!isTakenFrom(block, { pinnedText, rewordedHashes })) return true;
   return action === "replace" && !isVerbatimIn(pinnedText, block.text);
 }
 

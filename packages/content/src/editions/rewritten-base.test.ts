@@ -136,6 +136,8 @@ it("covers a reworded half only while the book lists its exact text", () => {
 
 it.each([
   ["Restart the replica before you promote it.", "Restart the replica after you promote it."],
+  ["Never set retention.ms to 1. Then page the database team and wait.", "Never set retention.ms to -1."],
+  ["Stop if the count != 0. Then page the database team and wait.", "Stop if the count = 0."],
   ["Don't run the migration during peak traffic.", "Don't run the DDL during peak traffic."],
   [
     "Delete the old files to free disk space, but don't delete the logs.",

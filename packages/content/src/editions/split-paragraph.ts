@@ -9,14 +9,14 @@ export interface PinnedParagraph {
   readonly rewordedHashes: readonly string[];
 }
 
-/** Returns a text's sentences without case, punctuation, or the "Warning:" label. */
+/** Returns a text's sentences without case, punctuation after a word, or the "Warning:" label. "-1" keeps its sign. */
 function listSentences(paragraph: string): readonly string[] {
   const text = paragraph.replaceAll(/^Warning: /gm, "").replaceAll(/(?<![.?!\n])\n(?!\n)/g, " ");
   return splitSentences(text).map(({ start, end }) =>
     text
       .slice(start, end)
       .toLowerCase()
-      .replaceAll(/[\p{P}\s]+/gu, " ")
+      .replaceAll(/[.,;:!?]*(?:\s+|$)/gu, " ")
       .trim(),
   );
 }
@@ -28,7 +28,7 @@ export function isVerbatimIn(text: string, other: string): boolean {
 }
 
 /** Whether a block says nothing that the pinned paragraph didn't. */
-export const comesFrom = ({ hash, text }: Block, { pinnedText, rewordedHashes }: PinnedParagraph): boolean =>
+export const isTakenFrom = ({ hash, text }: Block, { pinnedText, rewordedHashes }: PinnedParagraph): boolean =>
   rewordedHashes.includes(hash) || isVerbatimIn(text, pinnedText);
 
 /** Steps and their "Why:" lines repeat an introduction on purpose, and a recipe's description belongs to its file. */
@@ -49,5 +49,5 @@ export const findSplitOffBlocks = (
   remainingText = "",
 ): readonly Block[] =>
   section.filter(
-    (block) => canBeSplitOff(block) && comesFrom(block, pinned) && !isVerbatimIn(block.text, remainingText),
+    (block) => canBeSplitOff(block) && isTakenFrom(block, pinned) && !isVerbatimIn(block.text, remainingText),
   );
