@@ -9,12 +9,17 @@ const unknownArgument = /^error: (?:unknown command|unknown option).*/m;
 const crash =
   /MODULE_NOT_FOUND|Cannot find (?:module|package)|^Node\.js v\d|^fieldbook: failed to start|^ {4}at .+:\d+/m;
 
-/** @throws if the release crashed, since a broken install would otherwise be recorded as its behavior. */
+/** A broken install would otherwise be recorded as the release's behavior. */
+export function assertNoCrash(stderr: string): void {
+  if (crash.test(stderr)) throw new Error(`The release crashed. Check its installation.\n${stderr}`);
+}
+
+/** @throws if the release crashed. */
 export function toEntry(
   { summary, stderr }: Run,
   { unsupportedIf }: Pick<Case, "unsupportedIf">,
 ): Summary | { unsupported: string } {
-  if (crash.test(stderr)) throw new Error(`The release crashed. Check its installation.\n${stderr}`);
+  assertNoCrash(stderr);
   const error = unknownArgument.exec(stderr) ?? unsupportedIf?.exec(stderr);
   return error ? { unsupported: error[0] } : summary;
 }

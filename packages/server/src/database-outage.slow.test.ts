@@ -231,10 +231,11 @@ describeEachStore(
       const responses = [
         await server.submit("sign-in/", { email: "ada@example.org", password: "correct horse battery" }),
         await server.send("api/v1/invitations", { role: "reader" }),
+        await server.send("api/v1/people/nobody/no-such-action", {}),
         await server.send("api/v1/threads", question),
         await server.send("sign-out/", {}),
       ];
-      expect(responses.map(({ status }) => status)).toEqual([303, 201, 503, 200]);
+      expect(responses.map(({ status }) => status)).toEqual([303, 201, 404, 503, 200]);
     });
 
     it("stops during an outage, with a publish unfinished", async () => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { runProgram as runReleased } from "../../../packages/cli/src/program.ts";
 import type { Call } from "./collect-calls.ts";
-import { dirMark, isReplayed } from "./invocation.ts";
+import { dirPlaceholder, isReplayed } from "./invocation.ts";
 import { readInputs } from "./read-inputs.ts";
 
 const log = (call: Call): void => appendFileSync(process.env["CAPTURE_LOG"]!, `${JSON.stringify(call)}\n`);
@@ -25,7 +25,10 @@ export const runProgram: typeof runReleased = async (args, terminal, environment
     terminal.err(text);
   };
   const exit = await runReleased(args, { ...terminal, err }, environment);
-  const error = (dir === undefined ? stderr : stderr.replaceAll(dir, dirMark)).replaceAll(`${process.cwd()}/`, "");
+  const error = (dir === undefined ? stderr : stderr.replaceAll(dir, dirPlaceholder)).replaceAll(
+    `${process.cwd()}/`,
+    "",
+  );
   log("skipped" in inputs ? inputs : { ...inputs, source, seen: { exit, stderr: error } });
   return exit;
 };

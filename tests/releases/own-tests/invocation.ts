@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 
 /** Stands for an invocation's temporary directory, in its arguments and files. */
-export const dirMark = "{invocation-dir}";
+export const dirPlaceholder = "{invocation-dir}";
 
 /** File contents by relative path, in Latin-1 so that any byte survives. A directory's path ends with a slash. */
 export type Files = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 import { lstatSync, readdirSync, readFileSync } from "node:fs";
 import { isAbsolute, join, relative, resolve } from "node:path";
-import { dirMark } from "./invocation.ts";
+import { dirPlaceholder } from "./invocation.ts";
 import type { Files } from "./invocation.ts";
 
 export interface Inputs {
@@ -21,7 +21,7 @@ const maxFileBytes = 20_000_000;
 function readTree(root: string, path: string): [string, string][] {
   const stats = lstatSync(join(root, path), { throwIfNoEntry: false });
   if (stats?.isFile() && stats.size <= maxFileBytes)
-    return [[path, readFileSync(join(root, path), "latin1").replaceAll(root, dirMark)]];
+    return [[path, readFileSync(join(root, path), "latin1").replaceAll(root, dirPlaceholder)]];
   if (!stats?.isDirectory() || gitState.test(path)) return [];
   const names = readdirSync(join(root, path)).toSorted();
   return names.length === 0 ? [[`${path}/`, ""]] : names.flatMap((name) => readTree(root, join(path, name)));
@@ -41,7 +41,7 @@ export function readInputs(
     if (testDir !== undefined && arg.includes(testDir)) {
       // An argument such as repo/fieldbook usually needs the rest of repo too.
       named.push(...readTree(testDir, arg.split(testDir)[1]!.split("/")[1] ?? "."));
-      args.push(arg.replaceAll(testDir, dirMark));
+      args.push(arg.replaceAll(testDir, dirPlaceholder));
     } else if (arg.includes("/") && isInside(checkout, resolve(checkout, arg))) {
       named.push(...readTree(checkout, relative(checkout, resolve(checkout, arg))));
       args.push(isAbsolute(arg) ? relative(checkout, arg) : arg);

@@ -2,7 +2,7 @@ import { afterAll, expect, it } from "vitest";
 import { useTempDir } from "../../../packages/cli/src/fieldbook.fixture.ts";
 import { repoPath } from "../../../tools/shared/paths.mjs";
 import { listDifferences } from "../compare.ts";
-import { dirMark } from "./invocation.ts";
+import { dirPlaceholder } from "./invocation.ts";
 import { readInputs } from "./read-inputs.ts";
 import { recordCall } from "./record-call.ts";
 import { startReplayer } from "./replayer.ts";
@@ -24,7 +24,10 @@ async function record(args: readonly string[], seen: { exit: number; stderr: str
 it("records a call as JSON, with only its own files and no local path", async () => {
   const outcomes = await record(["import", compose], { exit: 0, stderr: "" });
   expect(outcomes).toMatchObject([
-    { args: ["import", `${dirMark}/compose.yaml`, "--json"], result: { exit: 0, keys: { "": { $: "object" } } } },
+    {
+      args: ["import", `${dirPlaceholder}/compose.yaml`, "--json"],
+      result: { exit: 0, keys: { "": { $: "object" } } },
+    },
   ]);
   expect(JSON.stringify(outcomes)).not.toMatch(new RegExp(`${dir}|unrelated`));
 });

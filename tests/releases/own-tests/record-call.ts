@@ -1,6 +1,6 @@
 import type { Summary } from "../summary.ts";
 import type { CapturedCall } from "./collect-calls.ts";
-import { dirMark } from "./invocation.ts";
+import { dirPlaceholder } from "./invocation.ts";
 import type { Invocation, Output } from "./invocation.ts";
 import type { RecordedInvocation } from "./recording.ts";
 import type { Replayer } from "./replayer.ts";
@@ -41,7 +41,7 @@ export async function recordCall(
       if (!matchesTest(output, call)) continue;
       if (args[0] !== "ready" || args[1] !== "init" || output.exit !== 0) return [toRecord()];
       // `ready init` only writes a draft. Its verdicts show whether it read the manifests correctly.
-      const folder = /--folder (\S+)$/m.exec(output.stdout)?.[1] ?? dirMark;
+      const folder = /--folder (\S+)$/m.exec(output.stdout)?.[1] ?? dirPlaceholder;
       const report = await run({ before: variant, args: ["ready", "--folder", folder, "--json"], files });
       return [toRecord(), report.toRecord()];
     }

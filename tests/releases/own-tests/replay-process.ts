@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { mock } from "node:test";
 import type * as Program from "../../../packages/cli/src/program.ts";
-import { dirMark } from "./invocation.ts";
+import { dirPlaceholder } from "./invocation.ts";
 import type { Invocation, Output } from "./invocation.ts";
 
 const program = import(join(process.argv[2]!, "packages/cli/src/program.ts")) as Promise<typeof Program>;
@@ -18,13 +18,13 @@ async function runLine(args: readonly string[], dir: string): Promise<Output> {
     err: (text: string) => void (stderr += text),
     interactive: false,
   };
-  const localArgs = args.map((arg) => arg.replaceAll(dirMark, dir));
+  const localArgs = args.map((arg) => arg.replaceAll(dirPlaceholder, dir));
   const exit = await runProgram(localArgs, terminal, {}).catch((error: unknown) => {
-    // This is what the CLI's entry point does, and `toEntry` recognizes the stack trace.
+    // This is what the CLI's entry point does, and `assertNoCrash` recognizes the stack trace.
     stderr += `fieldbook: internal error. ${(error as Error).stack}`;
     return 2;
   });
-  return { exit, stdout: stdout.replaceAll(dir, dirMark), stderr: stderr.replaceAll(dir, dirMark) };
+  return { exit, stdout: stdout.replaceAll(dir, dirPlaceholder), stderr: stderr.replaceAll(dir, dirPlaceholder) };
 }
 
 async function run({ args, before, files, now }: Invocation): Promise<Output> {
@@ -32,7 +32,7 @@ async function run({ args, before, files, now }: Invocation): Promise<Output> {
   try {
     for (const [path, content] of Object.entries(files)) {
       mkdirSync(join(dir, path.endsWith("/") ? path : dirname(path)), { recursive: true });
-      if (!path.endsWith("/")) writeFileSync(join(dir, path), content.replaceAll(dirMark, dir), "latin1");
+      if (!path.endsWith("/")) writeFileSync(join(dir, path), content.replaceAll(dirPlaceholder, dir), "latin1");
     }
     process.chdir(dir);
     mock.timers.setTime(Date.parse(now));

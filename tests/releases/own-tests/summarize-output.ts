@@ -1,6 +1,6 @@
 import { parseJson, summarize } from "../summary.ts";
 import type { Summary } from "../summary.ts";
-import { toEntry } from "../to-entry.ts";
+import { assertNoCrash } from "../to-entry.ts";
 import type { Output } from "./invocation.ts";
 
 const nameKeys = ["service", "item", "name", "id"];
@@ -25,8 +25,8 @@ function listVerdicts(value: unknown, parentNames: readonly string[]): string[] 
  * @throws if the command crashed.
  */
 export function summarizeOutput({ exit, stdout, stderr }: Output): Summary {
+  assertNoCrash(stderr);
   const summary = summarize(exit, stdout);
-  toEntry({ summary, stderr }, {});
   const verdicts = [...new Set(listVerdicts(parseJson(stdout), []))].toSorted();
   return { ...summary, ids: { ...summary.ids, verdicts } };
 }
