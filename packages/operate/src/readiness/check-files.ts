@@ -233,7 +233,7 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
   const check = checkSetting("copies", own, files);
   if (check.result === "passed") return check;
   const shared = files.facts.filter(({ appliesTo, isForChart }) => appliesTo !== undefined || isForChart === true);
-  const manifests = own.filter(({ labelsAndPorts }) => labelsAndPorts !== undefined);
+  const manifests = own.filter(({ routing }) => routing !== undefined);
   const candidates = (files.findPeers?.(manifests) ?? []).flatMap(({ pod, caveat, facts: peerFacts }) => {
     const workload = formatWorkload(pod);
     const counts = [...peerFacts, ...shared].filter(({ kind }) => kind === "copies");

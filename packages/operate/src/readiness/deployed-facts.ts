@@ -94,7 +94,7 @@ export function listDeployedFacts(files: readonly ListedFile[], builds: readonly
     // Listing one manifest doesn't list its neighbors, but their overrides still apply to it.
     const relevant = facts
       .filter((fact) => listed.has(path) || isOverride(fact) || listed.has(resolve(fact.location.path)))
-      .map((fact) => (fact.labelsAndPorts === undefined ? fact : { ...fact, build: path }));
+      .map((fact) => (fact.routing === undefined ? fact : { ...fact, build: path }));
     if (isComponent) others.push(...relevant.flatMap(toUncertain));
     else units.push({ facts: relevant, isBuild: true });
   }

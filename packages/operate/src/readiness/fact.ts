@@ -15,11 +15,13 @@ type Distance = (typeof distances)[keyof typeof distances];
 export const precedences = { patch: 1, autoscaler: 2 } as const;
 
 /** A pod's labels and ports, or the ones that a Kubernetes Service looks for. A port is a name or a number. */
-export interface LabelsAndPorts {
+export interface RoutingInfo {
   readonly labels: Readonly<Record<string, unknown>>;
   readonly ports: readonly string[];
-  /** For a pod, the parts that decide what it does, as JSON. A canary has the same program as its stable version. */
-  readonly program?: string;
+  /** For a pod, the ports of its readiness probes, by name and by number. */
+  readonly probedPorts?: readonly string[];
+  /** For a pod, its images without tags, sorted. */
+  readonly images?: readonly string[];
   /** For a Service, whether it only publishes its pods' addresses instead of balancing requests across them. */
   readonly isHeadless?: boolean;
 }
@@ -48,7 +50,7 @@ export interface Fact {
   /** A workload's containers. For a patch, those with no memory limit, which only matter if they're new. */
   readonly containers?: readonly string[];
   /** It's set for a selector, and for the replica count in a full manifest. */
-  readonly labelsAndPorts?: LabelsAndPorts;
+  readonly routing?: RoutingInfo;
   /** For a pod template or a selector, the path of the outermost Kustomization that deploys it. */
   readonly build?: string;
   /** The replica count, if it's a number. */

@@ -1,7 +1,7 @@
 /** Finds workloads that can replace each other, such as a Deployment and its canary, because one Service selects both. */
 import type { Data } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
-import type { LabelsAndPorts, Fact } from "./fact.ts";
+import type { Fact, RoutingInfo } from "./fact.ts";
 import { mayShareNamespace } from "./fact.ts";
 import { kustomizeHint } from "./patch-facts.ts";
 import { formatWorkload, getName, hasAffixesOf } from "./workloads.ts";
@@ -11,25 +11,22 @@ const listPorts = (values: readonly unknown[]): readonly string[] =>
 
 const withoutVersion = (image: unknown): string => asText(image).replace(/(?::[^/:@]*)?(?:@.*)?$/, "");
 
-/** Reads a pod template's labels, and the ports that its containers declare or probe. */
-export function readLabelsAndPorts(template: Data): LabelsAndPorts {
-  const spec = asData(template["spec"]);
-  const containers = asList(spec["containers"]).map(asData);
-  const ports = listPorts(
-    containers.flatMap((container) => [
-      ...asList(container["ports"]).flatMap((port) => [asData(port)["name"], asData(port)["containerPort"]]),
-      ...Object.values(asData(container["readinessProbe"])).map((action) => asData(action)["port"]),
-    ]),
+/** Reads a pod template's labels and images, and the ports that its containers declare or probe. */
+export function readRoutingInfo(template: Data): RoutingInfo {
+  const containers = asList(asData(template["spec"])["containers"]).map(asData);
+  const declared = containers
+    .flatMap(({ ports }) => asList(ports).map(asData))
+    .map(({ name, containerPort }) => listPorts([name, containerPort]));
+  const probes = containers.flatMap(({ readinessProbe }) => Object.values(asData(readinessProbe)));
+  const probedPorts = listPorts(probes.map((action) => asData(action)["port"])).flatMap(
+    (port) => declared.find((aliases) => aliases.includes(port)) ?? port,
   );
-  const processes = containers.map(({ image, command, args, env, envFrom }) => [
-    withoutVersion(image),
-    command,
-    args,
-    env,
-    envFrom,
-  ]);
-  const program = JSON.stringify([processes, ports, spec["volumes"]]);
-  return { labels: asData(asData(template["metadata"])["labels"]), ports, program };
+  return {
+    labels: asData(asData(template["metadata"])["labels"]),
+    ports: [...declared.flat(), ...probedPorts],
+    probedPorts,
+    images: containers.map(({ image }) => withoutVersion(image)).toSorted(),
+  };
 }
 
 /** Reads a Service's selector and target ports. Without a selector, it has no pods. */
@@ -37,22 +34,22 @@ export function extractSelectorFacts(name: string, spec: Data, location: Fact["l
   const labels = asData(spec["selector"]);
   if (Object.keys(labels).length === 0 || spec["type"] === "ExternalName") return [];
   const ports = listPorts(asList(spec["ports"]).map((port) => asData(port)["targetPort"] ?? asData(port)["port"]));
-  const labelsAndPorts = { labels, ports, isHeadless: spec["clusterIP"] === "None" };
-  const value = JSON.stringify(labelsAndPorts);
-  return [{ kind: "selector", service: "", workload: name, appliesTo: () => false, value, location, labelsAndPorts }];
+  const routing = { labels, ports, isHeadless: spec["clusterIP"] === "None" };
+  const value = JSON.stringify(routing);
+  return [{ kind: "selector", service: "", workload: name, appliesTo: () => false, value, location, routing }];
 }
 
 export const isSelector = ({ kind }: Fact): boolean => kind === "selector";
 
 /** Whether a fact has a workload's pod template. Each label repeats the fact, so only the one under its own name counts. */
-export const hasPodTemplate = ({ kind, labelsAndPorts, workload }: Fact): boolean =>
-  kind === "copies" && labelsAndPorts !== undefined && workload === undefined;
+export const hasPodTemplate = ({ kind, routing, workload }: Fact): boolean =>
+  kind === "copies" && routing !== undefined && workload === undefined;
 
 export const selects = (selector: Fact, pod: Fact): boolean =>
   selector.isPatch !== true &&
   mayShareNamespace(selector, pod) &&
   hasAffixesOf(pod, selector) &&
-  Object.entries(selector.labelsAndPorts!.labels).every(([key, value]) => pod.labelsAndPorts!.labels[key] === value);
+  Object.entries(selector.routing!.labels).every(([key, value]) => pod.routing!.labels[key] === value);
 
 /** A workload that shares a Service with another one. */
 export interface PeerCandidate {
@@ -61,11 +58,7 @@ export interface PeerCandidate {
   readonly caveat: string | undefined;
 }
 
-const listPodsOnPort = (port: string, pods: readonly Fact[]): readonly Fact[] =>
-  pods.filter(({ labelsAndPorts }) => labelsAndPorts!.ports.includes(port));
-
-const listTargetPorts = (services: readonly Fact[]): readonly string[] =>
-  services.flatMap(({ labelsAndPorts }) => labelsAndPorts!.ports);
+const isNumbered = (port: string): boolean => Number(port) > 0;
 
 /** A patch can name its target with or without the prefixes and suffixes that it has gained. */
 const mayTarget = ({ service }: Fact, target: Fact): boolean =>
@@ -88,29 +81,34 @@ function findDeploymentCaveat(own: Fact, peer: Fact, selectors: readonly Fact[])
     : undefined;
 }
 
+/** Explains why the ports don't show that a peer serves a workload's requests. They may only share a metrics port. */
+function findPortCaveat(own: RoutingInfo, peer: RoutingInfo, targetPorts: readonly string[]): string | undefined {
+  // Declaring a numbered port is optional, but a Service skips pods that lack a named one.
+  const ports = targetPorts.filter((port) => isNumbered(port) || own.ports.includes(port));
+  if (ports.length === 0 || !ports.every((port) => own.ports.includes(port) && peer.ports.includes(port)))
+    return "they don't both declare or probe the Service's target ports";
+  if (own.probedPorts!.some((port) => ports.includes(port))) return undefined;
+  // Any port that the Service doesn't expose could be the main one, so the peer needs it too.
+  const hasSamePorts =
+    own.ports.filter(isNumbered).every((port) => peer.ports.includes(port)) &&
+    own.probedPorts!.filter(isNumbered).every((port) => peer.probedPorts!.includes(port));
+  return hasSamePorts ? undefined : "only one of them declares or probes a port that the Service doesn't expose";
+}
+
 /** Explains why a peer may not handle a workload's requests, as a read replica can't handle its primary's. */
 function findRoleCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
-  const pods = [own, peer];
-  if (pods.some(({ workloadKind }) => workloadKind === "StatefulSet"))
+  if ([own, peer].some(({ workloadKind }) => workloadKind === "StatefulSet"))
     return "a StatefulSet's pods have their own data";
-  const ownServices = selectors.filter((selector) => selects(selector, own));
-  const peerServices = selectors.filter((selector) => selects(selector, peer));
-  const shared = ownServices.filter((service) => peerServices.includes(service));
-  const isBalanced = shared.some(({ labelsAndPorts }) => labelsAndPorts!.isHeadless !== true);
-  const isSameProgram = own.labelsAndPorts!.program === peer.labelsAndPorts!.program;
-  // A canary can have a preview Service, as long as the stable version is only reached through the shared ones.
-  const isPreviewed = isSameProgram && isBalanced && peerServices.length === shared.length;
-  if (ownServices.length > shared.length && !isPreviewed) return "another Service only selects one of them";
-  // Declaring a numbered port is optional, but a Service skips pods that lack a named one.
-  const ports = listTargetPorts(ownServices).filter(
-    (port) => Number(port) > 0 || listPodsOnPort(port, [own]).length > 0,
+  if (String(own.routing!.images) !== String(peer.routing!.images)) return "they run different images";
+  const services = selectors.filter((selector) => selects(selector, own));
+  if (!services.every((service) => selects(service, peer))) return "another Service only selects one of them";
+  if (services.every(({ routing }) => routing!.isHeadless === true))
+    return "a headless Service doesn't balance requests across them";
+  return findPortCaveat(
+    own.routing!,
+    peer.routing!,
+    services.flatMap(({ routing }) => routing!.ports),
   );
-  const isServedByBoth = (port: string): boolean =>
-    listTargetPorts(shared).includes(port) &&
-    (isSameProgram || (isBalanced && listPodsOnPort(port, pods).length === 2));
-  return ports.length > 0 && ports.every(isServedByBoth)
-    ? undefined
-    : "nothing shows that they serve the same requests";
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
 import { listChanges, toPatchFacts } from "./patch-facts.ts";
-import { extractSelectorFacts, readLabelsAndPorts } from "./peers.ts";
+import { extractSelectorFacts, readRoutingInfo } from "./peers.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
@@ -160,7 +160,7 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
   const service = names[0] ?? "";
   const component: Fact = { kind: "component", service, value: "cluster", location, names, workload: resourceName };
   const isComplete = isResource || isFullManifest(data);
-  const pod = isComplete && { labelsAndPorts: readLabelsAndPorts(asData(spec["template"])) };
+  const pod = isComplete && { routing: readRoutingInfo(asData(spec["template"])) };
   const replicaFacts =
     kind === "DaemonSet" ? [] : extractReplicaFacts(spec, isComplete).map((fact) => ({ ...fact, ...pod }));
   const allFacts = buildServiceFacts(names, [...(isComplete ? extractPodFacts(spec) : []), ...replicaFacts]);

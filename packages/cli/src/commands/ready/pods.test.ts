@@ -31,11 +31,11 @@ describe("workloads behind one Service", () => {
   it.each([
     ["a canary", [stable, canary, service()], "passed"],
     ["a named port", [stable, canary, service("app: web", "port: 1, targetPort: http")], "passed"],
-    ["no declared ports", [workload("web", 5, ""), workload("canary", 1, ""), service()], "passed"],
+    ["no declared ports", [workload("web", 5, ""), workload("canary", 1, ""), service()], "failed"],
     [
       "a canary that has its own Service too",
       [stable, canary, service(), service("track: canary", "port: 80", "preview")],
-      "passed",
+      "failed",
     ],
     ["a canary that's scaled to zero", [stable, workload("canary", 0), service()], "passed"],
     ["one replica each", [workload("web", 1), canary, service()], "passed"],
@@ -99,15 +99,18 @@ describe("workloads behind one Service", () => {
   const ownService = service("track: web", "port: 80", "primary");
   const follower = workload("read", 3, "args: [--replicaof], ports: [{ name: http, containerPort: 80 }]");
   const stateful = (text: string): string => text.replace("Deployment", "StatefulSet");
+  const withImage = (image: string, text: string): string => text.replace("image: web", `image: "${image}"`);
 
   it.each([
+    ["a newer image", [stable, withImage("web:2@sha256:ab", canary), service()], "passed"],
+    ["another image", [single, withImage("mailer", workload("jobs", 3)), service()], "failed"],
     [
-      "a newer image and no ports",
-      [workload("web", 5, ""), workload("canary", 1, "").replace("image: web", "image: web:2"), service()],
-      "passed",
+      "two tags and no ports",
+      [withImage("shop:web-1", workload("web", 1, "")), withImage("shop:jobs-1", workload("jobs", 3, "")), service()],
+      "failed",
     ],
     ["other arguments on the same port", [single, follower, service()], "passed"],
-    ["a canary behind a headless Service", [stable, canary, headless], "passed"],
+    ["a canary behind a headless Service", [stable, canary, headless], "failed"],
     ["a primary that has its own Service", [single, follower, service(), ownService], "failed"],
     ["a primary and a headless Service", [single, workload("read", 3), headless, ownService], "failed"],
     ["another program behind a headless Service", [single, follower, headless], "failed"],
@@ -126,6 +129,29 @@ describe("workloads behind one Service", () => {
     ],
   ])("need evidence that they replace each other: %s", async (_, objects, result) => {
     expect(await checkReplicas({ "a.yaml": objects.join("---\n") }, "a.yaml")).toBe(result);
+  });
+
+  const onlyMetrics = "ports: [{ containerPort: 9090 }]";
+  const probing = (port: number | string, ports: string): string =>
+    `${ports}, readinessProbe: { httpGet: { port: ${port} } }`;
+  const named = "ports: [{ name: http, containerPort: 80 }, { containerPort: 9090 }]";
+
+  it.each([
+    ["only one declares the main port", metrics, onlyMetrics, 9090, "failed"],
+    ["only one probes the main port", probing(80, metrics), metrics, 9090, "failed"],
+    ["both declare an unexposed port", metrics, metrics, 80, "passed"],
+    ["both probe an unexposed port", probing(9090, metrics), probing(9090, metrics), 80, "passed"],
+    ["only one declares an unexposed port", probing("http", named), probing(80, "ports: []"), 80, "passed"],
+  ])("with a second port, when %s", async (_, own, peer, port, result) => {
+    const objects = [workload("web", 1, own), workload("other", 3, peer), service("app: web", `port: ${port}`)];
+    expect(await checkReplicas({ "a.yaml": objects.join("---\n") }, "a.yaml")).toBe(result);
+  });
+
+  it("don't count together if they have no ports and a patch changes one's command", async () => {
+    const objects = [workload("web", 1, ""), workload("jobs", 3, ""), service()];
+    const patch = "[{ op: add, path: /spec/template/spec/containers/0/command, value: [celery] }]";
+    const given = { ...base(objects.join("---\n")), ...patched("prod", patch, "target: { name: jobs }") };
+    expect(await checkReplicas(given, "prod/kustomization.yaml")).toBe("failed");
   });
 
   it("get a draft that lists the primary's own Service", async () => {

@@ -99,11 +99,11 @@ function addLabels(facts: readonly Fact[], { commonLabels, labels }: Data): read
   const added = [commonLabels, ...pairs.map((entry) => entry["pairs"])].flatMap((map) => Object.entries(asData(map)));
   if (added.length === 0) return facts;
   return facts.map((fact) => {
-    const { labelsAndPorts } = fact;
-    if (labelsAndPorts === undefined) return fact;
+    const { routing } = fact;
+    if (routing === undefined) return fact;
     return {
       ...fact,
-      labelsAndPorts: { ...labelsAndPorts, labels: { ...labelsAndPorts.labels, ...Object.fromEntries(added) } },
+      routing: { ...routing, labels: { ...routing.labels, ...Object.fromEntries(added) } },
     };
   });
 }

@@ -39,7 +39,7 @@ function assignChanges(changes: readonly Change[], target: Data, location: Locat
 }
 
 /** Records that a patch may change a Service's selector or a pod's labels. */
-function assignRerouting(target: Data, location: Location): readonly Fact[] {
+function toSelectorPatchFacts(target: Data, location: Location): readonly Fact[] {
   const [kind = "", name = ""] = [target["kind"], target["name"]].map(asLiteral);
   return kind === "" || kind === "Service" || workloads.has(kind)
     ? toPatchFacts([{ kind: "selector" }], name, location)
@@ -48,7 +48,7 @@ function assignRerouting(target: Data, location: Location): readonly Fact[] {
 
 const assignAnyChange = (target: Data, location: Location): readonly Fact[] => [
   ...assignChanges(anyChange, target, location),
-  ...assignRerouting(target, location),
+  ...toSelectorPatchFacts(target, location),
 ];
 
 function readCount(count: unknown, service: string, location: Location): readonly Fact[] {
@@ -64,7 +64,7 @@ function readPatch({ data, locate }: YamlDocument, target: unknown): readonly Fa
   const selector = asData(target ?? { kind: data["kind"], name, namespace: asData(data["metadata"])["namespace"] });
   const facts = [
     ...assignChanges(listChanges(data), selector, location),
-    ...(mayReroute(data) ? assignRerouting(selector, location) : []),
+    ...(mayReroute(data) ? toSelectorPatchFacts(selector, location) : []),
   ];
   const { replicas } = asData(data["spec"]);
   const isExact = selector["name"] === name && !Object.keys(selector).some((key) => key.endsWith("Selector"));
@@ -82,7 +82,7 @@ const readReplacement = ({ data, locate }: YamlDocument): readonly Fact[] =>
       const writes = asList(fieldPaths).map((path) => ({ path: asText(path).replaceAll(".", "/") }));
       return [
         ...assignChanges(writes.flatMap(listChanges), asData(select), locate([])),
-        ...(writes.some(mayReroute) ? assignRerouting(asData(select), locate([])) : []),
+        ...(writes.some(mayReroute) ? toSelectorPatchFacts(asData(select), locate([])) : []),
       ];
     });
 
