@@ -55,18 +55,18 @@ const maxScrapeSkew = 1.5;
 /** Rising counts that are misread as counters usually have a higher error rate than this. Real services rarely do. */
 const maxLikelyErrorRate = 0.05;
 
+/** Fewer increases could be noise. */
 const minRises = 3;
 
 /**
- * Whether a column climbs like a counter and starts over at each drop. Values of 300, 300, 0, 0 don't: they could be
+ * Whether a column starts over at each drop and then climbs again. Values of 300, 300, 0, 0 don't: they could be
  * the counts from an outage that ended.
  */
-function climbsAgain({ values }: TimeSeries): boolean {
+function looksLikeResetCounter({ values }: TimeSeries): boolean {
   const steps = Array.from(values.slice(1), (value, index) => ({ before: values[index]!, value }));
-  const rises = steps.map(({ before, value }) => value > before);
   const firstDrop = steps.findIndex(({ before, value }) => value < before);
   const startsOver = steps.every(({ before, value }) => value >= before || value <= before / 2);
-  return startsOver && rises.includes(true, firstDrop) && rises.filter(Boolean).length >= minRises;
+  return startsOver && steps.slice(firstDrop).filter(({ before, value }) => value > before).length >= minRises;
 }
 
 /** Whether a column's drops are counter resets, as when an application restarts and its load balancer doesn't. */
@@ -78,7 +78,7 @@ function isReset(column: TimeSeries, busiest: TimeSeries, isDeclared: boolean): 
   const rises = values.filter((value, index) => value > (values[index - 1] ?? Infinity)).length;
   if (drops > Math.max(1, rises / 3)) return false;
   if (isDeclared) return true;
-  if (!climbsAgain(column)) return false;
+  if (!looksLikeResetCounter(column)) return false;
   // Counts return to their usual level after an outage, but a counter starts over from below its first value.
   if (values.some((value) => value < values[0]!)) return true;
   return detectKind(column) === "counters" && own.total <= maxLikelyErrorRate * all.total;

@@ -56,6 +56,19 @@ describe("counters of which only one resets", () => {
     expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
   });
 
+  it.each<[string, number, Column]>([
+    ["rise only once after the drop", 50, (minute) => (minute < 20 ? 300 + minute : Number(minute > 100))],
+    [
+      "level off, and rise only once after the drop",
+      50,
+      (minute) => (minute < 20 ? 300 + Math.min(minute, 2) : Number(minute > 100)),
+    ],
+    ["dip without starting over", 6_000, (minute) => (minute < 20 ? 300 + minute : 230 + minute)],
+  ])("aren't assumed if errors %s", async (_, growth, errors) => {
+    const { code, out } = await backtest({ total: (minute) => 1_000 + growth * minute, errors }, "");
+    expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
+  });
+
   it("only pass --strict with --numbers", async () => {
     const columns = { total, errors: restarted };
     expect((await backtest(columns, "", "--strict")).code).toBe(2);
