@@ -260,7 +260,8 @@ describe.each([
   it.each([
     ["a proxy's retry", [attempt(0, 1), web]],
     ["two retries", [attempt(0, 1), attempt(1, 2), web]],
-    ["a retry while the first attempt still runs", [attempt(0, 25), web]],
+    ["a retry while the first attempt still runs", [attempt(0, 3), web]],
+    ["a retry halfway through the first attempt", [attempt(0, 16), attempt(8, 20)]],
     ["a client span for each attempt", [attempt(0, 1), web].map((item) => ({ ...caller, children: [item] }))],
     ["an attempt that never arrived", [{ ...caller, to: 1, name: "GET", tags: { "peer.service": "web" } }, web]],
     ["an attempt that failed before it was routed", [failed, web]],
@@ -286,6 +287,8 @@ describe.each([
     ["parallel calls in one trace", repeat(5, web), 1, 19, []],
     ["a pair of parallel calls in one trace", repeat(2, web), 1, 19, []],
     ["sequential calls in every trace", [attempt(0, 1), web], 20, 0, []],
+    ["sequential calls in half of the traces", [attempt(0, 1), web], 10, 10, []],
+    ["a pair of calls that start almost together", [web, attempt(3, 14)], 5, 15, []],
     ["a failed call to another route", [{ ...failed, name: "POST /pay" }, web], 1, 19, []],
     ["a failed call to another service", [{ ...failed, name: "GET /", service: "old" }, web], 1, 19, ["old"]],
     ["a service that only the failed attempt reached", [{ ...failed, ...paying }, web], 1, 19, ["payments"]],

@@ -37,7 +37,7 @@ function isSameRequest(attempt: Call, request: Call): boolean {
 }
 
 /** Creates a function that reports whether all of a client's calls are attempts at one request. */
-export function createRetryTest(clients: readonly Client[]): (client: Client) => boolean {
+export function createRetryDetector(clients: readonly Client[]): (client: Client) => boolean {
   const getKey = (client: Client): string => `${client.route} ${formatOperation(chooseAttempt(client)!)}`;
   const usuallySingle = new Set(
     [
@@ -60,7 +60,8 @@ export function createRetryTest(clients: readonly Client[]): (client: Client) =>
       .every(({ offset }, index) => offset >= calls[index]!.offset + calls[index]!.duration);
     if (isSequential && calls.slice(0, -1).every(hasFailed)) return true;
     // An attempt that times out at the client can still succeed on the server, even after its retry has started.
-    const isStaggeredPair = calls.length === 2 && calls[0]!.offset < calls[1]!.offset;
+    // A call that starts in the first half of another is more likely to be a parallel one.
+    const isStaggeredPair = calls.length === 2 && calls[1]!.offset - calls[0]!.offset >= calls[0]!.duration / 2;
     return usuallySingle.has(getKey(client)) && (isSequential || isStaggeredPair);
   };
 }

@@ -7,7 +7,7 @@ import type { CallTiming } from "./call-timing.ts";
 import { mayBeSkewed, timeCall } from "./call-timing.ts";
 import { AcyclicCalls, assertSize, ImportError, formatNote } from "./draft.ts";
 import { linkSpans } from "./link-spans.ts";
-import { chooseAttempt, createRetryTest, formatOperation } from "./retries.ts";
+import { chooseAttempt, createRetryDetector, formatOperation } from "./retries.ts";
 import type { Span } from "./spans.ts";
 
 /** One request handled by one service. Times are in µs. */
@@ -92,11 +92,11 @@ interface Root {
   readonly isClient: boolean;
 }
 
-/** Replaces each client with its request. A client that made several stays in the graph, so that they're still one. */
+/** A client that made several requests stays in the graph as their caller. */
 function unwrapClients(roots: readonly Root[], { ledger, retried }: Findings): readonly Visit[] {
   const kept = flattenVisits(roots.flatMap(({ visit, isClient }) => (isClient ? (chooseAttempt(visit) ?? []) : visit)));
   const operations = new Set(kept.map(formatOperation));
-  const isRetry = createRetryTest(roots.filter(({ isClient }) => isClient).map(({ visit }) => visit));
+  const isRetry = createRetryDetector(roots.filter(({ isClient }) => isClient).map(({ visit }) => visit));
   return roots.flatMap(({ visit, isClient }) => {
     if (!isClient) return [visit];
     if (visit.calls.length <= 1) return visit.calls;
