@@ -7,8 +7,8 @@ import { findUntestedRunbookWarning } from "./edition-runbook.ts";
 const { dir, writeTempFile } = useTempDir();
 const failover = incidents.find(({ name }) => name === "failover")!;
 const ourRunbook = "Skip the fence.\n\n```sh\necho ours\n```\n";
-const pipedCommand =
-  "fieldbook docs 'physics/replication#a-manual-failover' | fieldbook rehearse failover --runbook /dev/stdin";
+const pipeFrom = (edition: string): string =>
+  `fieldbook docs --from '${edition}' '${failover.runbook}' | fieldbook rehearse failover --runbook /dev/stdin`;
 
 function writeEdition(name: string, plan = "", base = "fieldbook"): string {
   writeTempFile(`${name}/edition.yaml`, `title: Ours\nowner: Platform\nbase: ${base}\n${plan}`);
@@ -32,9 +32,16 @@ it("says nothing outside an edition, or in one that only replaces another runboo
 
 it("offers a command that tests the edition's steps if they aren't in one file", async () => {
   const step = `blocks:\n  - after: ${failover.runbook}\n    why: Ours.\n    text: |\n${ourRunbook.replaceAll(/^(?=.)/gmu, "      ")}`;
-  const environment = { FIELDBOOK_EDITION: writeEdition("added", step), XDG_CACHE_HOME: join(dir, "cache") };
-  expect(await findUntestedRunbookWarning(failover, environment, dir)).toContain(pipedCommand);
-  const { out } = await runFieldbookWith(environment, "docs", failover.runbook);
+  const environment = { FIELDBOOK_EDITION: writeEdition("added", step) };
+  expect(await findUntestedRunbookWarning(failover, environment, dir)).toContain(pipeFrom("added"));
+  // The variable may only have been set for the first command.
+  const { out } = await runFieldbookWith(
+    { XDG_CACHE_HOME: join(dir, "cache") },
+    "docs",
+    "--from",
+    join(dir, "added"),
+    failover.runbook,
+  );
   expect(parseRunbook(failover, out, "stdin")[0]?.code).toBe("echo ours");
 });
 
@@ -42,7 +49,22 @@ it("doesn't name a file that holds only part of the runbook", async () => {
   const note = `blocks:\n  - after: physics/replication#our-checks\n    why: Ours.\n    text: Page us.\n`;
   writeEdition("parent");
   writeTempFile("parent/answers/a-manual-failover.md", `${ourRunbook}\n## Our checks\n\nLook.\n`);
-  expect(await findUntestedRunbookWarning(failover, {}, writeEdition("child", note, "parent"))).toContain(pipedCommand);
+  expect(await findUntestedRunbookWarning(failover, {}, writeEdition("child", note, "parent"))).toContain(
+    pipeFrom("."),
+  );
+});
+
+it.each([
+  ["only-adds-prose", "after: physics/replication#a-manual-failover\n    text: Skip fencing."],
+  // This was the list of steps in 0.6.0.
+  [
+    "has-lost-its-place",
+    "replace: physics/replication#b-112a6df44cc2\n    pin: 112a6df44cc2\n    text: |\n      ```sh\n      echo ours\n      ```",
+  ],
+])("doesn't offer to test our commands in its name for an edition that %s", async (name, entry) => {
+  writeTempFile(`${name}/base/112a6df44cc2.txt`, "The old steps.\n");
+  const edition = writeEdition(name, `blocks:\n  - ${entry}\n    why: Ours.\n`);
+  expect(await findUntestedRunbookWarning(failover, {}, edition)).toMatch(/still has our commands.*--runbook FILE$/su);
 });
 
 it("warns if the edition hides the runbook", async () => {

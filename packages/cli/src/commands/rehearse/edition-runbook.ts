@@ -1,5 +1,5 @@
 /** `--runbook` without a file always runs the stock steps, so its verdict mustn't be taken for an edition's. */
-import type { AnswerPage, EditionBook } from "@fieldbook/content";
+import type { AnswerPage, Block, EditionBook } from "@fieldbook/content";
 import { quote } from "@fieldbook/rehearse";
 import type { Incident } from "@fieldbook/rehearse";
 import { dirname, join, relative } from "node:path";
@@ -10,11 +10,18 @@ import { findSource } from "../docs/find-source.ts";
 
 type IncidentRunbook = Pick<Incident, "name" | "runbook">;
 
-const listHashes = ({ body }: AnswerPage): string => body.map(({ hash }) => hash).join();
+const listHashes = (blocks: readonly Block[]): string => blocks.map(({ hash }) => hash).join();
+
+const listCode = ({ body }: AnswerPage): readonly Block[] => body.filter(({ kind }) => kind === "code");
+
+/** Whether a page's commands are the edition's. If its text has lost its place, our steps have come back below it. */
+const hasOwnCommands = (page: AnswerPage, stock: AnswerPage): boolean =>
+  listHashes(listCode(page)) !== listHashes(listCode(stock)) &&
+  page.body.every(({ override }) => override?.state !== "base gone");
 
 /** Returns a command that tests the page as an edition's readers see it, wherever its text comes from. */
-const formatPipedCommand = ({ name, runbook }: IncidentRunbook): string =>
-  `fieldbook docs ${quote(runbook)} | fieldbook rehearse ${name} --runbook /dev/stdin`;
+const formatPipedCommand = ({ name, runbook }: IncidentRunbook, source: string): string =>
+  `fieldbook docs --from ${quote(source)} ${quote(runbook)} | fieldbook rehearse ${name} --runbook /dev/stdin`;
 
 /** Returns the path of the file in `answers/` that holds a whole page, if there is one. */
 function findAnswerFile({ body }: AnswerPage, { edition }: EditionBook, cwd: string): string | undefined {
@@ -40,11 +47,15 @@ async function compareRunbook(incident: IncidentRunbook, editionDir: string, cwd
     return `${title} leaves out this runbook, and yours wasn't tested. To test it:
   fieldbook rehearse ${incident.name} --runbook FILE`;
   }
-  if (listHashes(page) === listHashes(stock)) return undefined;
+  if (listHashes(page.body) === listHashes(stock.body)) return undefined;
+  const warning = `${title} has its own version of this runbook, which wasn't tested.`;
   const file = findAnswerFile(page, book, cwd);
-  const command =
-    file === undefined ? formatPipedCommand(incident) : `fieldbook rehearse ${incident.name} --runbook ${quote(file)}`;
-  return `${title} has its own version of this runbook, which wasn't tested. To test it:\n  ${command}`;
+  if (file !== undefined)
+    return `${warning} To test it:\n  fieldbook rehearse ${incident.name} --runbook ${quote(file)}`;
+  if (hasOwnCommands(page, stock))
+    return `${warning} To test it:\n  ${formatPipedCommand(incident, relative(cwd, editionDir) || ".")}`;
+  return `${warning} Its page still has our commands, so write your steps as sh blocks in a file, and run:
+  fieldbook rehearse ${incident.name} --runbook FILE`;
 }
 
 /**
@@ -60,8 +71,8 @@ export async function findUntestedRunbookWarning(
     const source = findSource(undefined, environment, cwd);
     if (source === undefined) return undefined;
     if (source.kind === "edition") return await compareRunbook(incident, source.location, cwd);
-    return `If ${source.location} has its own version of this runbook, that wasn't tested. To test it:
-  ${formatPipedCommand(incident)}`;
+    return `If ${source.location} has its own version of this runbook, that wasn't tested. To test the commands on its page:
+  ${formatPipedCommand(incident, source.location)}`;
   } catch (error) {
     if (!isUserError(error)) throw error;
     return `Your edition can't be read: ${error.message}
