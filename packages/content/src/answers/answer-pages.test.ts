@@ -118,7 +118,7 @@ it.each([
   [
     "a nearly identical one",
     "Pause it now.",
-    { queue, draining: ["Draining", "Ours.", "Basis: (the handbook's text only) Not run."] },
+    { queue, draining: ["Draining", "Ours.", "Basis: The handbook's tests don't cover this version."] },
   ],
 ])("places the replacement for a deleted passage when another answer has %s", (_, text, expected) => {
   writeQueue(`Use a table.\n\n${text}`);

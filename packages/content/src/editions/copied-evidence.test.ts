@@ -142,7 +142,7 @@ it.each([
   ["replace", "Stop it.", "1. Kill it.", [untested, "Basis: We tested the query."]],
   ["after", "Stop it.", "```sh\nrm -r data\n```", [untested, "Basis: We tested the query."]],
   ["hide", "Stop it.", undefined, [untested, "Basis: We tested the query."]],
-  ["replace", "Use this rarely.", "Page Ann.", [qualify(basis), "Basis: We tested the query."]],
+  ["replace", "Use this rarely.", "Page Ann.", [untested, "Basis: We tested the query."]],
   ["replace", "SELECT 10", "```sql\nSELECT 5\n```", [`Basis: ${basis}`, untested]],
   ["replace", "Use ten.", "Use five.", [`Basis: ${basis}`, qualify("We tested the query.")]],
   ["after", "Use ten.", "Ask Ann.", [`Basis: ${basis}`, "Basis: We tested the query."]],

@@ -1,7 +1,7 @@
 /** Finds the handbook's "Basis" paragraphs that an edition's patches outdate. */
 import type { RootContent } from "mdast";
 import type { Block, Chapter, HeadingBlock } from "../chapter.ts";
-import { isStepPart } from "../extract/runbook-steps.ts";
+import { isStepPart, parseRunbookSteps } from "../extract/runbook-steps.ts";
 import { getSectionBody } from "../parse/answers.ts";
 import { isBasis } from "../parse/basis.ts";
 import type { ChapterDraft } from "../parse/parse-chapter.ts";
@@ -14,6 +14,9 @@ function listAddedNodes({ nodes }: Patch): readonly RootContent[] {
   const end = nodes.findIndex(startsSection);
   return end < 0 ? nodes : nodes.slice(0, end);
 }
+
+const isSettings = (block: Block): boolean =>
+  block.kind === "code" && parseRunbookSteps([block.content])[0]?.kind === "settings";
 
 function findEditScope(basis: Block, { blocks }: Chapter, patches: readonly Patch[]): "steps" | "prose" | undefined {
   const isRunbook = basis.kind === "paragraph" && basis.content.data?.runbook !== undefined;
@@ -32,8 +35,11 @@ function findEditScope(basis: Block, { blocks }: Chapter, patches: readonly Patc
     (block) => "content" in block && block.kind !== "heading" && isStepPart(block.content),
   );
   const addsStep = edits.flatMap(listAddedNodes).some(isStepPart);
-  if (removesStep || (addsStep && isRunbook)) return "steps";
-  return addsStep || edits.some(({ override }) => override.action !== "add") ? "prose" : undefined;
+  const changes = edits.filter(({ override }) => override.action !== "add");
+  // A runbook's warning or introduction is an instruction too: "Skip fencing" can replace either.
+  const changesRunbook = isRunbook && (addsStep || changes.some(({ blockIndex }) => !isSettings(blocks[blockIndex]!)));
+  if (removesStep || changesRunbook) return "steps";
+  return addsStep || changes.length > 0 ? "prose" : undefined;
 }
 
 /**

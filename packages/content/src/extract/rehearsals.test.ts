@@ -49,7 +49,6 @@ function override(action: string, start: string, text?: string): void {
 
 it.each([
   ["fills in the settings", "replace", "HOST=", sh("HOST=ours", " settings")],
-  ["replaces the introduction", "replace", "Use this", "Page the DBA."],
   ["adds a note", "after", "Use this", "Tell support."],
 ])("keeps the result when an edition %s", (_, action, start, text) => {
   override(action, start, text);
@@ -60,6 +59,8 @@ it.each([
 });
 
 it.each([
+  ["replaces the introduction", "replace", "Use this", "Page the DBA."],
+  ["hides the introduction", "hide", "Use this", undefined],
   ["changes a step", "replace", "restart", sh("restart --force")],
   ["rewrites a step's instruction", "replace", "1. Look", "**1. Skip this** if it's late."],
   ["removes a step's instruction", "hide", "1. Look", undefined],
