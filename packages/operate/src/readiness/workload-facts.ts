@@ -51,7 +51,11 @@ const isFullManifest = ({ apiVersion, spec }: Data): boolean =>
   (asText(apiVersion).endsWith("/v1beta1") &&
     asData(asData(asData(spec)["template"])["metadata"])["labels"] !== undefined);
 
-const hasMemoryLimit = ({ resources }: Data): boolean => isSet(asData(asData(resources)["limits"])["memory"]);
+/** A limit of zero, in any unit, means that there's no limit. */
+function hasMemoryLimit({ resources }: Data): boolean {
+  const { memory } = asData(asData(resources)["limits"]);
+  return isSet(memory) && memory !== 0 && Number.parseFloat(asText(memory)) !== 0;
+}
 
 /** A limit on the whole pod covers every container. Otherwise, init containers and native sidecars need one too. */
 function extractLimitFact(pod: Data): FactSubject {

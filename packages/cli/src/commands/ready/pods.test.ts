@@ -230,6 +230,8 @@ describe("a pod's memory limit", () => {
     ["a native sidecar", withPod(good, init("restartPolicy: Always")), "failed"],
     ["a limited init container", withPod(good, init(limit)), "passed"],
     ["a limit on the pod", withPod(bare, `${limit}, ${init()}`), "passed"],
+    ["a limit of zero on the pod", withPod(bare, "resources: { limits: { memory: 0 } }"), "failed"],
+    ["a limit of zero on a container", withPod(good, init("resources: { limits: { memory: 0Mi } }")), "failed"],
     ["only a request on the pod", withPod(bare, "resources: { requests: { memory: 1Gi } }"), "failed"],
   ])("with %s", async (_, manifest, result) => {
     expect(await checkLimit({ "a.yaml": manifest })).toBe(result);
