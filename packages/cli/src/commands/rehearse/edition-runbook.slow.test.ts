@@ -56,13 +56,17 @@ it("doesn't name a file that holds only part of the runbook", async () => {
 
 it.each([
   ["only-adds-prose", "after: physics/replication#a-manual-failover\n    text: Skip fencing."],
+  [
+    "only-adds-settings",
+    `after: ${failover.runbook}\n    text: |\n      ~~~sh settings\n      PRIMARY=ours\n      ~~~`,
+  ],
   // This was the list of steps in 0.6.0.
   [
     "has-lost-its-place",
-    "replace: physics/replication#b-112a6df44cc2\n    pin: 112a6df44cc2\n    text: |\n      ```sh\n      echo ours\n      ```",
+    "replace: physics/replication#b-112a6df44cc2\n    pin: 3ee03cd3c6f9\n    text: |\n      ```sh\n      echo ours\n      ```",
   ],
 ])("doesn't offer to test our commands in its name for an edition that %s", async (name, entry) => {
-  writeTempFile(`${name}/base/112a6df44cc2.txt`, "The old steps.\n");
+  writeTempFile(`${name}/base/3ee03cd3c6f9.txt`, "The old steps.");
   const edition = writeEdition(name, `blocks:\n  - ${entry}\n    why: Ours.\n`);
   expect(await findUntestedRunbookWarning(failover, {}, edition)).toMatch(/still has our commands.*--runbook FILE$/su);
 });

@@ -1,5 +1,6 @@
 /** `--runbook` without a file always runs the stock steps, so its verdict mustn't be taken for an edition's. */
 import type { AnswerPage, Block, EditionBook } from "@fieldbook/content";
+import { computeStepsDigest, parseRunbookSteps } from "@fieldbook/content/internal/runbook-steps";
 import { quote } from "@fieldbook/rehearse";
 import type { Incident } from "@fieldbook/rehearse";
 import { dirname, join, relative } from "node:path";
@@ -12,12 +13,14 @@ type IncidentRunbook = Pick<Incident, "name" | "runbook">;
 
 const listHashes = (blocks: readonly Block[]): string => blocks.map(({ hash }) => hash).join();
 
-const listCode = ({ body }: AnswerPage): readonly Block[] => body.filter(({ kind }) => kind === "code");
+const digestSteps = ({ body }: AnswerPage): string =>
+  computeStepsDigest(
+    parseRunbookSteps(body.flatMap((block) => (block.kind === "code" || block.kind === "list" ? block.content : []))),
+  );
 
-/** Whether a page's commands are the edition's. If its text has lost its place, our steps have come back below it. */
+/** Whether a rehearsal of a page runs the edition's commands. If an override's target is gone, ours reappear below it. */
 const hasOwnCommands = (page: AnswerPage, stock: AnswerPage): boolean =>
-  listHashes(listCode(page)) !== listHashes(listCode(stock)) &&
-  page.body.every(({ override }) => override?.state !== "base gone");
+  digestSteps(page) !== digestSteps(stock) && page.body.every(({ override }) => override?.state !== "base gone");
 
 /** Returns a command that tests the page as an edition's readers see it, wherever its text comes from. */
 const formatPipedCommand = ({ name, runbook }: IncidentRunbook, source: string): string =>
