@@ -64,9 +64,9 @@ const minRises = 3;
  */
 function looksLikeResetCounter({ values }: TimeSeries): boolean {
   const steps = Array.from(values.slice(1), (value, index) => ({ before: values[index]!, value }));
-  const firstDrop = steps.findIndex(({ before, value }) => value < before);
+  const lastDrop = steps.findLastIndex(({ before, value }) => value < before);
   const startsOver = steps.every(({ before, value }) => value >= before || value <= before / 2);
-  return startsOver && steps.slice(firstDrop).filter(({ before, value }) => value > before).length >= minRises;
+  return startsOver && steps.slice(lastDrop).filter(({ before, value }) => value > before).length >= minRises;
 }
 
 /** Whether a column's drops are counter resets, as when an application restarts and its load balancer doesn't. */

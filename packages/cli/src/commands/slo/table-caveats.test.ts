@@ -63,6 +63,7 @@ describe("counters of which only one resets", () => {
       50,
       (minute) => (minute < 20 ? 300 + Math.min(minute, 2) : Number(minute > 100)),
     ],
+    ["flicker after the drop", 50, (minute) => (minute < 20 ? 300 + minute : Number([21, 23, 25].includes(minute)))],
     ["dip without starting over", 6_000, (minute) => (minute < 20 ? 300 + minute : 230 + minute)],
   ])("aren't assumed if errors %s", async (_, growth, errors) => {
     const { code, out } = await backtest({ total: (minute) => 1_000 + growth * minute, errors }, "");
