@@ -138,6 +138,7 @@ it.each([
   ["Restart the replica before you promote it.", "Restart the replica after you promote it."],
   ["Never set retention.ms to 1. Then page the database team and wait.", "Never set retention.ms to -1."],
   ["Stop if the count != 0. Then page the database team and wait.", "Stop if the count = 0."],
+  ["Never run git branch -d. Then page the database team and wait.", "Never run git branch -D."],
   ["Don't run the migration during peak traffic.", "Don't run the DDL during peak traffic."],
   [
     "Delete the old files to free disk space, but don't delete the logs.",

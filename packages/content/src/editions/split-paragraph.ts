@@ -9,13 +9,13 @@ export interface PinnedParagraph {
   readonly rewordedHashes: readonly string[];
 }
 
-/** Returns a text's sentences without case, punctuation after a word, or the "Warning:" label. "-1" keeps its sign. */
+/** Returns a text's sentences without their initial capitals, punctuation after a word, or the "Warning:" label. */
 function listSentences(paragraph: string): readonly string[] {
   const text = paragraph.replaceAll(/^Warning: /gm, "").replaceAll(/(?<![.?!\n])\n(?!\n)/g, " ");
   return splitSentences(text).map(({ start, end }) =>
     text
       .slice(start, end)
-      .toLowerCase()
+      .replace(/^./u, (letter) => letter.toLowerCase())
       .replaceAll(/[.,;:!?]*(?:\s+|$)/gu, " ")
       .trim(),
   );
