@@ -14,7 +14,7 @@ type Distance = (typeof distances)[keyof typeof distances];
 /** A patch overrides a manifest's replica count, and an autoscaler overrides both. */
 export const precedences = { patch: 1, autoscaler: 2 } as const;
 
-/** A pod's labels and ports, or the ones that a Kubernetes Service looks for. A port is a name or a number. */
+/** The fields that match pods to Services and to each other. A port is a name or a number. */
 export interface RoutingInfo {
   readonly labels: Readonly<Record<string, unknown>>;
   readonly ports: readonly string[];

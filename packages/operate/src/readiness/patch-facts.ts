@@ -75,6 +75,9 @@ export function mayReroute(patch: Data): boolean {
   );
 }
 
+/** A memory limit of zero, in any unit, means that there's no limit. */
+export const isZeroLimit = (value: unknown): boolean => value === 0 || Number.parseFloat(asText(value)) === 0;
+
 /** Lists the changes from one JSON Patch operation or one strategic merge patch. */
 export function listChanges(patch: Data): readonly Change[] {
   if (patch["op"] === "test") return [];
@@ -89,7 +92,8 @@ export function listChanges(patch: Data): readonly Change[] {
     const toPart = path.slice(keys.length, pod.length + 1);
     if (isOptional && toPart.length > 0 && listWrites(written, toPart, false).length === 0) return [];
     const writes = listWrites(written, path.slice(keys.length), isOperation);
-    const isUnmet = (value: unknown): boolean => (change.kind === "copies" ? !(Number(value) > 1) : value === null);
+    const isUnmet = (value: unknown): boolean =>
+      change.kind === "copies" ? !(Number(value) > 1) : value === null || isZeroLimit(value);
     return writes.length === 0 ? [] : [{ ...change, mayRemove: writes.some(isUnmet) }];
   });
   const containers = [container, initContainer]

@@ -9,7 +9,7 @@ import { formatWorkload, getName, hasAffixesOf } from "./workloads.ts";
 const listPorts = (values: readonly unknown[]): readonly string[] =>
   values.filter((value) => typeof value === "number" || typeof value === "string").map(String);
 
-const withoutVersion = (image: unknown): string => asText(image).replace(/(?::[^/:@]*)?(?:@.*)?$/, "");
+const stripTagAndDigest = (image: unknown): string => asText(image).replace(/(?::[^/:@]*)?(?:@.*)?$/, "");
 
 /** Reads a pod template's labels and images, and the ports that its containers declare or probe. */
 export function readRoutingInfo(template: Data): RoutingInfo {
@@ -25,7 +25,7 @@ export function readRoutingInfo(template: Data): RoutingInfo {
     labels: asData(asData(template["metadata"])["labels"]),
     ports: [...declared.flat(), ...probedPorts],
     probedPorts,
-    images: containers.map(({ image }) => withoutVersion(image)).toSorted(),
+    images: containers.map(({ image }) => stripTagAndDigest(image)).toSorted(),
   };
 }
 
@@ -81,7 +81,7 @@ function findDeploymentCaveat(own: Fact, peer: Fact, selectors: readonly Fact[])
     : undefined;
 }
 
-/** Explains why the ports don't show that a peer serves a workload's requests. They may only share a metrics port. */
+/** Explains why the ports don't show that a peer serves a workload's requests. The two might share only a metrics port. */
 function findPortCaveat(own: RoutingInfo, peer: RoutingInfo, targetPorts: readonly string[]): string | undefined {
   // Declaring a numbered port is optional, but a Service skips pods that lack a named one.
   const ports = targetPorts.filter((port) => isNumbered(port) || own.ports.includes(port));
@@ -89,10 +89,10 @@ function findPortCaveat(own: RoutingInfo, peer: RoutingInfo, targetPorts: readon
     return "they don't both declare or probe the Service's target ports";
   if (own.probedPorts!.some((port) => ports.includes(port))) return undefined;
   // Any port that the Service doesn't expose could be the main one, so the peer needs it too.
-  const hasSamePorts =
+  const peerHasAllPorts =
     own.ports.filter(isNumbered).every((port) => peer.ports.includes(port)) &&
     own.probedPorts!.filter(isNumbered).every((port) => peer.probedPorts!.includes(port));
-  return hasSamePorts ? undefined : "only one of them declares or probes a port that the Service doesn't expose";
+  return peerHasAllPorts ? undefined : "only one of them declares or probes a port that the Service doesn't expose";
 }
 
 /** Explains why a peer may not handle a workload's requests, as a read replica can't handle its primary's. */

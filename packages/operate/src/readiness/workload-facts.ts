@@ -2,7 +2,7 @@ import { runsScript } from "@fieldbook/schema/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
-import { listChanges, toPatchFacts } from "./patch-facts.ts";
+import { isZeroLimit, listChanges, toPatchFacts } from "./patch-facts.ts";
 import { extractSelectorFacts, readRoutingInfo } from "./peers.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
@@ -51,10 +51,9 @@ const isFullManifest = ({ apiVersion, spec }: Data): boolean =>
   (asText(apiVersion).endsWith("/v1beta1") &&
     asData(asData(asData(spec)["template"])["metadata"])["labels"] !== undefined);
 
-/** A limit of zero, in any unit, means that there's no limit. */
 function hasMemoryLimit({ resources }: Data): boolean {
   const { memory } = asData(asData(resources)["limits"]);
-  return isSet(memory) && memory !== 0 && Number.parseFloat(asText(memory)) !== 0;
+  return isSet(memory) && !isZeroLimit(memory);
 }
 
 /** A limit on the whole pod covers every container. Otherwise, init containers and native sidecars need one too. */
@@ -229,7 +228,9 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
       },
       ...(isComposeDataStore(service, data) ? [{ kind: "trait", value: "data" } as const] : []),
       ...(hasHealthCheck ? [{ kind: "probe", isMet: true, value: "it has a health check" } as const] : []),
-      ...(!isSet(limit) ? [] : [{ kind: "limit", isMet: true, value: "it has a memory limit" } as const]),
+      ...(!isSet(limit) || isZeroLimit(limit)
+        ? []
+        : [{ kind: "limit", isMet: true, value: "it has a memory limit" } as const]),
       ...(typeof replicaCount === "number" ? [createReplicasFact(replicaCount)] : []),
     ];
     const missing: readonly FactSubject[] = [

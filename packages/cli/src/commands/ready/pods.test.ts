@@ -242,12 +242,21 @@ describe("a pod's memory limit", () => {
     ["appends an init container", good, operation("add", "/initContainers/-", "{ name: a }"), "unknown"],
     ["changes an init container's image", withPod(good, init(limit)), podPatch(init()), "passed"],
     ["limits an init container", withPod(good, init()), podPatch(init(limit)), "unknown"],
+    ["sets a limit to zero", withPod(bare, limit), podPatch("resources: { limits: { memory: 0 } }"), "unknown"],
     ["limits the pod", bare, podPatch(limit), "unknown"],
     ["removes the pod's limit", withPod(bare, limit), operation("remove", "/resources"), "unknown"],
     ["replaces the pod with a limited one", good, operation("replace", "", `{ containers: [{ ${limit} }] }`), "passed"],
   ])("with a patch that %s", async (_, manifest, patch, result) => {
     expect(await checkLimit({ ...base(manifest), ...patched("eu", patch, anyDeployment) })).toBe(result);
   });
+});
+
+it("doesn't count a Compose limit of zero", async () => {
+  const withLimit = (bytes: string) =>
+    check({ "compose.yaml": `services: { web: { image: web, ports: [80], mem_limit: ${bytes} } }` }, "compose.yaml", [
+      "memory-is-limited",
+    ]);
+  expect([await withLimit("1g"), await withLimit("0")]).toEqual(["passed", "unknown"]);
 });
 
 it("drafts from a rendered file over 1 MB", async () => {
