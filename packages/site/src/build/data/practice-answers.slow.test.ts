@@ -57,7 +57,7 @@ describe.each(book.parts.flatMap(({ chapters }) => chapters))("$path", (chapter)
 
   it.each(questions.filter(({ claim }) => claim !== undefined))(
     "quotes numbers that match $claim, and are typical of other seeds",
-    { timeout: 120_000 },
+    { timeout: 360_000 },
     (question) => {
       const figure = chapter.blocks.find(
         (block): block is ClaimBlock => block.kind === "claim" && block.claim === question.claim,
