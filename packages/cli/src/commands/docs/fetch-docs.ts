@@ -8,9 +8,6 @@ export class AccessDeniedError extends UserError {}
 /** The site is down or out of reach for now, so a saved copy may stand in for it. */
 export class UnreachableError extends UserError {}
 
-/** Like a 5xx, these come from a proxy or an overloaded host, and say nothing about the user's access to the site. */
-const transientStatuses = new Set([407, 408, 425, 429]);
-
 /** With a copy to fall back on, a query doesn't wait long for the response to start. */
 const revalidateTimeoutMs = 3_000;
 const downloadTimeoutMs = 30_000;
@@ -30,12 +27,11 @@ function createSignInError(site: string, hasToken: boolean): AccessDeniedError {
   );
 }
 
-/** A redirect or a 404 may mean lost access or only a move, so the saved copy is neither used nor deleted. */
+/** A redirect may lead to a sign-in page or to the site's new URL, so the saved copy is neither used nor deleted. */
 function createStatusError(url: string, response: Response): UserError {
   const message = `${url} ${describeStatus(response)}`;
   if (response.status === 403) return new AccessDeniedError(message);
-  const isTransient = response.status >= 500 || transientStatuses.has(response.status);
-  return isTransient ? new UnreachableError(message) : new UserError(message);
+  return response.headers.has("Location") ? new UserError(message) : new UnreachableError(message);
 }
 
 /**
