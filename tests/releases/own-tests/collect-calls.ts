@@ -13,7 +13,7 @@ import type { Inputs } from "./read-inputs.ts";
 export interface CapturedCall extends Inputs {
   /** The test's title, or the manual's path. */
   readonly source: string;
-  /** What the test saw. An example has none. */
+  /** The exit code and error output in the test's own run. Absent for a manual's example. */
   readonly seen?: Pick<Output, "exit" | "stderr">;
 }
 

@@ -59,7 +59,7 @@ const maxLikelyErrorRate = 0.05;
 const minRises = 3;
 
 /**
- * Whether a column starts over at each drop and then climbs again. Values of 300, 300, 0, 0 don't: they could be
+ * Whether a column starts over at each drop and climbs after the last. Values of 300, 300, 0, 0 don't: they could be
  * the counts from an outage that ended.
  */
 function looksLikeResetCounter({ values }: TimeSeries): boolean {
