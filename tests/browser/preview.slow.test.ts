@@ -1,32 +1,10 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
-import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { repoPath } from "../../tools/shared/paths.mjs";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
-
-/** Runs `npm run dev` on an edition until the test ends, and returns its URL. */
-async function startPreview(edition: string): Promise<string> {
-  const probe = createServer().listen(0, "127.0.0.1");
-  await once(probe, "listening");
-  const { port } = probe.address() as AddressInfo;
-  await once(probe.close(), "close");
-  const env = { PATH: process.env["PATH"], PORT: String(port), FIELDBOOK_EDITION: edition };
-  const server = spawn(process.execPath, [repoPath("tools", "dev.mjs")], { env });
-  const exited = once(server, "exit");
-  onTestFinished(async () => {
-    server.kill();
-    await exited;
-  });
-  let output = "";
-  for (const stream of [server.stdout, server.stderr]) stream.on("data", (data) => (output += String(data)));
-  await expect.poll(() => output, { timeout: 180_000 }).toContain("Fieldbook is open");
-  return `http://127.0.0.1:${port}`;
-}
+import { startPreview } from "./start-preview.ts";
 
 it.skipIf(whyNoChromium !== undefined)("previews an edit, an error, and its fix", { timeout: 480_000 }, async () => {
   const dir = mkdtempSync(join(tmpdir(), "fieldbook-preview-"));
