@@ -108,7 +108,7 @@ export class MysqlSession {
   }
 
   *#readHandshake(): Reader {
-    const greeting = readGreeting(yield);
+    const greeting = readGreeting(yield undefined);
     this.id = greeting?.id ?? 0;
     this.#flags = greeting?.flags ?? 0;
     yield* this.#readAuthentication();
