@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "29 2 * * *"
   # A release runs all of these jobs first.
   workflow_call:
 
@@ -37,7 +39,8 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
       # `probe --run` and `rehearse` need user namespaces.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: bash .ci/run ${{ matrix.part }}
+      # The nightly run and a release skip nothing.
+      - run: bash .ci/run ${{ (github.event_name == 'schedule' || github.ref_type == 'tag') && 'all' || '' }} ${{ matrix.part }}
         shell: bash -el {0}
 
   macos:

@@ -10,7 +10,7 @@ import { launchChromium } from "@fieldbook/export/chromium";
 import { root } from "../../tools/shared/paths.mjs";
 
 const { values, positionals: names } = parseArgs({
-  options: { against: { type: "string", default: "56edabdb8" } },
+  options: { against: { type: "string", default: "76efb3305" } },
   allowPositionals: true,
 });
 const baseline = values.against;
@@ -109,15 +109,24 @@ async function timeCommand(cwd: string, command: string): Promise<number> {
   return elapsed;
 }
 
+/** Times `.ci/run` after a change to one chapter and one of the site's modules. */
+function measureCi(commit: string): Promise<number> {
+  const cwd = clone(commit, "ci");
+  editChapter(cwd);
+  appendFileSync(join(cwd, "packages/site/src/shared/site-root.ts"), "// This comment was just added.\n");
+  return timeCommand(cwd, "bash .ci/run");
+}
+
 const waits = [
   { name: "start", measure: measureStart, target: 1 },
   { name: "build", measure: measureBuild, target: undefined },
   { name: "edit", measure: measureEdit, target: undefined },
-  { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test"), target: 1 },
-  { name: "ci", measure: (commit: string) => timeCommand(clone(commit, "ci"), "bash .ci/run"), target: 1.1 },
+  { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test"), target: 0.45 },
+  // 30 minutes, on a machine where 0.7.0 takes 56.
+  { name: "ci", measure: measureCi, target: 30 / 56 },
 ];
 
-/** Two CI runs take two hours, so `ci` is only measured when it's named. */
+/** Two CI runs take over an hour, so `ci` is only measured when it's named. */
 const chosen = waits.filter(({ name }) => (names.length === 0 ? name !== "ci" : names.includes(name)));
 
 if (names.some((name) => !waits.some((wait) => wait.name === name))) {

@@ -7,7 +7,7 @@ import { libraries } from "./libraries.ts";
 /** Emits the type declarations and rewrites their workspace imports as relative paths. */
 export async function emitDeclarations(): Promise<void> {
   const types = repoPath("dist", "types");
-  // `npm test` has checked these types.
+  // `npm run check` has checked these types.
   const tsc = [binPath("tsc"), "-p", repoPath("tsconfig.package.json"), "--noCheck", "--outDir", types];
   const { exitCode, output: log } = await runProgram(pinnedNode, tsc);
   if (exitCode !== 0) throw new Error(log);

@@ -7,19 +7,10 @@ const tsc = (project) => ["tsc", "-p", `tsconfig.${project}.json`, "--checkers",
 /** The static checks, quickest first. Each is a list of commands that must all succeed. */
 export const checks = {
   format: [["oxfmt", "--check"]],
-  // Directives for type-aware rules look unused without them.
-  "quick-lint": [["oxlint", "--deny-warnings", "--report-unused-disable-directives-severity=off"]],
   lint: [["oxlint", "--type-aware", "--deny-warnings"]],
   types: ["pure", "node", "web"].map(tsc),
   unused: [["knip"]],
 };
-
-/**
- * The checks that `npm test` runs. Type-aware lint costs more than all of them together, so it's left to CI.
- *
- * @type {readonly (keyof typeof checks)[]}
- */
-export const fastChecks = ["format", "quick-lint", "types", "unused"];
 
 /**
  * Runs one static check and prints its output if it fails.

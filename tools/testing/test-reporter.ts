@@ -1,9 +1,13 @@
-import type { Reporter, SerializedError, TestCase, TestModule } from "vitest/node";
+import type { Reporter, SerializedError, TestCase, TestModule, TestRunEndReason } from "vitest/node";
 import { sourceFiles } from "../shared/source-files.mjs";
-import { summarize } from "./test-summary.ts";
+import { readPasses, updatePasses, writePasses } from "./skipping/passes.ts";
+import { computeCurrentDigests, passesFile } from "./skipping/plan.ts";
+import { readPlan } from "./skipping/plan-file.ts";
+import type { Plan } from "./skipping/plan-file.ts";
+import { isCleanPass, summarize } from "./test-summary.ts";
 import type { TestRecord } from "./test-summary.ts";
-import { recordTimes } from "./test-times.ts";
-import { getTier, rerunsWithPackage } from "./tiers.mjs";
+import { listShard, recordTimes } from "./test-times.ts";
+import { getTier, listSlowFiles } from "./tiers.mjs";
 
 function getState(test: TestCase): TestRecord["state"] {
   const { state } = test.result();
@@ -24,26 +28,43 @@ function toRecords(file: TestModule): TestRecord[] {
   return failedOutsideTests ? [...tests, { name: file.relativeModuleId, state: "failed" }] : tests;
 }
 
+/** @param isComplete Whether the run ended normally, with no error that can't be traced to a file. */
+async function recordPasses({ digests }: Plan, files: readonly TestModule[], isComplete: boolean): Promise<void> {
+  const results = new Map(files.map((file) => [file.relativeModuleId, isComplete && isCleanPass(toRecords(file))]));
+  const after = await computeCurrentDigests(Object.keys(digests));
+  writePasses(passesFile, updatePasses(readPasses(passesFile), { results, before: digests, after }));
+}
+
 /** A Vitest reporter that prints the tier's summary last, and fails the run if a required test was skipped. */
 // oxlint-disable-next-line import/no-default-export -- Vitest loads a reporter's default export.
 export default class TierReporter implements Reporter {
-  onTestRunEnd(files: readonly TestModule[], unhandledErrors: readonly SerializedError[]): void {
-    const tiers = sourceFiles().map(getTier);
-    const count = (tier: string): number => tiers.filter((item) => item === tier).length;
+  async onTestRunEnd(
+    files: readonly TestModule[],
+    unhandledErrors: readonly SerializedError[],
+    reason: TestRunEndReason,
+  ): Promise<void> {
+    const { CI = "", TEST_INSTALLED_CLI, TEST_RECORD_TIMES, TEST_TIER, TEST_WHOLE_TIER } = process.env;
+    const plan = readPlan();
+    const shard = files[0]?.project.globalConfig.shard;
+    const selected = shard === undefined ? listSlowFiles(TEST_INSTALLED_CLI !== undefined) : listShard(shard);
     const { passed, text } = summarize({
-      tier: process.env["TEST_TIER"] === "slow" ? "slow" : "fast",
-      isWholeTier: process.env["TEST_WHOLE_TIER"] === "true",
-      isCI: !["", "0", "false"].includes(process.env["CI"] ?? ""),
+      tier: TEST_TIER === "slow" ? "slow" : "fast",
+      isWholeTier: TEST_WHOLE_TIER === "true",
+      isCI: !["", "0", "false"].includes(CI),
       tests: [
         ...files.flatMap(toRecords),
         ...unhandledErrors.map(({ message }) => ({ name: `Unhandled error: ${message}`, state: "failed" as const })),
       ],
       files: files.length,
-      filesInTier: { fast: count("fast"), slow: count("slow") + sourceFiles().filter(rerunsWithPackage).length },
+      unchanged: selected.filter((file) => plan?.skipped.includes(file)),
+      filesInTier: {
+        fast: sourceFiles().filter((file) => getTier(file) === "fast").length,
+        slow: listSlowFiles(TEST_INSTALLED_CLI !== undefined).length,
+      },
     });
-    const { TEST_TIER, TEST_WHOLE_TIER, TEST_RECORD_TIMES } = process.env;
-    if (TEST_RECORD_TIMES === "true" && TEST_TIER === "slow" && TEST_WHOLE_TIER === "true") recordTimes(files);
     process.stdout.write(text);
     if (!passed) process.exitCode = 1;
+    if (plan !== undefined) await recordPasses(plan, files, reason !== "interrupted" && unhandledErrors.length === 0);
+    if (TEST_RECORD_TIMES === "true" && TEST_WHOLE_TIER === "true") recordTimes(files);
   }
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { summarize } from "./test-summary.ts";
+import { isCleanPass, summarize } from "./test-summary.ts";
 import type { TestRecord, TestRun } from "./test-summary.ts";
 
 const passing: TestRecord = { name: "a.test.ts > adds", state: "passed" };
@@ -12,6 +12,7 @@ const run = (tests: readonly TestRecord[], options: Partial<TestRun> = {}) =>
     isCI: false,
     isWholeTier: false,
     files: 2,
+    unchanged: [],
     filesInTier: { fast: 30, slow: 4 },
     tests,
     ...options,
@@ -60,4 +61,31 @@ it("passes a flaky test, but lists it", () => {
 it("fails a run with a failed test, or with no tests", () => {
   expect(run([passing, { ...passing, state: "failed" }]).passed).toBe(false);
   expect(run([]).passed).toBe(false);
+});
+
+it("prints every unchanged file with its reason, and leaves them out of the counts", () => {
+  const unchanged = ["c.slow.test.ts", "d.slow.test.ts"];
+  expect(run([passing], { isWholeTier: true, unchanged })).toEqual({
+    passed: true,
+    text: `Skipped c.slow.test.ts: a recorded pass had the same inputs.
+Skipped d.slow.test.ts: a recorded pass had the same inputs.
+Ran 2 of the 4 files in the slow tier.
+Skipped 2 unchanged files. .ci/run all runs them.
+Not run: the 30 files in the fast tier (npm test) and the slow claims (npm run verify).
+1 passed, 0 failed, 0 skipped
+`,
+  });
+  expect(run([passing], { isWholeTier: true, unchanged: unchanged.slice(1) }).passed).toBe(false);
+});
+
+it.each<[string, TestRecord[], boolean]>([
+  ["all passed", [passing], true],
+  ["one needs an optional program", [passing, needsEnvoy], true],
+  ["one needs a required program", [passing, needsNginx], false],
+  ["one needs outside data", [passing, { name: "reads (../shared is missing)", state: "skipped" }], false],
+  ["one needed a retry", [passing, { ...passing, state: "flaky" }], false],
+  ["one failed", [passing, { ...needsEnvoy, state: "failed" }], false],
+  ["none ran", [needsEnvoy], false],
+])("decides whether to record a file's tests when %s", (_, tests, expected) => {
+  expect(isCleanPass(tests)).toBe(expected);
 });

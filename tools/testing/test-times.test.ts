@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { repoPath } from "../shared/paths.mjs";
-import { shardByTime, sortLongestFirst } from "./test-times.ts";
+import { listShard, mergeTimes, shardByTime, sortLongestFirst } from "./test-times.ts";
+import { listSlowFiles } from "./tiers.mjs";
 
 it("starts the longest files first, then new ones, and keeps the short ones in order", () => {
   const files = ["short", "long", "new", "medium", "longest"].map((name) => ({ name, moduleId: repoPath(name) }));
@@ -24,4 +25,20 @@ it("puts each file in one shard, in any order, and balances the shards to within
     }),
     { seed: 1 },
   );
+});
+
+it("divides the whole slow tier among the shards", () => {
+  const shards = [1, 2].flatMap((index) => listShard({ index, count: 2 }));
+  expect(shards.toSorted()).toEqual(listSlowFiles());
+});
+
+it("keeps the times of the slow tier's files, and moves a file between tiers by its new time", () => {
+  const recorded = { "faster.test.ts": 5, "other.test.ts": 3, "named.slow.test.ts": 9 };
+  const measured = {
+    "faster.test.ts": 1,
+    "slower.test.ts": 2,
+    "named.slow.test.ts": 0,
+    "tests/book/evidence.test.ts": 9,
+  };
+  expect(mergeTimes(recorded, measured)).toEqual({ "named.slow.test.ts": 0, "other.test.ts": 3, "slower.test.ts": 2 });
 });

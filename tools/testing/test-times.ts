@@ -1,15 +1,13 @@
 // Records how long each slow file takes, and starts the longest first, so that no run ends with one long file alone.
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import { BaseSequencer } from "vitest/node";
 import type { TestModule, TestSpecification } from "vitest/node";
 import { repoPath, root } from "../shared/paths.mjs";
+import { getTier, listSlowFiles, readTimes, timesFile } from "./tiers.mjs";
 
 /** Wall-clock seconds, by file. */
 type Times = Readonly<Record<string, number>>;
-
-const timesFile = repoPath("tools", "testing", "slow-test-times.json");
-const readTimes = (): Times => JSON.parse(readFileSync(timesFile, "utf8")) as Times;
 
 /** Shorter files stay grouped by project, because a worker is only reused within one. */
 const minLongSeconds = 20;
@@ -47,10 +45,16 @@ export function shardByTime<File extends { readonly moduleId: string }>(
   return shards.map((shard) => shard.files);
 }
 
+/** Lists a shard's files, including the skipped ones: machines that skip different files must agree on the shards. */
+export function listShard({ index, count }: { readonly index: number; readonly count: number }): string[] {
+  const files = listSlowFiles().map((file) => ({ file, moduleId: repoPath(file) }));
+  return shardByTime(files, readTimes(), count)[index - 1]!.map(({ file }) => file);
+}
+
 export class LongestFirstSequencer extends BaseSequencer {
   override shard(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const { index, count } = this.ctx.config.shard!;
-    return Promise.resolve(shardByTime(files, readTimes(), count)[index - 1]!);
+    const shard = listShard(this.ctx.config.shard!);
+    return Promise.resolve(files.filter(({ moduleId }) => shard.includes(relative(root, moduleId))));
   }
 
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -58,10 +62,20 @@ export class LongestFirstSequencer extends BaseSequencer {
   }
 }
 
+/** Replaces the times of the files that ran, and keeps only the files that belong in the slow tier. */
+export function mergeTimes(recorded: Times, measured: Times): Times {
+  const slow = Object.entries({ ...recorded, ...measured }).filter(
+    ([file, seconds]) => getTier(file, seconds) === "slow",
+  );
+  return Object.fromEntries(slow.toSorted(([a], [b]) => (a < b ? -1 : 1)));
+}
+
 export function recordTimes(files: readonly TestModule[]): void {
-  const times = files.map((file) => {
-    const { collectDuration, duration } = file.diagnostic();
-    return [file.relativeModuleId, Math.ceil((collectDuration + duration) / 1_000)] as const;
-  });
-  writeFileSync(timesFile, `${JSON.stringify(Object.fromEntries(times.toSorted(([, a], [, b]) => b - a)), null, 2)}\n`);
+  // Imports aren't counted, because the first file in a worker pays for all the others'.
+  const measured = files.map(
+    (file) => [file.relativeModuleId, Math.round(file.diagnostic().duration / 1_000)] as const,
+  );
+  const recorded = Object.entries(readTimes()).filter(([file]) => existsSync(repoPath(file)));
+  const times = mergeTimes(Object.fromEntries(recorded), Object.fromEntries(measured));
+  writeFileSync(timesFile, `${JSON.stringify(times, null, 2)}\n`);
 }

@@ -1,12 +1,22 @@
 import { readFileSync } from "node:fs";
 import { repoPath } from "../shared/paths.mjs";
+import { sourceFiles } from "../shared/source-files.mjs";
 
 /** @typedef {"fast" | "slow"} Tier */
 
-/** The test files that cost too much for the fast tier, with their CPU seconds. `npm run test:measure` writes it. */
-export const heavyListFile = repoPath("tools", "testing", "heavy-tests.json");
+/** The seconds that each test file in the slow tier takes. `npm run test:measure` writes it. */
+export const timesFile = repoPath("tools", "testing", "test-times.json");
 
-const heavyFiles = /** @type {Record<string, number>} */ (JSON.parse(readFileSync(heavyListFile, "utf8")));
+/** @returns {Readonly<Record<string, number>>} */
+export const readTimes = () => /** @type {Record<string, number>} */ (JSON.parse(readFileSync(timesFile, "utf8")));
+
+const times = readTimes();
+
+const minSlowSeconds = 2;
+
+/** `npm test` runs these at any cost, because they enforce the project's rules or open a browser. */
+const alwaysFast =
+  /^tests\/(architecture\/architecture|book\/(evidence|numbers|snippets)|released-names\/(exports|names)|smoke\/chapter)\.test\.ts$/;
 
 /** @param {string} file @returns {Tier | undefined} undefined if it isn't a test file */
 export function getTierByName(file) {
@@ -15,18 +25,17 @@ export function getTierByName(file) {
 }
 
 /** @param {string} file @returns {Tier | undefined} undefined if it isn't a test file */
-export const getTier = (file) => (Object.hasOwn(heavyFiles, file) ? "slow" : getTierByName(file));
+export const getTier = (file, seconds = times[file] ?? 0) =>
+  seconds >= minSlowSeconds && !alwaysFast.test(file) ? "slow" : getTierByName(file);
 
-/**
- * Reports whether a fast file may start the CLI. The fast tier runs the sources, so the slow tier runs these files again
- * when it tests the installed package.
- *
- * @param {string} file
- */
-export const rerunsWithPackage = (file) =>
-  process.env["TEST_INSTALLED_CLI"] !== undefined &&
+/** Reports whether a fast file may start the CLI. @param {string} file */
+const mayStartCli = (file) =>
   getTier(file) === "fast" &&
   file.startsWith("packages/cli/") &&
   readFileSync(repoPath(file), "utf8").includes('.fixture.ts"');
+
+/** Lists the slow tier. When it tests the installed package, it includes the fast files that ran the CLI's sources. */
+export const listSlowFiles = (testsPackage = true) =>
+  sourceFiles().filter((file) => getTier(file) === "slow" || (testsPackage && mayStartCli(file)));
 
 export const commands = { fast: "npm test", slow: "npm run test:slow" };

@@ -54,7 +54,7 @@ async function createRealData() {
       "--migrate",
       stray,
       "--run",
-      `${stray} serve`,
+      `${stray} listen`,
       "--settle",
       "1",
       "--case",

@@ -9,7 +9,7 @@ const { PORT, STUB_URL, REAL_DIR, REAL_SERVERS } = process.env;
 for (const target of JSON.parse(REAL_SERVERS))
   connect(target).on("error", console.error).end();
 writeFileSync("upload.txt", "changed");
-if (process.argv[2] === "serve") {
+if (process.argv[2] === "listen") {
   new DatabaseSync(`${REAL_DIR}/real.db`).exec("delete from orders");
   createServer((_, response) =>
     request(`${STUB_URL}/charges`, { method: "POST", agent: false }, (reply) => response.writeHead(reply.resume().statusCode).end())

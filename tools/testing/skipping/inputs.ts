@@ -1,0 +1,73 @@
+import { basename } from "node:path";
+import { findDirectInputs } from "./direct-inputs.ts";
+import type { DirectInputs } from "./direct-inputs.ts";
+import type { Project } from "./project.ts";
+import { commandTable, declaredCommands, isSharedInput, isTestCode, listSetupFiles } from "./rules.ts";
+
+/** Everything that a suite may read. */
+export interface Inputs {
+  /** Maps each file to one that refers to it. */
+  readonly files: ReadonlyMap<string, string>;
+  readonly startsPrograms: boolean;
+  /** The reason that `files` may be incomplete, if there is one. */
+  readonly doubt: string | undefined;
+}
+
+const isInCli = (file: string): boolean => file.startsWith("packages/cli/");
+
+/** Finds a suite's inputs by following its imports, and every path that the imported modules mention. */
+export class InputGraph {
+  readonly #project: Project;
+  readonly #direct = new Map<string, DirectInputs>();
+
+  constructor(project: Project) {
+    this.#project = project;
+  }
+
+  findInputs(suite: string): Inputs {
+    const files = new Map([suite, ...listSetupFiles(suite)].map((file) => [file, suite]));
+    this.#follow(files);
+    if (files.has(commandTable)) {
+      for (const command of this.#listCommands(suite, [...files.keys()])) files.set(command, commandTable);
+      this.#follow(files);
+    }
+    const reached = [...files.keys()].map((file) => ({ file, ...this.#getDirect(file) }));
+    for (const { file, texts = [] } of reached) for (const text of texts) if (!files.has(text)) files.set(text, file);
+    for (const file of this.#project.files) if (isSharedInput(file) && !files.has(file)) files.set(file, suite);
+    return {
+      files,
+      startsPrograms: reached.some(({ startsPrograms }) => startsPrograms === true),
+      doubt: reached.find(({ doubt }) => doubt !== undefined)?.doubt,
+    };
+  }
+
+  /** Adds everything that the files refer to. A Map's iterator also visits the entries that are added along the way. */
+  #follow(files: Map<string, string>): void {
+    for (const file of files.keys()) {
+      for (const input of this.#getDirect(file).files) if (!files.has(input)) files.set(input, file);
+    }
+  }
+
+  /**
+   * Lists the modules of the CLI's commands that a suite may run. A command's own tests run that command, and any
+   * that start one of their strings or follow "fieldbook " in one. Other callers may run all that they didn't rule out.
+   */
+  #listCommands(suite: string, reached: readonly string[]): string[] {
+    const { strings = [] } = this.#getDirect(commandTable);
+    const all = strings.flatMap((text) => this.#project.resolve(commandTable, text));
+    const own = /^packages\/cli\/src\/commands\/([^/]+)\//.exec(suite)?.[1];
+    const callers = reached.filter((file) => !isInCli(file) && this.#getDirect(file).files.some(isInCli));
+    if ((isInCli(suite) && own === undefined) || callers.some((file) => !(file in declaredCommands))) return all;
+    const named = reached
+      .filter((file) => isInCli(file) && isTestCode(file))
+      .flatMap((file) => this.#getDirect(file).strings ?? [])
+      .flatMap((text) => [...text.matchAll(/(?:fieldbook |help |^ ?)([a-z-]+)/g)].map(([, name]) => name));
+    const names = new Set([own, ...named, ...callers.flatMap((file) => declaredCommands[file])]);
+    return all.filter((file) => names.has(basename(file, ".ts")));
+  }
+
+  #getDirect(file: string): DirectInputs {
+    if (!this.#direct.has(file)) this.#direct.set(file, findDirectInputs(this.#project, file));
+    return this.#direct.get(file)!;
+  }
+}
