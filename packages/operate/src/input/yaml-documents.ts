@@ -2,8 +2,8 @@ import { toSingleLine } from "@fieldbook/kernel/printable";
 import { plainDataOf } from "@fieldbook/schema";
 import { FileError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
-import { isNode, LineCounter, parseAllDocuments } from "yaml";
-import type { Document } from "yaml";
+import { isNode, LineCounter, parseAllDocuments, Scalar } from "yaml";
+import type { Document, Tags, YAMLMap } from "yaml";
 
 export type Data = Readonly<Record<string, unknown>>;
 
@@ -30,6 +30,21 @@ function unwrapLists(value: unknown, locate: Locate): readonly YamlDocument[] {
   return isList ? unwrapLists(value["items"], (keys) => locate(["items", ...keys])) : [{ data: value, locate }];
 }
 
+/** Compose's merge tags, read as their equivalents in a Kubernetes patch: null, and `$patch: replace`. */
+const composeTags: Tags = [
+  { tag: "!reset", resolve: () => null },
+  { tag: "!reset", collection: "map", resolve: () => new Scalar(null) },
+  { tag: "!reset", collection: "seq", resolve: () => new Scalar(null) },
+  {
+    tag: "!override",
+    collection: "map",
+    resolve: (map) => {
+      (map as YAMLMap).set("$patch", "replace");
+      return map;
+    },
+  },
+];
+
 /**
  * Parses a multi-document YAML file. Each object in a list counts as a document, and scalars are skipped.
  *
@@ -38,7 +53,7 @@ function unwrapLists(value: unknown, locate: Locate): readonly YamlDocument[] {
 export function readDocuments(text: string, path: string): readonly YamlDocument[] {
   const lines = new LineCounter();
   // A Helm template can happen to be valid YAML, and the parser would log a warning for every placeholder.
-  const options = { lineCounter: lines, prettyErrors: false, logLevel: "error" } as const;
+  const options = { lineCounter: lines, prettyErrors: false, logLevel: "error", customTags: composeTags } as const;
   const documents = parseAllDocuments(text, options) as readonly Document[];
   return documents.flatMap((document) => {
     const [error] = document.errors;

@@ -47,7 +47,7 @@ const settingPaths: readonly (Change & { readonly path: readonly string[]; reado
 ];
 
 /** Lists the values that a patch writes at a path, with null for a deletion. A replacement deletes what it omits. */
-function listWrites(value: unknown, [key, ...rest]: readonly string[], replaces: boolean): readonly unknown[] {
+export function listWrites(value: unknown, [key, ...rest]: readonly string[], replaces: boolean): readonly unknown[] {
   const directive = asData(value)["$patch"];
   if (value === undefined) return replaces ? [null] : [];
   if (value === null || directive === "delete") return [null];

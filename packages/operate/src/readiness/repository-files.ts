@@ -10,7 +10,7 @@ import type { ValuesFile } from "./charts/other-values.ts";
 import { describeValuesFile } from "./charts/other-values.ts";
 import { isChart, isTemplate, readChart } from "./charts/read-chart.ts";
 import type { Fact, SkippedPath } from "./fact.ts";
-import { isSetting } from "./fact.ts";
+import { distances, isSetting } from "./fact.ts";
 import { otherEnvironment } from "./environments.ts";
 import { chooseBuilds } from "./kustomize/choose-builds.ts";
 import { isKustomization } from "./kustomize/builds.ts";
@@ -111,7 +111,7 @@ const isExample = (path: string): boolean =>
   /(?:^|\/)(?:examples?|samples?|sample-manifests|extras?|docs?|tests?|e2e)\//i.test(path);
 
 const isDevEnvironment = ({ path, facts }: { readonly path: string; readonly facts: readonly Fact[] }): boolean =>
-  isHidden(path) && facts.some(({ kind, value }) => kind === "component" && value === "Compose");
+  isHidden(path) && facts.some(({ distance }) => distance === distances.compose);
 
 /** Guesses which manifests to comment out in the draft. Verdicts only depend on the files that the user then lists. */
 const mayBeOutsideProduction = (path: string, facts: readonly Fact[]): boolean =>

@@ -1,8 +1,8 @@
 import { runsScript } from "@fieldbook/schema/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
-import { distances, precedences } from "./fact.ts";
+import { distances, precedences, settingKinds } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
-import { isZeroLimit, listChanges, toPatchFacts } from "./patch-facts.ts";
+import { isZeroLimit, listChanges, listWrites, toPatchFacts } from "./patch-facts.ts";
 import { extractSelectorFacts, readRoutingInfo } from "./peers.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
@@ -205,14 +205,38 @@ const keepsRunning = (data: Data): boolean =>
 
 const composeCaveat = "a Compose file may not describe production; list the production manifests, or record a sign-off";
 
+const disablesHealthCheck = ({ disable, test }: Data): boolean => disable === true || asList(test)[0] === "NONE";
+
+/** Lists the settings that an entry in a Compose override file takes away from its base file. */
+function listComposeRemovals(data: Data): readonly FactSubject[] {
+  const listAt = (...paths: string[]) => paths.flatMap((path) => listWrites(data, path.split("."), false));
+  const limits = listAt("mem_limit", "deploy.resources.limits.memory");
+  const isRemoved = {
+    probe: disablesHealthCheck(asData(data["healthcheck"])) || listAt("healthcheck.test").includes(null),
+    limit: limits.some((limit) => limit === null || isZeroLimit(limit)),
+    copies: listAt("scale", "deploy.replicas").some((count) => Number(count) <= 1),
+  };
+  return settingKinds
+    .filter((kind) => isRemoved[kind])
+    .map((kind) => ({ kind, isMet: false, value: "a Compose override removes that" }));
+}
+
+const toComposeFacts = (facts: readonly FactSubject[], service: string, locate: Locate): readonly Fact[] =>
+  facts.map((fact) => ({
+    ...fact,
+    service,
+    location: locate(["services", service]),
+    distance: distances.compose,
+    caveat: composeCaveat,
+  }));
+
 /** Reads the services in a Compose file. */
 function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
   return Object.entries(services).flatMap(([service, config]) => {
     const data = asData(config);
-    const location = locate(["services", service]);
     const limit = data["mem_limit"] ?? asData(asData(asData(data["deploy"])["resources"])["limits"])["memory"];
     const check = asData(data["healthcheck"]);
-    const hasHealthCheck = Object.keys(check).length > 0 && check["disable"] !== true;
+    const hasHealthCheck = Object.keys(check).length > 0 && !disablesHealthCheck(check);
     const exposesPort = asList(data["ports"]).length + asList(data["expose"]).length > 0;
     const replicaCount = asData(data["deploy"])["replicas"];
     // An override file only contains the fields it changes.
@@ -243,8 +267,8 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
       createReplicasFact(1),
     ];
     const presentKinds = new Set(facts.map(({ kind }) => kind));
-    const allFacts = isComplete ? [...facts, ...missing.filter(({ kind }) => !presentKinds.has(kind))] : facts;
-    return allFacts.map((fact) => ({ ...fact, service, location, distance: distances.compose, caveat: composeCaveat }));
+    const unmet = isComplete ? missing.filter(({ kind }) => !presentKinds.has(kind)) : listComposeRemovals(data);
+    return toComposeFacts([...facts, ...unmet], service, locate);
   });
 }
 
@@ -260,8 +284,15 @@ const knownKinds =
 /** Reads Kubernetes manifests and Compose files. */
 export function extractWorkloadFacts(data: Data, locate: Locate, isResource: boolean): DocumentFacts {
   const kind = asText(data["kind"]);
-  if (kind === "" && isCompose(data["services"])) {
-    return { facts: extractComposeFacts(asData(data["services"]), locate), coveredKinds: [] };
+  if (kind === "") {
+    const services = asData(data["services"]);
+    // A file with only overrides can't be recognized as Compose for certain, so it can't make an item pass.
+    const facts = isCompose(services)
+      ? extractComposeFacts(services, locate)
+      : Object.entries(services).flatMap(([name, entry]) =>
+          toComposeFacts(listComposeRemovals(asData(entry)), name, locate),
+        );
+    return { facts, coveredKinds: [] };
   }
   if ((kind === "Kustomization" || kind === "Component") && data["spec"] === undefined) {
     // `readBuild` follows its references.
@@ -273,7 +304,7 @@ export function extractWorkloadFacts(data: Data, locate: Locate, isResource: boo
     };
   }
   const isKnative = asText(data["apiVersion"]).startsWith("serving.knative.dev/");
-  const isIgnored = kind !== "" && (isKnative || !knownKinds.test(kind));
+  const isIgnored = isKnative || !knownKinds.test(kind);
   return {
     facts: extractClusterFacts(kind, data, locate, isResource),
     coveredKinds: workloads.has(kind) ? ["component"] : [],

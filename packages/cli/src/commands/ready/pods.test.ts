@@ -9,6 +9,7 @@ import {
   inNamespace,
   object,
   patched,
+  pod,
   useCheck,
 } from "./manifests.fixture.ts";
 
@@ -243,6 +244,18 @@ describe("a pod's memory limit", () => {
     ["changes an init container's image", withPod(good, init(limit)), podPatch(init()), "passed"],
     ["limits an init container", withPod(good, init()), podPatch(init(limit)), "unknown"],
     ["sets a limit to zero", withPod(bare, limit), podPatch("resources: { limits: { memory: 0 } }"), "unknown"],
+    [
+      "zeroes a container's limit",
+      good,
+      object("Deployment", pod(`name: main, ${limit.replace("1Gi", "0Mi")}`)),
+      "unknown",
+    ],
+    [
+      "replaces a limit with zero",
+      good,
+      operation("replace", "/containers/0/resources/limits/memory", '"0"'),
+      "unknown",
+    ],
     ["limits the pod", bare, podPatch(limit), "unknown"],
     ["removes the pod's limit", withPod(bare, limit), operation("remove", "/resources"), "unknown"],
     ["replaces the pod with a limited one", good, operation("replace", "", `{ containers: [{ ${limit} }] }`), "passed"],
@@ -257,6 +270,38 @@ it("doesn't count a Compose limit of zero", async () => {
       "memory-is-limited",
     ]);
   expect([await withLimit("1g"), await withLimit("0")]).toEqual(["passed", "unknown"]);
+});
+
+describe("a Compose override file", () => {
+  const compose = `services:
+    web: { image: web, ports: [80], healthcheck: { test: ok }, mem_limit: 1g, deploy: { replicas: 2 } }`;
+  const withOverride = (services: string): Files => ({
+    "compose.yaml": compose,
+    "compose.override.yaml": `services: { ${services} }`,
+  });
+
+  it.each([
+    ["web: { mem_limit: 0 }", "passed unknown passed"],
+    ["web: { mem_limit: 0 }, mail: { image: mail }", "passed unknown passed"],
+    ["web: { deploy: { resources: { limits: { memory: 0m } } } }", "passed unknown passed"],
+    ["web: { mem_limit: !reset null }", "passed unknown passed"],
+    ["web: { deploy: !reset {} }", "passed unknown unknown"],
+    ["web: { deploy: !override { replicas: 3 } }", "passed unknown passed"],
+    ["web: { healthcheck: { disable: true } }", "unknown passed passed"],
+    ["web: { healthcheck: { test: [NONE] } }", "unknown passed passed"],
+    ["web: { deploy: { replicas: 1 } }", "passed passed unknown"],
+    ["web: { scale: 1 }", "passed passed unknown"],
+    ["web: { mem_limit: 2g, healthcheck: { interval: 5s }, deploy: { replicas: 3 } }", "passed passed passed"],
+    ["mail: { mem_limit: 0 }", "passed passed passed"],
+  ])("with %s", async (services, results) => {
+    expect(await check(withOverride(services), "compose*.yaml")).toBe(results);
+    expect(await check(withOverride(services))).toBe(results);
+  });
+
+  it("doesn't affect a Kubernetes workload with the same name", async () => {
+    const files = { ...withOverride("web: { mem_limit: 0, scale: 1 }"), "web.yaml": good };
+    expect(await check(files, "*.yaml")).toBe("passed passed passed");
+  });
 });
 
 it("drafts from a rendered file over 1 MB", async () => {
