@@ -30,7 +30,7 @@ export const findBusiest = (series: readonly TimeSeries[]): TimeSeries =>
   series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
 
 /** Lists the columns that drop while the busiest one keeps rising, unless an instance's restart explains it. */
-export function listDroppingColumns(series: readonly TimeSeries[]): readonly TimeSeries[] {
+function listDroppingColumns(series: readonly TimeSeries[]): readonly TimeSeries[] {
   if (listDropTimes(findBusiest(series)).length > 0) return [];
   // A table with more than two columns may cover several instances, which restart separately.
   const counters = series.length > 2 ? series.filter((item) => detectKind(item) === "counters") : [];
@@ -38,60 +38,50 @@ export function listDroppingColumns(series: readonly TimeSeries[]): readonly Tim
   return series.filter((item) => listDropTimes(item).some((time) => !restarts.has(time)));
 }
 
-/** Reads a series as a counter, and returns its events in total and per ms at its peak. */
-function countEvents({ times, values }: TimeSeries): { total: number; peakRate: number } {
-  let [total, peakRate] = [0, 0];
+/** Reads a series as a counter, and returns its highest rate in events per ms. */
+function findPeakRate({ times, values }: TimeSeries): number {
+  let peakRate = 0;
   for (let index = 1; index < values.length; index += 1) {
     const increase = values[index]! - (values[index]! < values[index - 1]! ? 0 : values[index - 1]!);
-    total += increase;
     peakRate = Math.max(peakRate, increase / (times[index]! - times[index - 1]!));
   }
-  return { total, peakRate };
+  return peakRate;
 }
 
 /** Counters from two sources aren't scraped at the same moment, so one can briefly outpace the other. */
 const maxScrapeSkew = 1.5;
 
-/** Rising counts that are misread as counters usually have a higher error rate than this. Real services rarely do. */
-const maxLikelyErrorRate = 0.05;
-
-/** Fewer increases could be noise. */
-const minRises = 3;
-
-/**
- * Whether a column starts over at each drop and climbs after the last. Values of 300, 300, 0, 0 don't: they could be
- * the counts from an outage that ended.
- */
-function looksLikeResetCounter({ values }: TimeSeries): boolean {
-  const steps = Array.from(values.slice(1), (value, index) => ({ before: values[index]!, value }));
-  const lastDrop = steps.findLastIndex(({ before, value }) => value < before);
-  const startsOver = steps.every(({ before, value }) => value >= before || value <= before / 2);
-  return startsOver && steps.slice(lastDrop).filter(({ before, value }) => value > before).length >= minRises;
-}
-
-/** Whether a column's drops are counter resets, as when an application restarts and its load balancer doesn't. */
-function isReset(column: TimeSeries, busiest: TimeSeries, isDeclared: boolean): boolean {
-  const [own, all] = [countEvents(column), countEvents(busiest)];
-  if (own.peakRate > maxScrapeSkew * all.peakRate) return false;
+/** Whether a column drops too often, or grows too fast, to be a counter that was reset. */
+function contradictsReset(column: TimeSeries, busiest: TimeSeries): boolean {
   const { values } = column;
-  const drops = listDropTimes(column).length;
   const rises = values.filter((value, index) => value > (values[index - 1] ?? Infinity)).length;
-  if (drops > Math.max(1, rises / 3)) return false;
-  if (isDeclared) return true;
-  if (!looksLikeResetCounter(column)) return false;
-  // Counts return to their usual level after an outage, but a counter starts over from below its first value.
-  if (values.some((value) => value < values[0]!)) return true;
-  return detectKind(column) === "counters" && own.total <= maxLikelyErrorRate * all.total;
+  return (
+    listDropTimes(column).length > Math.max(1, rises / 3) ||
+    findPeakRate(column) > maxScrapeSkew * findPeakRate(busiest)
+  );
 }
 
+/** Whether a table that looks like counters may hold counts of steadily rising traffic. */
+export const mayBeRisingCounts = (series: readonly TimeSeries[]): boolean => listDroppingColumns(series).length > 0;
+
 /**
- * Whether a table that looks like counters may hold counts of steadily rising traffic. For example, errors of 1, 300, 1
- * next to totals of 1000, 1010, 1020 would be 299 errors in 10 requests.
- *
- * @param isDeclared Whether the SLO says that its metrics are counters. The export may still hold counts.
+ * Whether a table's drops make no sense as counter resets. For example, errors of 1, 300, 1 next to totals of 1000,
+ * 1010, 1020 would be 299 errors in 10 requests.
  */
-export const mayBeRisingCounts = (series: readonly TimeSeries[], isDeclared = false): boolean =>
-  listDroppingColumns(series).some((column) => !isReset(column, findBusiest(series), isDeclared));
+export const rulesOutReset = (series: readonly TimeSeries[]): boolean =>
+  listDroppingColumns(series).some((column) => contradictsReset(column, findBusiest(series)));
+
+/** One source has at most a total, successes, and errors. More columns cover instances that restart separately. */
+const maxColumnsPerSource = 3;
+
+/** Whether a column drops while another keeps counting. A column that's at zero may have been reset with it. */
+export function hasLoneDrop(series: readonly TimeSeries[]): boolean {
+  if (series.length > maxColumnsPerSource) return false;
+  const drops = new Set(series.flatMap(listDropTimes));
+  return series.some(({ times, values }) =>
+    values.some((value, index) => drops.has(times[index]!) && value > 0 && value >= (values[index - 1] ?? Infinity)),
+  );
+}
 
 /** Returns the median interval between samples, in ms. */
 export function computeTypicalStep({ times }: TimeSeries): number {

@@ -16,7 +16,7 @@ import { completeLabels } from "./complete-labels.ts";
 import { partitionIncidents } from "./known-incidents.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import type { NumberKind } from "./number-kinds.ts";
-import { listDroppingColumns, mayBeRisingCounts } from "./number-kinds.ts";
+import { hasLoneDrop, mayBeRisingCounts, rulesOutReset } from "./number-kinds.ts";
 import { namedSeries, nameSeries } from "./named-series.ts";
 import { toTimeSlices } from "./time-slices.ts";
 
@@ -55,6 +55,8 @@ export interface ReplayOptions {
 interface Measurement {
   readonly measured: readonly Measured[];
   readonly assumesReset?: boolean;
+  /** Whether the same table could just as well hold counts of rising traffic. */
+  readonly mayBeCounts?: boolean;
   readonly numbers: NumberKind | undefined;
   readonly emptySelectors: readonly string[];
   readonly unknownReason: MissingEvents | undefined;
@@ -66,6 +68,11 @@ const createUnknownResult = (message: string, hint: string): Measurement => ({
   emptySelectors: [],
   unknownReason: { says: message, mend: hint, isBlind: false, isExported: true },
 });
+
+const ambiguousTable = createUnknownResult(
+  "One column only rises, like a counter, but another also falls, like counts per row.",
+  "Add --numbers counts, rates, or counters.",
+);
 
 /** Tries the SLO's own queries first, then falls back to series named `total` and `errors`. */
 function measureObjective(
@@ -103,12 +110,12 @@ function measureTable(
   run: () => Measurement,
 ): Measurement {
   const isGuessed = options.numbers === undefined;
-  const hasPartialReset = isGuessed && numbers === "counters" && listDroppingColumns(series).length > 0;
-  if (hasPartialReset && mayBeRisingCounts(series, hasCounters)) {
-    const message = "One column only rises, like a counter, but another also falls, like counts per row.";
-    return { ...createUnknownResult(message, "Add --numbers counts, rates, or counters."), numbers };
-  }
-  const measurement = { ...measureOrUnknown(run), numbers, ...(hasPartialReset && { assumesReset: true }) };
+  const assumesCounters = isGuessed && numbers === "counters";
+  if (assumesCounters && rulesOutReset(series)) return { ...ambiguousTable, numbers };
+  const hasPartialReset = assumesCounters && mayBeRisingCounts(series);
+  const assumesReset = hasPartialReset || (assumesCounters && hasLoneDrop(series));
+  const mayBeCounts = hasPartialReset && hasCounters !== true;
+  const measurement = { ...measureOrUnknown(run), numbers, mayBeCounts, ...(assumesReset && { assumesReset }) };
   const { unknownReason } = measurement;
   if (!isGuessed || unknownReason === undefined) return measurement;
   const hint = `${unknownReason.mend} Values were read as ${numbers}. Use --numbers to override this.`.trim();
@@ -208,22 +215,37 @@ export function replay(
   return objectives.flatMap((targets): readonly Replay[] => {
     const [objective] = targets;
     if (objective === undefined) return [];
-    const { measured, ...measurement } = measureOrUnknown(() => measureObjective(objective, history, options));
-    const partitioned = partitionIncidents(options.incidents ?? [], objective.service, services, names);
+    const { relevant, unmatched } = partitionIncidents(options.incidents ?? [], objective.service, services, names);
+    const judge = ({ measured }: Measurement): readonly (readonly TargetResult[])[] =>
+      measured.length === 0
+        ? []
+        : targets.map((target) =>
+            judgeTogether(measured.map((item) => backtest(target, item, options.incidents && relevant, unmatched))),
+          );
+    const measureAs = (kind: NumberKind | undefined): Measurement =>
+      measureOrUnknown(() => measureObjective(objective, history, { ...options, numbers: kind }));
+    const passes = (reading: Measurement): boolean =>
+      reading.measured.length > 0 &&
+      judge(reading)
+        .flat()
+        .every(({ problems }) => problems.length === 0);
+    const reading = measureAs(options.numbers);
+    // Errors of 300, 300, 0, 1, 2 could be a restart or an outage, so the SLO has to pass either way.
+    const isUndecided = reading.mayBeCounts === true && !(passes(reading) && passes(measureAs("counts")));
+    const { measured, numbers, emptySelectors, unknownReason } = isUndecided
+      ? { ...ambiguousTable, numbers: reading.numbers }
+      : reading;
     const common = {
       name: objective.name,
       service: objective.service,
       hasIncidents: options.incidents !== undefined,
-      ...measurement,
+      numbers,
+      emptySelectors,
+      unknownReason,
+      ...(!isUndecided && reading.assumesReset === true && { assumesReset: true }),
     };
     if (measured.length === 0) return [{ ...common, results: [] }];
-    const byTarget = targets.map((target) =>
-      judgeTogether(
-        measured.map((item) =>
-          backtest(target, item, options.incidents && partitioned.relevant, partitioned.unmatched),
-        ),
-      ),
-    );
+    const byTarget = judge(reading);
     return measured.map((_, index) => ({ ...common, results: byTarget.map((results) => results[index]!) }));
   });
 }

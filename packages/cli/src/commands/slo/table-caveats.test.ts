@@ -32,18 +32,35 @@ describe("counters of which only one resets", () => {
   it.each<[string, Record<string, Column>, string]>([
     ["once", { errors: restarted }, "99.983%"],
     ["twice", { errors: (minute) => (minute % 50) + 1 }, "99.983%"],
-    ["in the successes", { good: (minute) => 5_999 * (minute < 60 ? 900 + minute : minute - 59) }, "99.983%"],
+    ["with no errors since", { errors: (minute) => (minute < 60 ? 900 : 0) }, "100%"],
+    [
+      "in the total",
+      { total: (minute) => 6_000 * (minute < 60 ? 900 + minute : minute - 59), errors: (minute) => 900 + minute },
+      "99.983%",
+    ],
   ])("are measured after a reset %s", async (_, columns, measured) => {
     const { code, out } = await backtest({ total, ...columns }, "");
     expect([code, out]).toEqual([0, expect.stringContaining(`measured: ${measured}`)]);
     expect(out).toMatch(/Warning: .* counter reset.*--numbers/);
   });
 
-  it("need counter: true if there have been no errors since", async () => {
-    const columns = { total, errors: (minute: number) => (minute < 60 ? 900 : 0) };
+  it("need counter: true if they would fail as counts", async () => {
+    const columns = { total, good: (minute: number) => 5_999 * (minute < 60 ? 900 + minute : minute - 59) };
     expect((await backtest(columns, "")).code).toBe(2);
     const { code, out } = await backtest(columns, "counter: true");
-    expect([code, out]).toEqual([0, expect.stringContaining("measured: 100%")]);
+    expect([code, out]).toEqual([0, expect.stringContaining("measured: 99.983%")]);
+  });
+
+  it.each<[string, Column]>([
+    ["both reset", restarted],
+    ["there were no errors to reset", () => 0],
+  ])("get no warning if %s", async (_, errors) => {
+    const { code, out } = await backtest(
+      { total: (minute) => 6_000 * Number(restarted(minute)), errors },
+      "",
+      "--strict",
+    );
+    expect([code, out]).toEqual([0, expect.not.stringContaining("Warning")]);
   });
 
   it.each<[string, Column]>([
@@ -64,7 +81,8 @@ describe("counters of which only one resets", () => {
       (minute) => (minute < 20 ? 300 + Math.min(minute, 2) : Number(minute > 100)),
     ],
     ["flicker after the drop", 50, (minute) => (minute < 20 ? 300 + minute : Number([21, 23, 25].includes(minute)))],
-    ["dip without starting over", 6_000, (minute) => (minute < 20 ? 300 + minute : 230 + minute)],
+    ["end in 0, 1, 2, 3 after an outage", 50, (minute) => (minute < 20 ? 300 : Math.max(0, minute - 116))],
+    ["dip without starting over", 1_000, (minute) => (minute < 20 ? 300 + minute : 230 + minute)],
   ])("aren't assumed if errors %s", async (_, growth, errors) => {
     const { code, out } = await backtest({ total: (minute) => 1_000 + growth * minute, errors }, "");
     expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
