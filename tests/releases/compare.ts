@@ -44,11 +44,24 @@ function compareIds(old: Summary, current: Summary): string[] {
     .flatMap(([path, ids]) => ids.filter((id) => !current.ids[path]?.includes(id)).map((id) => `${path} lost "${id}"`));
 }
 
+const maxListedNumbers = 5;
+
+/** Lists the first few changed numbers. One fix to the simulator can change hundreds, and each needs to be accepted. */
+function compareNumbers({ numbers: old = {} }: Summary, { numbers }: Summary): string[] {
+  if (numbers === undefined) return [];
+  const changes = Object.entries(old)
+    .filter(([path, value]) => numbers[path] !== value)
+    .map(([path, value]) => `${path} was ${value}, is ${numbers[path] ?? "gone"}`);
+  if (changes.length <= maxListedNumbers) return changes;
+  return [...changes.slice(0, maxListedNumbers), `${changes.length} numbers changed in all`];
+}
+
 /** Lists the changes that could break a script written for `old`. New keys and new identifiers can't. */
 export const listDifferences = (old: Summary, current: Summary): string[] => [
   ...(old.exit === current.exit ? [] : [`exit was ${old.exit}, is ${current.exit}`]),
   ...compareKeys(old, current),
   ...compareIds(old, current),
+  ...compareNumbers(old, current),
 ];
 
 export interface Comparison {

@@ -1,5 +1,8 @@
 import type { Case } from "./case.ts";
 
+/** Numbers and booleans by JSON path. */
+export type Numbers = Readonly<Record<string, string>>;
+
 /** The parts of a command's result that a script can depend on. */
 export interface Summary {
   readonly exit: number;
@@ -7,6 +10,8 @@ export interface Summary {
   readonly ids: Readonly<Record<string, readonly string[]>>;
   /** The type of each key, such as `null|string`, by its parent's path. `$` is the document, and `[]` an element. */
   readonly keys: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Only recorded for a release's own tests, since 0.7.0. */
+  readonly numbers?: Numbers;
 }
 
 /** Keys whose strings are identifiers, as opposed to messages, in every command's output. */
@@ -28,14 +33,14 @@ interface Field {
   readonly value: unknown;
 }
 
-function listFields(field: Field, opaque: readonly string[]): Field[] {
+function listFields(field: Field, opaque: readonly string[], fields: Field[] = []): Field[] {
   const { value } = field;
   const path = joinPath(field.parent, field.key);
-  if (typeof value !== "object" || value === null || opaque.includes(path)) return [field];
-  const children = Object.entries(value).flatMap(([name, child]) =>
-    listFields({ parent: path, key: Array.isArray(value) ? "[]" : name, value: child }, opaque),
-  );
-  return [field, ...children];
+  fields.push(field);
+  if (typeof value !== "object" || value === null || opaque.includes(path)) return fields;
+  for (const [name, child] of Object.entries(value))
+    listFields({ parent: path, key: Array.isArray(value) ? "[]" : name, value: child }, opaque, fields);
+  return fields;
 }
 
 /** Returns `undefined` for text. A release whose JSON turns into text then loses the key `$`. */
@@ -64,7 +69,8 @@ export function summarize(
   for (const { parent, key, value } of fields) {
     const path = joinPath(parent, key);
     const types = (keys[parent] ??= {});
-    types[key] = addSorted(types[key]?.split("|"), getType(value)).join("|");
+    const type = getType(value);
+    if (types[key] !== type) types[key] = addSorted(types[key]?.split("|"), type).join("|");
     if (options.values?.includes(path) || (identifierKeys.has(key) && typeof value === "string"))
       ids[path] = addSorted(ids[path], String(value));
   }

@@ -35,7 +35,7 @@ export async function* captureTests(checkout: string, files: readonly string[]):
     const [config, log] = [join(dir, "vitest.config.mjs"), join(dir, "calls.jsonl")];
     // One worker keeps the calls in order. Node has to load the modules itself for the hooks to apply.
     const experimental = { viteModuleRunner: false, nodeLoader: false };
-    const test = { include: files, maxWorkers: 1, isolate: false, testTimeout: 600_000, experimental };
+    const test = { include: files, cache: false, maxWorkers: 1, isolate: false, testTimeout: 600_000, experimental };
     writeFileSync(config, `export default ${JSON.stringify({ test })};`);
     const hooks = new URL("capture-hooks.ts", import.meta.url);
     const { status } = spawnSync(process.execPath, ["node_modules/vitest/vitest.mjs", "run", "--config", config], {

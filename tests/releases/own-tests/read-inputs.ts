@@ -11,8 +11,8 @@ export interface Inputs {
   readonly all: Files;
 }
 
-/** Git doesn't need these to read a history, and they differ between runs. */
-const gitState = /(?:^|\/|\w)\.git\/(?:hooks|index|logs)$/;
+/** Git doesn't need these directories to read a history, and they differ between runs. */
+const gitState = /(?:^|\/|\w)\.git\/(?:hooks|logs)$/;
 
 /** Tests of size limits create sparse files of hundreds of megabytes. */
 const maxFileBytes = 20_000_000;

@@ -5,6 +5,7 @@ import type { Call } from "./collect-calls.ts";
 import { listDocsIds } from "./docs-ids.ts";
 import { nameInvocation } from "./invocation.ts";
 import type { Invocation } from "./invocation.ts";
+import { keepStableNumbers } from "./list-numbers.ts";
 import { recordCall } from "./record-call.ts";
 import { mergeInvocations, readOwnRecordings, writeOwnRecording } from "./recording.ts";
 import type { OwnRecording, RecordedInvocation } from "./recording.ts";
@@ -23,6 +24,7 @@ async function* listCalls(checkout: string, testFiles: readonly string[]): Async
 async function recordInvocations(checkout: string): Promise<Omit<OwnRecording, "docsIds">> {
   const { all, chosen } = listTestFiles(checkout);
   const skipped: Record<string, number> = { "a test file that wasn't run": all.length - chosen.length };
+  const countSkipped = (reason: string): void => void (skipped[reason] = (skipped[reason] ?? 0) + 1);
   const invocations: Record<string, RecordedInvocation> = {};
   const results: Record<string, Summary> = {};
   const earlier = mergeInvocations(readOwnRecordings());
@@ -34,8 +36,7 @@ async function recordInvocations(checkout: string): Promise<Omit<OwnRecording, "
   for await (const call of listCalls(checkout, chosen)) {
     for (const outcome of "skipped" in call ? [call] : await recordCall(call, replayer, getTime)) {
       if ("skipped" in outcome || hasLocalPath(JSON.stringify(outcome))) {
-        const reason = `a call that ${"skipped" in outcome ? outcome.skipped : "contains a path of this machine"}`;
-        skipped[reason] = (skipped[reason] ?? 0) + 1;
+        countSkipped(`a call that ${"skipped" in outcome ? outcome.skipped : "contains a path of this machine"}`);
         continue;
       }
       const { result, ...invocation } = outcome;
@@ -47,6 +48,15 @@ async function recordInvocations(checkout: string): Promise<Omit<OwnRecording, "
   if (Object.keys(results).length === 0) throw new Error("No call was captured. Update capture-hooks.ts.");
   // A release may have dropped a test because it changed the result. The new result has to hold from now on too.
   for (const [name, invocation] of earlier) results[name] ??= summarizeOutput(await replayer.run(invocation));
+  // A second process has other random seeds and timings.
+  using secondReplayer = startReplayer(checkout);
+  for (const [name, result] of Object.entries(results)) {
+    const second = summarizeOutput(await secondReplayer.run(earlier.get(name) ?? invocations[name]!));
+    const numbers = keepStableNumbers(result.numbers, second.numbers);
+    for (const path of Object.keys(result.numbers!))
+      if (!(path in numbers)) countSkipped(`${path}, which differs between runs`);
+    results[name] = { ...result, numbers };
+  }
   return { invocations, results, skipped };
 }
 

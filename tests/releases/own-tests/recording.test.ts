@@ -17,10 +17,10 @@ it("has this version's result for every invocation", () => {
   expect(new Set(Object.keys(results))).toEqual(new Set(invocations.map(([name]) => name)));
 });
 
-it.each(replayedCommands)("has a JSON result of %s that isn't an error", (command) => {
+it.each(replayedCommands)("has a result of %s with numbers that isn't an error", (command) => {
   const { results } = recordings.get(manifest.version)!;
   const own = invocations.filter(([, { args }]) => args[0] === command).map(([name]) => results[name]!);
-  expect(own.some(({ exit, keys }) => exit !== 2 && "$" in keys)).toBe(true);
+  expect(own.some(({ exit, numbers = {} }) => exit !== 2 && Object.keys(numbers).length > 0)).toBe(true);
 });
 
 it("has unedited inputs, without the paths of a machine", () => {

@@ -16,7 +16,7 @@ export interface OwnRecording {
   readonly invocations: Readonly<Record<string, RecordedInvocation>>;
   /** The results of those and of all earlier invocations, by name. */
   readonly results: Readonly<Record<string, Summary>>;
-  /** The number of test files and calls that weren't recorded, by reason. */
+  /** The number of test files, calls, and numbers that weren't recorded, by reason. */
   readonly skipped: Readonly<Record<string, number>>;
   /** Every page and section that `docs` listed. */
   readonly docsIds: readonly string[];

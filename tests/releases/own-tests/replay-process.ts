@@ -1,7 +1,7 @@
 /** Runs the invocations that its parent sends, with the `runProgram` of the checkout in its first argument. */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { mock } from "node:test";
 import type * as Program from "../../../packages/cli/src/program.ts";
 import { dirPlaceholder } from "./invocation.ts";
@@ -24,7 +24,9 @@ async function runLine(args: readonly string[], dir: string): Promise<Output> {
     stderr += `fieldbook: internal error. ${(error as Error).stack}`;
     return 2;
   });
-  return { exit, stdout: stdout.replaceAll(dir, dirPlaceholder), stderr: stderr.replaceAll(dir, dirPlaceholder) };
+  // `delivery` names a service after its directory.
+  const hideDir = (text: string): string => text.replaceAll(dir, dirPlaceholder).replaceAll(basename(dir), "repo");
+  return { exit, stdout: hideDir(stdout), stderr: hideDir(stderr) };
 }
 
 async function run({ args, before, files, now }: Invocation): Promise<Output> {

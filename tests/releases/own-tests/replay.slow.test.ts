@@ -19,7 +19,7 @@ const replayer = startReplayer(repoPath());
 afterAll(() => replayer[Symbol.dispose]());
 
 describe(
-  "a command line from a release's own tests keeps its exit code, JSON keys, and verdicts",
+  "a command line from a release's own tests keeps its exit code, JSON keys, verdicts, and numbers",
   { timeout: 290_000 },
   () => {
     for (const [name, invocation] of mergeInvocations(recordings)) {
