@@ -1,14 +1,12 @@
 import type { Chapter, ClaimBlock } from "@fieldbook/content";
 import type { Question, QuestionResult } from "@fieldbook/content/internal";
-import { runChunk } from "@fieldbook/lab";
-import type { Tally } from "@fieldbook/lab";
-import { describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { buildClaimData, getPropertyName } from "../../features/claim/claim-data.ts";
 import { matchesSide } from "../../features/claim/comparison.ts";
 import { parseRunLink } from "../../features/claim/run-link.ts";
-import { readSiteBook } from "./site-book.ts";
-
-const book = await readSiteBook("");
+import { getTraceDigests, isCurrent, readRuns, simulate, writeRuns } from "./practice-runs.fixture.ts";
+import type { RunRequest, RunResults, StoredRun } from "./practice-runs.fixture.ts";
+import { book } from "./site-book.fixture.ts";
 
 const listQuestions = ({ blocks }: Chapter): Question[] =>
   blocks.flatMap((block) => (block.kind === "quote" && block.content.type === "question" ? block.content : []));
@@ -22,8 +20,26 @@ function listResults(node: Question["children"][number]): QuestionResult[] {
 const freshSeed = 1_000_001;
 const minFreshRuns = 8;
 
+const isUpdating = process.env["UPDATE_PRACTICE_RUNS"] === "true";
+const storedRuns = new Map(
+  (isUpdating ? [] : readRuns()).filter((run) => isCurrent(run)).map((run) => [JSON.stringify(run.request), run]),
+);
+
 /** An answer often quotes several metrics from the same runs. */
-const tallies = new Map<string, Tally>();
+const simulated = new Map<string, RunResults>();
+
+/** Returns a stored result, or else simulates it. */
+function getResult(request: RunRequest, name: string): number | undefined {
+  const key = JSON.stringify(request);
+  const run: StoredRun = storedRuns.get(key) ?? { request, traces: getTraceDigests(request.claim), results: {} };
+  storedRuns.set(key, run);
+  if (run.results[name] === undefined && !simulated.has(key)) simulated.set(key, simulate(request));
+  return (run.results[name] ??= simulated.get(key)![name]);
+}
+
+afterAll(() => {
+  if (isUpdating) writeRuns([...storedRuns.values()]);
+});
 
 /** Returns the number that the figure shows when a reader follows the result's link, and its mean on other seeds. */
 function measure({ claim: id, view }: ClaimBlock, { of, side, parameters }: QuestionResult) {
@@ -33,13 +49,8 @@ function measure({ claim: id, view }: ClaimBlock, { of, side, parameters }: Ques
   const { values, problems } = parseRunLink(`http://localhost/?${query.toString()}`, data)!;
   expect(problems).toEqual([]);
   const property = getPropertyName(data);
-  const run = (firstSeed: number, runs: number): number | undefined => {
-    const key = JSON.stringify([id, values, firstSeed, runs, property]);
-    const tally =
-      tallies.get(key) ?? runChunk(claim.experiment, values, firstSeed, runs, property === undefined ? [] : [property]);
-    tallies.set(key, tally);
-    return of === "violations" ? tally.properties[property!]?.violated : tally.metrics[of]?.mean;
-  };
+  const run = (firstSeed: number, runs: number): number | undefined =>
+    getResult({ claim: id, values, firstSeed, runs, property }, of);
   const stored = matchesSide(data, side, values) ? data.results![side === "claim" ? 0 : 1] : undefined;
   const storedValue = of === "violations" ? stored?.violations : stored?.means[of];
   const shown = stored ? storedValue : run(1, data.seeds);
