@@ -1,5 +1,11 @@
 import { serveChromium, whyNoChromium } from "@fieldbook/export/chromium";
+import { cpSync, existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { TestProject } from "vitest/node";
+import { getResultsPath, hashHandbook } from "../../packages/site/src/build/builder/previous-build.ts";
+import { getShippedResultsDir } from "../../packages/site/src/build/data/stored-results.ts";
+import { isSiteBuilt, siteDir } from "../../tools/serving/site.mjs";
+import { repoPath } from "../../tools/shared/paths.mjs";
 import { serveSite } from "./serve-site.ts";
 
 declare module "vitest" {
@@ -11,8 +17,16 @@ declare module "vitest" {
   }
 }
 
+/** Lets the site's build reuse the pages that the package's build rendered, if it had the same code and text. */
+function copyPackageResults(): void {
+  const hashFile = repoPath("dist", "prebuilt", "handbook-hash.json");
+  if (isSiteBuilt() || !existsSync(hashFile) || JSON.parse(readFileSync(hashFile, "utf8")) !== hashHandbook()) return;
+  cpSync(getShippedResultsDir(repoPath("dist")), join(siteDir, getResultsPath()), { recursive: true });
+}
+
 /** Starts one browser and one server for all test files, because each start costs as much as a dozen pages. */
 export async function setup(project: TestProject): Promise<() => Promise<void>> {
+  copyPackageResults();
   const site = await serveSite();
   project.provide("site", site.url);
   const browser = whyNoChromium === undefined ? await serveChromium() : undefined;

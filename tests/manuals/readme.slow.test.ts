@@ -66,16 +66,21 @@ beforeAll(async () => {
   expect(output).toContain(url);
 }, 1_000_000);
 
+async function stopServer(): Promise<void> {
+  if (server?.pid === undefined || server.exitCode !== null || server.signalCode !== null) return;
+  process.kill(-server.pid, "SIGTERM");
+  await once(server, "close");
+}
+
 afterAll(async () => {
-  if (server?.pid !== undefined && server.exitCode === null) {
-    process.kill(-server.pid, "SIGTERM");
-    await once(server, "close");
-  }
+  await stopServer();
   rmSync(directory, { recursive: true, force: true });
 }, 120_000);
 
 it("serves the handbook", async () => {
   expect(await (await fetch(`http://127.0.0.1:${port}/`)).text()).toContain("Fieldbook");
+  // It would go on to build the whole site, which no other test here reads.
+  await stopServer();
 });
 
 it("prints the probe's output as shown", { timeout: 300_000 }, async () => {
