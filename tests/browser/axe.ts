@@ -20,7 +20,7 @@ const colorRules: Rules = { type: "rule", values: ["color-contrast", "link-in-te
  * @param within A selector for the part to check. Default: the whole page.
  */
 export async function findViolations(page: Page, within?: string): Promise<readonly string[]> {
-  await page.evaluate(source);
+  if (await page.evaluate<boolean>('typeof window.axe?.run !== "function"')) await page.evaluate(source);
   return runRules(page, within, allRules);
 }
 

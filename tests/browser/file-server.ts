@@ -1,11 +1,11 @@
 import { writeStaticSite } from "@fieldbook/export/internal";
 import { securityHeaders } from "@fieldbook/server/internal";
 import { once } from "node:events";
-import { mkdtempSync, readFile, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, readFile, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { extname, join } from "node:path";
+import { extname, join, relative } from "node:path";
 import { afterAll, beforeAll } from "vitest";
 import { siteDir } from "../../tools/serving/site.mjs";
 
@@ -16,12 +16,21 @@ const contentTypes: Readonly<Record<string, string>> = {
   ".svg": "image/svg+xml",
 };
 
+/** Copies the built site with only these pages, and returns the copy's directory. */
+function copyPages(pages: readonly string[], dir: string): string {
+  const files = new Set(pages.map((path) => path.replace(/[?#].*/, "").replace(/\/$/, "/index.html")));
+  const filter = (file: string): boolean => !file.endsWith(".html") || files.has(`/${relative(siteDir, file)}`);
+  cpSync(siteDir, dir, { recursive: true, filter });
+  return dir;
+}
+
 /**
  * Serves a static copy of the built site under a prefix, with no header but the content type.
  *
  * @param format The `fieldbook publish` format whose files to serve.
+ * @param pages The paths of the only pages to serve, since converting them all is slow. Other files are always served.
  */
-export function useFileServer(prefix: string, format: "site" | "zip" = "site") {
+export function useFileServer(prefix: string, format: "site" | "zip" = "site", pages?: readonly string[]) {
   let dir = "";
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? "/", "http://localhost").pathname.replace(/\/$/, "/index.html");
@@ -36,7 +45,8 @@ export function useFileServer(prefix: string, format: "site" | "zip" = "site") {
     await once(server.listen(0, "127.0.0.1"), "listening");
     served.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${prefix}`;
     const policy = securityHeaders["Content-Security-Policy"];
-    writeStaticSite(siteDir, join(dir, prefix), format === "zip" ? { fromDisk: true } : { url: served.url, policy });
+    const source = pages === undefined ? siteDir : copyPages(pages, join(dir, ".source"));
+    writeStaticSite(source, join(dir, prefix), format === "zip" ? { fromDisk: true } : { url: served.url, policy });
   });
   afterAll(() => {
     served.stop();

@@ -8,7 +8,7 @@ const paths = [...pageTypes, "/playground/", "/on-call/nobody-can-open-the-shop/
 
 // An API request or a resource outside the prefix gets a 404, which fails the visit.
 describe.skipIf(whyNoChromium !== undefined)(`the static site ${whyNoChromium ?? ""}`.trim(), () => {
-  const files = useFileServer("/handbook");
+  const files = useFileServer("/handbook", "site", paths);
 
   it.concurrent.each(paths)("loads %s under a prefix, with no request or link that leaves it", async (path) => {
     const listStrayLinks = `[...document.querySelectorAll("a[href]")]
