@@ -10,6 +10,8 @@ import { brotliDecompressSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { stringify } from "yaml";
 import { hashContent } from "../../packages/content/src/parse/canonical-text.ts";
+import { book as stock } from "../../packages/site/src/build/data/site-book.fixture.ts";
+import { shareResults } from "../../packages/site/src/build/data/stored-results.fixture.ts";
 import { buildAnswerPage } from "../../packages/site/src/build/pages/answer-page.ts";
 import { buildAnswersPage } from "../../packages/site/src/build/pages/answers-page.ts";
 import { buildChapterPage } from "../../packages/site/src/build/pages/chapter-page.ts";
@@ -18,7 +20,8 @@ import type { ReleasedBook } from "./record.ts";
 
 /* Pins editions as earlier releases did, when answers had no pages, and checks what today's pages show. */
 
-const stock = await readSiteBook("");
+shareResults();
+
 const stockPages = listAnswerPages(stock);
 
 function readChapters(version: string): ReleasedBook["chapters"] {
@@ -184,7 +187,7 @@ describe.each(versions)("an edition that replaced every first paragraph of %s", 
       }));
     expect(entries.length).toBeGreaterThan(0);
     const { book, pages, findUrls } = await build("blocks", entries);
-    const markdown = buildMarkdownPages(book, []);
+    const sections = [...buildMarkdownPages(book, [])].flatMap(([id, markdown]) => splitMarkdown(id, markdown));
     const released = new Set(readChapters(version).flatMap(({ blocks }) => blocks.map(({ hash }) => hash)));
     for (const [url, group] of Map.groupBy(entries, (entry) => entry.url)) {
       const { body, chapter, heading } = pages.get(url)!;
@@ -192,9 +195,7 @@ describe.each(versions)("an edition that replaced every first paragraph of %s", 
       // Sections that were merged have one entry each.
       expect.soft(texts, url).toContain(body[0]!.text);
       expect.soft(texts.map(findUrls), url).toEqual(texts.map(() => [url]));
-      const section = splitMarkdown(chapter.id, markdown.get(chapter.id)!).find(({ id }) =>
-        id.endsWith(`#${heading.id}`),
-      )!;
+      const section = sections.find(({ id }) => id === `${chapter.id}#${heading.id}`)!;
       expect.soft(toSearchEntry(section).lead, url).toContain(body[0]!.text);
       // A block that was released next to the replaced one is never half of it.
       const shown = body.map(({ hash }) => hash);

@@ -27,10 +27,16 @@ const claims = [...book.claims.values()];
 const toPlainText = (html: string): string => html.replaceAll(/<[^>]*>/g, " ").replaceAll(/\s+/g, " ");
 
 /** Claims are numbered in order of appearance. */
-const byPosition =
-  (text: string) =>
-  (a: { readonly id: string }, b: { readonly id: string }): number =>
-    text.indexOf(`--claim-${a.id}"`) - text.indexOf(`--claim-${b.id}"`);
+const sortClaims = (text: string) =>
+  claims
+    .map(({ id }) => ({ id, position: text.indexOf(`--claim-${id}"`) }))
+    .toSorted((a, b) => a.position - b.position);
+
+/** Returns the text from the first `start` to the next `end`, or to the end of the text. */
+function findBetween(text: string, start: string, end: string): string {
+  const [, after] = text.split(start, 2);
+  return after!.split(end, 1)[0]!;
+}
 
 /** A short book, for tests that don't depend on its length. */
 const shortBook = {
@@ -56,12 +62,12 @@ describe("the book as one document", () => {
   it("has every chapter, and every claim with its simplifications and its proof", () => {
     for (const { title } of chapters) expect(html).toContain(`>${title.replaceAll("&", "&#x26;")}<`);
     const [text = "", proofs = ""] = html.split('id="proofs"');
-    for (const [index, { id }] of claims.toSorted(byPosition(text)).entries()) {
+    for (const [index, { id }] of sortClaims(text).entries()) {
       const number = new RegExp(`Claim ${index + 1}\\b`);
-      const claim = toPlainText(text.split(`--claim-${id}"`)[1]!.split("claim-slot")[0]!);
+      const claim = toPlainText(findBetween(text, `--claim-${id}"`, "claim-slot"));
       expect(claim, id).toMatch(number);
       expect(claim, id).toContain("Stops holding if: ");
-      const proof = toPlainText(proofs.split(`--proof-${id}"`)[1]!.split("</section>")[0]!);
+      const proof = toPlainText(findBetween(proofs, `--proof-${id}"`, "</section>"));
       const { date, engine } = book.evidence.get(id)!;
       expect(proof, id).toMatch(number);
       expect(proof, id).toContain(`verified ${date} · engine ${engine.version}`);

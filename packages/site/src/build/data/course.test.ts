@@ -8,10 +8,10 @@ import { groupChaptersByUnit } from "./course.ts";
 import type { Step } from "./course.ts";
 import { buildToolsPage, renderChapterTools } from "../pages/docs-pages.ts";
 import { listManuals, repositoryRoot } from "./manuals.ts";
+import { book } from "./site-book.fixture.ts";
 import { readSiteBook } from "./site-book.ts";
 import { renderResumePanel, renderStepEnd, renderUnitEnd } from "../sections/step-html.ts";
 
-const book = await readSiteBook("");
 const { course } = book;
 const unitPages = buildUnitPages(book);
 const chapters = groupChaptersByUnit(book).flatMap((group) => group.chapters);

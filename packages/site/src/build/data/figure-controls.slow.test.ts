@@ -8,9 +8,8 @@ import { measureFrames } from "../../features/claim/measure-frames.ts";
 import { expectLabeledScales, listScales } from "../../features/claim/scales.fixture.ts";
 import { renderComparison } from "../sections/leaders-section.ts";
 import { getFigureData } from "./figure-data.ts";
-import { readSiteBook } from "./site-book.ts";
+import { book } from "./site-book.fixture.ts";
 
-const book = await readSiteBook("");
 const figures = book.parts
   .flatMap(({ chapters }) => chapters.flatMap(({ blocks }) => blocks))
   .flatMap((block) => (block.kind === "claim" ? [block] : []))

@@ -6,10 +6,10 @@ import { describe, expect, test } from "vitest";
 import { edges } from "../../features/map/edges.ts";
 import { products } from "../../features/map/products.ts";
 import type { EditionClaim } from "./read-edition.ts";
-import { readSiteBook, assertNumbersMatch } from "./site-book.ts";
+import { book } from "./site-book.fixture.ts";
+import { assertNumbersMatch } from "./site-book.ts";
 
-describe("the current handbook", async () => {
-  const book = await readSiteBook();
+describe("the current handbook", () => {
   const chapters = book.parts.flatMap((part) => part.chapters);
 
   test("has every chapter in a part and every claim in a chapter", () => {

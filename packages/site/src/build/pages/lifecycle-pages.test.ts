@@ -4,10 +4,9 @@ import { buildChangesPage } from "./changes-page.ts";
 import { buildDuePage } from "./due-page.ts";
 import { buildLifecycleFiles } from "../files/data-files.ts";
 import { buildRadarPage } from "./radar-page.ts";
-import { readSiteBook } from "../data/site-book.ts";
+import { book } from "../data/site-book.fixture.ts";
 import { renderOptions } from "../sections/render-options.ts";
 
-const book = await readSiteBook();
 const chapters = book.parts.flatMap((part) => part.chapters);
 const extractLinks = (html: string): ReadonlySet<string> =>
   new Set([...html.matchAll(/href="([^"]+)"/g)].map((match) => match[1] ?? ""));

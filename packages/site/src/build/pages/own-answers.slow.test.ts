@@ -10,7 +10,10 @@ import { findAnswerEditUrl } from "../data/edit-links.ts";
 import { repositoryRoot } from "../data/manuals.ts";
 import { buildMarkdownPages } from "../data/markdown-files.ts";
 import { readSiteBook } from "../data/site-book.ts";
+import { shareResults } from "../data/stored-results.fixture.ts";
 import { buildAnswerPage } from "./answer-page.ts";
+
+shareResults();
 
 const dir = mkdtempSync(join(tmpdir(), "fieldbook-own-answers-"));
 mkdirSync(join(dir, "answers"));
@@ -52,21 +55,23 @@ const isBasis = (text: string): boolean => text.startsWith("Basis:");
 const listTexts = (pages: readonly AnswerPage[]) =>
   pages.map(({ body }) => body.map(({ text }) => text).filter((text) => !isBasis(text)));
 
-function findSection({ chapter, heading }: AnswerPage, book: typeof stock) {
-  const sections = splitMarkdown(chapter.id, buildMarkdownPages(book, []).get(chapter.id)!);
-  return sections.find(({ id }) => id === `${chapter.id}#${heading.id}`)!;
+/** Splits each chapter's Markdown once, and returns a function that finds an answer's section. */
+function indexSections(book: typeof stock) {
+  const sections = [...buildMarkdownPages(book, [])].flatMap(([id, markdown]) => splitMarkdown(id, markdown));
+  return ({ chapter, heading }: AnswerPage) => sections.find(({ id }) => id === `${chapter.id}#${heading.id}`)!;
 }
 
 /** Replaces every answer, and checks that neither its page nor its Markdown says that we ran it. */
 async function publishCopies(copy: (page: AnswerPage) => string) {
   for (const page of answers) writeFileSync(join(dir, `${page.id}.md`), copy(page));
   const book = await readSiteBook(dir);
+  const findSection = indexSections(book);
   for (const page of listAnswerPages(book)) {
     const bases = page.body.map(({ text }) => text).filter(isBasis);
     // Sentences such as "The rest is our judgment." claim no test, so they stay.
     for (const text of bases)
       expect.soft(text, page.id).not.toMatch(/\b(?:ran|(?:are|is) tested|we(?:'ve| also| only)? (?:saw|\w+ed))\b/i);
-    const section = findSection(page, book);
+    const section = findSection(page);
     expect.soft(section.markdown, page.id).toMatch(/^\*\*Test status:\*\* No automated test/m);
     expect.soft(toSearchEntry(section).lead, page.id).not.toContain("Test status");
     expect
@@ -96,7 +101,8 @@ it.each([
 
 it("removes our evidence from every answer that was copied from `fieldbook docs`", { timeout: 180_000 }, async () => {
   const review = "**Review status:** Drafted and checked by a model; not yet reviewed by a person.";
-  const book = await publishCopies((page) => `${removeAnnotations(findSection(page, stock).markdown)}\n${review}\n`);
+  const findSection = indexSections(stock);
+  const book = await publishCopies((page) => `${removeAnnotations(findSection(page).markdown)}\n${review}\n`);
   expect(book.edition!.overrides).toHaveLength(answers.length);
 });
 

@@ -1,9 +1,7 @@
 import { puzzles } from "@fieldbook/book/puzzles";
 import { expect, it } from "vitest";
-import { readSiteBook } from "../data/site-book.ts";
+import { book } from "../data/site-book.fixture.ts";
 import { buildPracticePage } from "./practice-page.ts";
-
-const book = await readSiteBook("");
 
 it("has one card for every puzzle, drill, exercise, and lab", () => {
   const { html } = buildPracticePage(book);

@@ -1,12 +1,11 @@
-import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
-import { assembleBook, listRunbooks, renderChapter } from "@fieldbook/content";
+import { listRunbooks, renderChapter } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import { expect, it } from "vitest";
+import { book } from "../data/site-book.fixture.ts";
 import { createRunbookNoteRenderer } from "./code-note.ts";
 
 it("stops calling a runbook tested when its steps change", () => {
-  const { parts, glossary } = assembleBook(bookDir, claims);
+  const { parts, glossary } = book;
   const chapter = parts.flatMap(({ chapters }) => chapters).find(({ id }) => id === "physics/transactions-and-sagas")!;
   const runbook = listRunbooks(chapter).find(({ test }) => test !== undefined)!;
   const render = (blocks: Chapter["blocks"]): string =>

@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
-import { readSiteBook } from "../data/site-book.ts";
+import { book } from "../data/site-book.fixture.ts";
 import { renderEmbeddedClaim, renderEvidence } from "./standalone-claim.ts";
 
-const book = await readSiteBook("");
 const id = "two-servers-both-lead";
 
 it.each([
