@@ -45,6 +45,31 @@ describe("fieldbook import", () => {
     expect(percentiles).toEqual([near(20_000, 0.1), near(100_000, 0.2)]);
   });
 
+  it("counts a retry below a load generator's span as the same request", async () => {
+    const createSpan = (trace: number, id: string, service: string, [start, end]: readonly [number, number]) => ({
+      traceID: String(trace),
+      spanID: id,
+      operationName: "GET /",
+      processID: service,
+      references: service === "k6" ? [] : [{ refType: "CHILD_OF", traceID: String(trace), spanID: "a" }],
+      startTime: 1_000 * (100 * trace + start),
+      duration: 1_000 * (end - start),
+      tags: [{ key: "span.kind", value: service === "k6" ? "client" : "server" }],
+    });
+    const data = Array.from({ length: 20 }, (_, trace) => ({
+      traceID: String(trace),
+      processes: { k6: { serviceName: "k6" }, web: { serviceName: "web" } },
+      spans: [
+        createSpan(trace, "a", "k6", [0, 20]),
+        ...(trace === 0 ? [createSpan(trace, "b", "web", [0, 1])] : []),
+        createSpan(trace, "c", "web", [2, 14]),
+      ],
+    }));
+    const { out } = await runFieldbook("import", writeTempFile("retry.json", JSON.stringify({ data })), "--json");
+    const { sources, services } = readServiceGraph((JSON.parse(out) as { text: string }).text, "graph.yaml");
+    expect([Object.keys(sources), Object.keys(services)]).toEqual([["users"], ["web"]]);
+  });
+
   it("writes a file that runs, reports its guesses, and doesn't overwrite", async () => {
     const compose = writeTempFile(
       "compose.yaml",

@@ -5,7 +5,7 @@ import type { Copy } from "./saved-copy.ts";
 /** The server responded, and doesn't let this user read the handbook. */
 export class AccessDeniedError extends UserError {}
 
-/** The site is down or out of reach for now, so a saved copy may stand in for it. */
+/** A failed download that doesn't mean access was lost, such as an outage or a 404. A saved copy may be used. */
 export class UnreachableError extends UserError {}
 
 /** With a copy to fall back on, a query doesn't wait long for the response to start. */

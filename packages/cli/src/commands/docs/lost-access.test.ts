@@ -33,7 +33,7 @@ it.each([301, 302, 303, 307])("keeps the copy after %i, but doesn't print it", a
   expect(await failWith(status)).toMatchObject({ code: 2, out: "", hasCopy: true });
 });
 
-it.each([404, 407, 408, 429, 500, 502, 504])("prints the copy when %i makes the site unreachable", async (status) => {
+it.each([404, 407, 408, 429, 500, 502, 504])("prints the copy after a %i", async (status) => {
   const { code, out } = await failWith(status);
   expect([code, out]).toEqual([0, expect.stringMatching(/^Warning: using a saved copy.*twice/s)]);
 });

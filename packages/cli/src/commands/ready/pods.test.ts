@@ -1,4 +1,6 @@
+import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
+import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
 import type { Files } from "./manifests.fixture.ts";
 import {
   anyDeployment,
@@ -14,6 +16,7 @@ import {
 } from "./manifests.fixture.ts";
 
 const check = useCheck();
+const { writeTempFile } = useTempDir();
 
 describe("workloads behind one Service", () => {
   const workload = (name: string, replicas: number | string, ports = "ports: [{ name: http, containerPort: 80 }]") =>
@@ -66,6 +69,18 @@ describe("workloads behind one Service", () => {
     ],
   ])("with %s", async (_, objects, result) => {
     expect(await checkReplicas({ "a.yaml": objects.join("---\n") }, "a.yaml")).toBe(result);
+  });
+
+  // A release only records the inputs that reach the command.
+  it("count together in the command's report", async () => {
+    writeTempFile("web.yaml", [stable, canary, service()].join("---\n"));
+    const declaration = writeTempFile(
+      "fieldbook/fieldbook.yaml",
+      'title: A\nservices:\n  web:\nfiles: ["../web.yaml"]',
+    );
+    const { out } = await runFieldbook("ready", "web", "--folder", dirname(declaration), "--json");
+    const { services } = JSON.parse(out) as { services: { results: unknown[] }[] };
+    expect(services[0]!.results).toContainEqual(expect.objectContaining({ item: "one-copy-can-go", result: "passed" }));
   });
 
   const files = { "a.yaml": stable, "b.yaml": canary, "c.yaml": service() };

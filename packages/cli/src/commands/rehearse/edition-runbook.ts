@@ -18,7 +18,7 @@ const digestSteps = ({ body }: AnswerPage): string =>
     parseRunbookSteps(body.flatMap((block) => (block.kind === "code" || block.kind === "list" ? block.content : []))),
   );
 
-/** Whether a rehearsal of a page runs the edition's commands. Our steps return when an override's target is gone. */
+/** Whether a rehearsal of a page runs the edition's commands. Our steps reappear when an override's target is gone. */
 const hasOwnCommands = (page: AnswerPage, stock: AnswerPage): boolean =>
   digestSteps(page) !== digestSteps(stock) && page.body.every(({ override }) => override?.state !== "base gone");
 
