@@ -9,7 +9,7 @@ export const findName = (element: unknown): string | undefined =>
   nameKeys.map((key) => (element as Record<string, unknown> | null)?.[key]).find((name) => typeof name === "string");
 
 /** Reads the two results that are only in a string: `ready`'s replica counts, and the graph that `import` drafts. */
-function readText(path: string, text: string): unknown {
+function extractEmbeddedNumbers(path: string, text: string): unknown {
   if (path.endsWith(".found")) return text.match(/\d+(?= replicas)/g)?.map(Number);
   return path === "$.text" ? parse(text) : undefined;
 }
@@ -37,7 +37,7 @@ export function listNumbers(document: unknown): Numbers {
       const isFraction = typeof value === "number" && !Number.isInteger(value);
       lists.get(path)!.push(isFraction ? Number(value.toPrecision(9)) : value);
     } else if (typeof value === "string") {
-      const content = readText(path, value);
+      const content = extractEmbeddedNumbers(path, value);
       if (typeof content === "object") visit(path, content);
     } else if (Array.isArray(value)) {
       for (const element of value) visit(`${path}[${findName(element) ?? ""}]`, element);

@@ -20,8 +20,8 @@ function listVerdicts(value: unknown, parentNames: readonly string[]): string[] 
 }
 
 /**
- * Adds each item's verdict and the numbers to the usual summary. Many tests fail one item of a report that fails anyway, so the exit
- * code wouldn't show a change.
+ * Adds each item's verdict and the numbers to the usual summary. Many tests fail one item of a report that fails
+ * anyway, so the exit code wouldn't show a change.
  *
  * @throws if the command crashed.
  */

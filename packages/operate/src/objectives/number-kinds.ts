@@ -75,7 +75,7 @@ export const rulesOutReset = (series: readonly TimeSeries[]): boolean =>
 const maxColumnsPerSource = 3;
 
 /** Whether a column drops while another keeps counting. A column that's at zero may have been reset with it. */
-export function hasLoneDrop(series: readonly TimeSeries[]): boolean {
+export function anyColumnDropsAlone(series: readonly TimeSeries[]): boolean {
   if (series.length > maxColumnsPerSource) return false;
   const drops = new Set(series.flatMap(listDropTimes));
   return series.some(({ times, values }) =>

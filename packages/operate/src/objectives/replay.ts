@@ -16,7 +16,7 @@ import { completeLabels } from "./complete-labels.ts";
 import { partitionIncidents } from "./known-incidents.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import type { NumberKind } from "./number-kinds.ts";
-import { hasLoneDrop, mayBeRisingCounts, rulesOutReset } from "./number-kinds.ts";
+import { anyColumnDropsAlone, mayBeRisingCounts, rulesOutReset } from "./number-kinds.ts";
 import { namedSeries, nameSeries } from "./named-series.ts";
 import { toTimeSlices } from "./time-slices.ts";
 
@@ -112,9 +112,9 @@ function measureTable(
   const isGuessed = options.numbers === undefined;
   const assumesCounters = isGuessed && numbers === "counters";
   if (assumesCounters && rulesOutReset(series)) return { ...ambiguousTable, numbers };
-  const hasPartialReset = assumesCounters && mayBeRisingCounts(series);
-  const assumesReset = hasPartialReset || (assumesCounters && hasLoneDrop(series));
-  const mayBeCounts = hasPartialReset && hasCounters !== true;
+  const smallerColumnDrops = assumesCounters && mayBeRisingCounts(series);
+  const assumesReset = smallerColumnDrops || (assumesCounters && anyColumnDropsAlone(series));
+  const mayBeCounts = smallerColumnDrops && hasCounters !== true;
   const measurement = { ...measureOrUnknown(run), numbers, mayBeCounts, ...(assumesReset && { assumesReset }) };
   const { unknownReason } = measurement;
   if (!isGuessed || unknownReason === undefined) return measurement;

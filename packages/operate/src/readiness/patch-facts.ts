@@ -75,8 +75,9 @@ export function mayReroute(patch: Data): boolean {
   );
 }
 
-/** A memory limit of zero, in any unit, means that there's no limit. */
-export const isZeroLimit = (value: unknown): boolean => value === 0 || Number.parseFloat(asText(value)) === 0;
+/** A memory limit of zero, in any unit, means that there's no limit. So does Docker's -1. */
+export const isZeroLimit = (value: unknown): boolean =>
+  (typeof value === "number" ? value : Number.parseFloat(asText(value))) <= 0;
 
 /** Lists the changes from one JSON Patch operation or one strategic merge patch. */
 export function listChanges(patch: Data): readonly Change[] {

@@ -205,20 +205,22 @@ const keepsRunning = (data: Data): boolean =>
 
 const composeCaveat = "a Compose file may not describe production; list the production manifests, or record a sign-off";
 
-const disablesHealthCheck = ({ disable, test }: Data): boolean => disable === true || asList(test)[0] === "NONE";
+const disablesHealthCheck = ({ disable, test }: Data): boolean =>
+  disable === true || disable === "true" || asList(test)[0] === "NONE";
 
-/** Lists the settings that an entry in a Compose override file takes away from its base file. */
-function listComposeRemovals(data: Data): readonly FactSubject[] {
-  const listAt = (...paths: string[]) => paths.flatMap((path) => listWrites(data, path.split("."), false));
+/** Lists the settings that an entry in a Compose override file may take away from its base file. */
+function listComposeRemovals(entry: unknown): readonly FactSubject[] {
+  const listAt = (...paths: string[]) => paths.flatMap((path) => listWrites(entry, path.split("."), false));
   const limits = listAt("mem_limit", "deploy.resources.limits.memory");
   const isRemoved = {
-    probe: disablesHealthCheck(asData(data["healthcheck"])) || listAt("healthcheck.test").includes(null),
+    probe: disablesHealthCheck(asData(asData(entry)["healthcheck"])) || listAt("healthcheck.test").includes(null),
     limit: limits.some((limit) => limit === null || isZeroLimit(limit)),
-    copies: listAt("scale", "deploy.replicas").some((count) => Number(count) <= 1),
+    // A variable, such as ${N:-1}, isn't a number.
+    copies: listAt("scale", "deploy.replicas").some((count) => !(Number(count) > 1)),
   };
   return settingKinds
     .filter((kind) => isRemoved[kind])
-    .map((kind) => ({ kind, isMet: false, value: "a Compose override removes that" }));
+    .map((kind) => ({ kind, isMet: false, value: "a Compose override may leave it without that" }));
 }
 
 const toComposeFacts = (facts: readonly FactSubject[], service: string, locate: Locate): readonly Fact[] =>
@@ -236,7 +238,7 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
     const data = asData(config);
     const limit = data["mem_limit"] ?? asData(asData(asData(data["deploy"])["resources"])["limits"])["memory"];
     const check = asData(data["healthcheck"]);
-    const hasHealthCheck = Object.keys(check).length > 0 && !disablesHealthCheck(check);
+    const hasHealthCheck = Object.keys(check).some((key) => key !== "$patch") && !disablesHealthCheck(check);
     const exposesPort = asList(data["ports"]).length + asList(data["expose"]).length > 0;
     const replicaCount = asData(data["deploy"])["replicas"];
     // An override file only contains the fields it changes.
@@ -260,14 +262,14 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
     const missing: readonly FactSubject[] = [
       {
         kind: "probe",
-        isMet: exposesPort ? false : undefined,
+        isMet: exposesPort || disablesHealthCheck(check) ? false : undefined,
         value: `it has no health check${exposesPort ? "" : " and exposes no port"}`,
       },
       { kind: "limit", isMet: false, value: "it has no memory limit" },
       createReplicasFact(1),
     ];
     const presentKinds = new Set(facts.map(({ kind }) => kind));
-    const unmet = isComplete ? missing.filter(({ kind }) => !presentKinds.has(kind)) : listComposeRemovals(data);
+    const unmet = isComplete ? missing.filter(({ kind }) => !presentKinds.has(kind)) : listComposeRemovals(config);
     return toComposeFacts([...facts, ...unmet], service, locate);
   });
 }
@@ -289,9 +291,7 @@ export function extractWorkloadFacts(data: Data, locate: Locate, isResource: boo
     // A file with only overrides can't be recognized as Compose for certain, so it can't make an item pass.
     const facts = isCompose(services)
       ? extractComposeFacts(services, locate)
-      : Object.entries(services).flatMap(([name, entry]) =>
-          toComposeFacts(listComposeRemovals(asData(entry)), name, locate),
-        );
+      : Object.entries(services).flatMap(([name, entry]) => toComposeFacts(listComposeRemovals(entry), name, locate));
     return { facts, coveredKinds: [] };
   }
   if ((kind === "Kustomization" || kind === "Component") && data["spec"] === undefined) {

@@ -88,6 +88,22 @@ describe("counters of which only one resets", () => {
     expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
   });
 
+  it("aren't assumed if they would only pass as counts", async () => {
+    const columns = { total, errors: (minute: number) => 10 * (minute % 60) };
+    expect((await backtest(columns, "", "--numbers", "counts")).code).toBe(0);
+    expect((await backtest(columns, "", "--numbers", "counters")).code).toBe(1);
+    expect((await backtest(columns, "")).code).toBe(2);
+  });
+
+  it("get a warning if the total resets, but the successes and errors don't", async () => {
+    const columns = {
+      total: (minute: number) => 6_000 * Number(restarted(minute)),
+      good: (minute: number) => 5_999 * (900 + minute),
+      errors: (minute: number) => 900 + minute,
+    };
+    expect((await backtest(columns, "")).out).toMatch(/Warning: .* counter reset/);
+  });
+
   it("only pass --strict with --numbers", async () => {
     const columns = { total, errors: restarted };
     expect((await backtest(columns, "", "--strict")).code).toBe(2);
