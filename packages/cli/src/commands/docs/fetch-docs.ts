@@ -12,9 +12,12 @@ export class UnreachableError extends UserError {}
 const revalidateTimeoutMs = 3_000;
 const downloadTimeoutMs = 30_000;
 
+const isRedirect = (status: number): boolean => status >= 300 && status < 400;
+
 function describeStatus({ status, headers }: Response): string {
   const target = headers.get("Location")?.split("?")[0];
-  if (target !== undefined) return `redirects to ${target}. If the handbook has moved, use its new URL.`;
+  if (isRedirect(status) && target !== undefined)
+    return `redirects to ${target}. If the handbook has moved, use its new URL.`;
   if (status === 403) return "returned 403. Ask the site's administrator for access.";
   const hint = status === 404 ? " Check the URL. A site from Fieldbook 0.6.0 or earlier needs an upgrade." : "";
   return `returned ${status}.${hint}`;
@@ -31,7 +34,7 @@ function createSignInError(site: string, hasToken: boolean): AccessDeniedError {
 function createStatusError(url: string, response: Response): UserError {
   const message = `${url} ${describeStatus(response)}`;
   if (response.status === 403) return new AccessDeniedError(message);
-  return response.headers.has("Location") ? new UserError(message) : new UnreachableError(message);
+  return isRedirect(response.status) ? new UserError(message) : new UnreachableError(message);
 }
 
 /**

@@ -5,12 +5,11 @@ import { createUser, startSite } from "./site.fixture.ts";
 
 const { dir } = useTempDir();
 
-/** Saves copies of two sites, and then makes the first one return a status. */
+/** Saves copies of two sites, and then makes the first one return a status. Only a 3xx makes `Location` a redirect. */
 async function failWith(status: number, settings = {}) {
   const [site, bystander, user] = [await startSite(), await startSite(), createUser(dir, settings)];
   for (const { url } of [site, bystander]) await user.docs(url);
-  site.respond = (response) =>
-    response.writeHead(status, status < 400 ? { Location: `${bystander.url}sign-in` } : {}).end();
+  site.respond = (response) => response.writeHead(status, { Location: `${bystander.url}sign-in` }).end();
   const result = await user.docs(site.url, "retry");
   expect(existsSync(user.locateCopy(bystander.url))).toBe(true);
   return { ...result, site, hasCopy: existsSync(user.locateCopy(site.url)) };
