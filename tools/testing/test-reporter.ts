@@ -1,7 +1,7 @@
 import type { Reporter, SerializedError, TestCase, TestModule, TestRunEndReason } from "vitest/node";
 import { sourceFiles } from "../shared/source-files.mjs";
 import { readPasses, updatePasses, writePasses } from "./skipping/passes.ts";
-import { computeCurrentDigests, passesFile } from "./skipping/plan.ts";
+import { computeCurrentDigests } from "./skipping/plan.ts";
 import { readPlan } from "./skipping/plan-file.ts";
 import type { Plan } from "./skipping/plan-file.ts";
 import { isCleanPass, summarize } from "./test-summary.ts";
@@ -29,7 +29,11 @@ function toRecords(file: TestModule): TestRecord[] {
 }
 
 /** @param isComplete Whether the run ended normally, with no error that can't be traced to a file. */
-async function recordPasses({ digests }: Plan, files: readonly TestModule[], isComplete: boolean): Promise<void> {
+async function recordPasses(
+  { digests, passesFile }: Plan,
+  files: readonly TestModule[],
+  isComplete: boolean,
+): Promise<void> {
   const results = new Map(files.map((file) => [file.relativeModuleId, isComplete && isCleanPass(toRecords(file))]));
   const after = await computeCurrentDigests(Object.keys(digests));
   writePasses(passesFile, updatePasses(readPasses(passesFile), { results, before: digests, after }));

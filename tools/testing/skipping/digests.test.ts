@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { computeDigests } from "./digests.ts";
-import type { Machine } from "./digests.ts";
+import type { Environment } from "./digests.ts";
 
 type Files = Readonly<Record<string, string>>;
 
 const suite = "packages/a/src/a.test.ts";
-const machine: Machine = { programVersions: ["nginx 1"], env: {} };
+const environment: Environment = { programVersions: ["nginx 1"], env: {} };
 
 const baseFiles: Files = {
   "package.json": '{ "name": "fieldbook", "exports": { "./b": { "types": "./dist/types/b/src/index.d.ts" } } }',
@@ -31,8 +31,8 @@ function createProject(files: Files) {
   for (const [file, text] of Object.entries({ ...baseFiles, ...files })) write(file, text);
   execFileSync("git", ["init", "--quiet"], { cwd: root });
   execFileSync("git", ["add", "--all"], { cwd: root });
-  const getDigest = (file = suite, settings: Partial<Machine> = {}) =>
-    computeDigests(root, [file], { ...machine, ...settings })[file];
+  const getDigest = (file = suite, settings: Partial<Environment> = {}) =>
+    computeDigests(root, [file], { ...environment, ...settings })[file];
   return { root, write, getDigest };
 }
 
@@ -66,6 +66,7 @@ describe("a suite's digest", () => {
     ['join(bookDir, "answers", name);', "book/answers/restore.md"],
     ['import { bookDir as dir } from "@fieldbook/book/folder";', "book/robust/caching.md"],
     ['run("check --file deploy/chart/values.yaml");', "deploy/chart/values.yaml"],
+    ['join("docs", "examples", "a.yaml");', "docs/examples/a.yaml"],
     ['run("ready", "deploy");', "deploy/compose.yaml"],
   ])("of `%s` changes with %s", (source, edited) => {
     expect(dependsOn({ [suite]: source }, edited)).toBe(true);
@@ -92,17 +93,19 @@ describe("a suite's digest", () => {
     expect(dependsOn(files, "packages/a/src/shop/schema.sql")).toBe(true);
   });
 
-  it("changes when a directory gains or loses a file, or a script becomes executable", () => {
+  it("changes when a directory gains or loses a file, or a file becomes tracked or executable", () => {
     const script = "packages/a/src/data/a.sh";
     const { root, write, getDigest } = createProject({ [suite]: 'new URL("data", import.meta.url);', [script]: "" });
     const digests = [getDigest()];
     write("packages/a/src/data/b.sh", "");
     digests.push(getDigest());
+    execFileSync("git", ["add", "--all"], { cwd: root });
+    digests.push(getDigest());
     chmodSync(join(root, script), 0o755);
     digests.push(getDigest());
     rmSync(join(root, script));
     digests.push(getDigest());
-    expect(new Set(digests.map((digest) => JSON.stringify(digest))).size).toBe(4);
+    expect(new Set(digests.map((digest) => JSON.stringify(digest))).size).toBe(5);
   });
 
   it("changes with the programs' versions if it can start one, and with a test setting", () => {
@@ -120,6 +123,8 @@ describe("a suite's digest", () => {
 
   it.each([
     ['new URL("../../..", import.meta.url);', "reads from the project's root"],
+    ['const here = import.meta.dirname; join(here, "..", "data");', "reads from the project's root"],
+    ['join(dirname(import.meta.dirname), "a.sql");', "reads from the project's root"],
     ["readdirSync(sourceDir);", "reads from the project's root"],
     ['new URL("../../../../data/", import.meta.url);', "reads ../data, which isn't in the project"],
     ['new URL("../dist", import.meta.url);', "reads packages/a/dist, which isn't in the project"],

@@ -18,9 +18,9 @@ function explainInputs(suite: string): string[] {
   if (!listSlowFiles().includes(suite)) {
     throw new UserError(`${suite} isn't in the slow tier. Give a test file's path from the project's root.`);
   }
-  const { files, doubt } = new InputGraph(new Project(root)).findInputs(suite);
+  const { files, incompleteReason } = new InputGraph(new Project(root)).findInputs(suite);
   const lines = [...files].map(([file, referrer]) => `${file} (from ${referrer})`);
-  return doubt === undefined ? lines : [...lines, `This list is incomplete, because ${doubt}.`];
+  return incompleteReason === undefined ? lines : [...lines, `This list is incomplete, because ${incompleteReason}.`];
 }
 
 await runCommand(async () => {

@@ -24,9 +24,9 @@ it.each([
   ["packages/exercises/src/course.slow.test.ts", "packages/exercises/code"],
   ["packages/server/src/data/store.test.ts", "packages/server/src/data/shared-postgres.fixture.ts"],
 ])("%s can be skipped, but not after a change to %s", (suite, pattern) => {
-  const { files, doubt } = graph.findInputs(suite);
+  const { files, incompleteReason } = graph.findInputs(suite);
   const inputs = project.match(pattern).filter((file) => !file.endsWith(".test.ts"));
-  expect(doubt).toBeUndefined();
+  expect(incompleteReason).toBeUndefined();
   expect(inputs).not.toHaveLength(0);
   expect(inputs.filter((file) => !files.has(file))).toEqual([]);
 });
@@ -54,6 +54,11 @@ it("reads the version of every program that CI installs", () => {
 
 it("tells apart a program's versions and its absence", async () => {
   const print = (script: string) => ["bash", "-c", script] as const;
-  const versions = await readVersions([print("echo 1"), print("echo 2"), print("echo 3 >&2"), ["no-such-program"]]);
+  const versions = await readVersions([
+    print("echo 1"),
+    print("echo 2; date >&2"),
+    print("echo 3 >&2"),
+    ["no-such-program"],
+  ]);
   expect(versions).toEqual(["bash: 0 1\n", "bash: 0 2\n", "bash: 0 3\n", "no-such-program: ENOENT "]);
 });

@@ -10,7 +10,7 @@ export interface Inputs {
   readonly files: ReadonlyMap<string, string>;
   readonly startsPrograms: boolean;
   /** The reason that `files` may be incomplete, if there is one. */
-  readonly doubt: string | undefined;
+  readonly incompleteReason: string | undefined;
 }
 
 const isInCli = (file: string): boolean => file.startsWith("packages/cli/");
@@ -32,12 +32,14 @@ export class InputGraph {
       this.#follow(files);
     }
     const reached = [...files.keys()].map((file) => ({ file, ...this.#getDirect(file) }));
-    for (const { file, texts = [] } of reached) for (const text of texts) if (!files.has(text)) files.set(text, file);
+    for (const { file, dataFiles = [] } of reached) {
+      for (const data of dataFiles) if (!files.has(data)) files.set(data, file);
+    }
     for (const file of this.#project.files) if (isSharedInput(file) && !files.has(file)) files.set(file, suite);
     return {
       files,
       startsPrograms: reached.some(({ startsPrograms }) => startsPrograms === true),
-      doubt: reached.find(({ doubt }) => doubt !== undefined)?.doubt,
+      incompleteReason: reached.find(({ incompleteReason }) => incompleteReason !== undefined)?.incompleteReason,
     };
   }
 
@@ -49,8 +51,9 @@ export class InputGraph {
   }
 
   /**
-   * Lists the modules of the CLI's commands that a suite may run. A command's own tests run that command, and any
-   * that start one of their strings or follow "fieldbook " in one. Other callers may run all that they didn't rule out.
+   * Lists the modules of the CLI's commands that a suite may run. A test in `commands/probe` runs `probe`, and also
+   * `replay` if it has a string such as "replay" or "fieldbook replay run.json". Any other caller may run every
+   * command, unless it's in `declaredCommands`.
    */
   #listCommands(suite: string, reached: readonly string[]): string[] {
     const { strings = [] } = this.#getDirect(commandTable);

@@ -6,6 +6,8 @@ import type { Digests } from "./passes.ts";
 export interface Plan {
   readonly digests: Digests;
   readonly skipped: readonly string[];
+  /** The file that the run records its passes in. */
+  readonly passesFile: string;
 }
 
 /** Reads the plan that `tools/test.mjs` made for this run. Only a run that can record passes has one. */

@@ -5,13 +5,17 @@ import type { Digests } from "./passes.ts";
 import type { Plan } from "./plan-file.ts";
 import { readVersions } from "./programs.ts";
 
-export const passesFile = repoPath("tools", "testing", "skipping", "passes.json");
+const committedPasses = repoPath("tools", "testing", "skipping", "passes.json");
 
 export async function computeCurrentDigests(suites: readonly string[]): Promise<Digests> {
   return computeDigests(root, suites, { programVersions: await readVersions(), env: process.env });
 }
 
-export async function makePlan(suites: readonly string[], skipsUnchanged: boolean): Promise<Plan> {
+export async function makePlan(
+  suites: readonly string[],
+  skipsUnchanged: boolean,
+  passesFile = committedPasses,
+): Promise<Plan> {
   const digests = await computeCurrentDigests(suites);
-  return { digests, skipped: skipsUnchanged ? listUnchanged(digests, readPasses(passesFile)) : [] };
+  return { digests, passesFile, skipped: skipsUnchanged ? listUnchanged(digests, readPasses(passesFile)) : [] };
 }

@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 export const versionCommands: readonly (readonly [program: string, ...args: string[]])[] = [
   ...[
     // The base system. `ls` stands for coreutils, `unshare` for util-linux, and `ldd` for libc.
-    ["awk", "bash", "curl", "find", "git", "grep", "gzip", "ldd", "ls", "npm", "ps", "sed", "tar", "unshare"],
+    ["bash", "curl", "find", "git", "grep", "gzip", "jq", "ldd", "ls", "npm", "ps", "sed", "tar", "unshare"],
     // Compilers and runtimes.
     ["cargo", "g++", "java", "node22", "node26", "python3", "/usr/bin/flask", "/usr/bin/gunicorn", "/usr/bin/python3"],
     // Databases.
@@ -18,6 +18,8 @@ export const versionCommands: readonly (readonly [program: string, ...args: stri
     .map((program) => [program, "--version"] as const),
   ...["etcdctl", "go", "k6", "openssl", "pgbackrest"].map((program) => [program, "version"] as const),
   ["dig", "-v"],
+  // These have no flag for it.
+  ["dpkg-query", "--show", "dash", "mawk", "postgresql-common"],
   ["ip", "-V"],
   ["kubectl", "version", "--client"],
   ["nginx", "-v"],
@@ -25,14 +27,14 @@ export const versionCommands: readonly (readonly [program: string, ...args: stri
   ["/usr/bin/python3", "-c", "import psycopg; print(psycopg.__version__)"],
 ];
 
-/** Returns what each program prints about its version, on either stream, or the reason that it didn't start. */
+/** Returns each program's version, or the reason that it didn't start. Some print it on stderr, and others warn there. */
 export const readVersions = (commands = versionCommands): Promise<string[]> =>
   Promise.all(
     commands.map(
       ([program, ...args]) =>
         new Promise<string>((resolve) => {
           execFile(program, args, { env: { ...process.env, LC_ALL: "C" } }, (error, stdout, stderr) =>
-            resolve(`${program}: ${error?.code ?? 0} ${stdout}${stderr}`),
+            resolve(`${program}: ${error?.code ?? 0} ${stdout || stderr}`),
           );
         }),
     ),

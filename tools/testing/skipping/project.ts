@@ -7,20 +7,18 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, string | { readonly types: string }>>;
 }
 
-/** Lists the tracked files and the new ones. New files in the root are left out: they're things like logs. */
-function listFiles(root: string): string[] {
-  const list = (...flags: string[]): string[] =>
-    execFileSync("git", ["ls-files", "-z", ...flags], { cwd: root, encoding: "utf8", maxBuffer: Infinity }).split("\0");
-  const untracked = list("--others", "--exclude-standard").filter((file) => file.includes("/"));
-  return [...list("--cached"), ...untracked].filter(
-    (file) => existsSync(join(root, file)) && statSync(join(root, file)).isFile(),
-  );
+function listGitFiles(root: string, ...flags: string[]): string[] {
+  return execFileSync("git", ["ls-files", "-z", ...flags], { cwd: root, encoding: "utf8", maxBuffer: Infinity })
+    .split("\0")
+    .filter((file) => existsSync(join(root, file)) && statSync(join(root, file)).isFile());
 }
 
 /** An index of the project's files. Every path is relative to its root. */
 export class Project {
   readonly root: string;
   readonly files: ReadonlySet<string>;
+  /** The files that Git doesn't track yet, which the package leaves out. */
+  readonly untracked: ReadonlySet<string>;
   /** Maps each directory, other than the root, to the files anywhere below it. */
   readonly #dirs = new Map<string, string[]>();
   /** Maps each specifier that the package or a workspace exports to its source file. */
@@ -28,7 +26,10 @@ export class Project {
 
   constructor(root: string) {
     this.root = root;
-    this.files = new Set(listFiles(root));
+    // New files in the root are things like logs.
+    const added = listGitFiles(root, "--others", "--exclude-standard").filter((file) => file.includes("/"));
+    this.untracked = new Set(added);
+    this.files = new Set([...listGitFiles(root, "--cached"), ...added]);
     for (const file of this.files) {
       for (let dir = dirname(file); dir !== "."; dir = dirname(dir)) {
         if (!this.#dirs.has(dir)) this.#dirs.set(dir, []);
@@ -50,6 +51,12 @@ export class Project {
   /** Lists the files that a path or a glob matches. */
   match(pattern: string): readonly string[] {
     return pattern.includes("*") ? [...this.files].filter((file) => matchesGlob(file, pattern)) : this.list(pattern);
+  }
+
+  /** Lists the `package.json` files in the directories above a file. */
+  listManifests(file: string): string[] {
+    const dir = dirname(file);
+    return [...this.list(join(dir, "package.json")), ...(dir === "." ? [] : this.listManifests(dir))];
   }
 
   /** Lists the file that a specifier refers to, or nothing if it's outside the project. */

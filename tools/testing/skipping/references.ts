@@ -59,6 +59,8 @@ export function findReferences(file: string, text: string, baseDirs: BaseDirs): 
   const found = { imports: [] as string[], paths: [] as string[], strings: [] as string[] };
   // A parent is visited before its children, and lists the ones that it has accounted for.
   const handled = new Set<Node>();
+  // Variables aren't evaluated, so `join(dir, "..")` could lead anywhere above one of the module's paths.
+  let mayGoUp = false;
 
   function getBaseDir(node: Node | undefined): string | undefined {
     if (node?.type === "Identifier") return Object.hasOwn(baseDirs, node.name) ? baseDirs[node.name] : undefined;
@@ -69,6 +71,11 @@ export function findReferences(file: string, text: string, baseDirs: BaseDirs): 
     if (dir === undefined || handled.has(base!)) return;
     found.paths.push(joinKnownParts(dir, segments));
     for (const node of [base!, ...segments]) handled.add(node);
+  }
+  function addJoin([first, ...rest]: readonly Node[]): void {
+    if (getBaseDir(first) !== undefined) addPath(first, rest);
+    else if (first?.type === "Literal") found.strings.push(joinKnownParts("", [first, ...rest]));
+    else if (rest.some((segment) => readKnownPart(segment).startsWith(".."))) mayGoUp = true;
   }
   function addImport({ source }: { readonly source: ESTree.StringLiteral | null }, kind: string | undefined): void {
     if (source === null) return;
@@ -82,7 +89,7 @@ export function findReferences(file: string, text: string, baseDirs: BaseDirs): 
     ExportAllDeclaration: (node) => addImport(node, node.exportKind),
     TSImportType: (node) => addImport(node, "type"),
     ImportSpecifier({ imported, local }) {
-      // A base directory that's imported under another name can't be followed, so it counts in full.
+      // A base directory that's imported under another name can't be followed, so all of its files count.
       if (imported.start === local.start) handled.add(imported).add(local);
     },
     ExportSpecifier({ local, exported }) {
@@ -92,9 +99,10 @@ export function findReferences(file: string, text: string, baseDirs: BaseDirs): 
       if (getCalleeName(node) === "URL") addPath(node.arguments[1], node.arguments.slice(0, 1));
     },
     CallExpression(node) {
-      const [first, ...rest] = node.arguments;
+      const [first] = node.arguments;
       const name = getCalleeName(node) ?? "";
-      if (name === "join" || name === "resolve") addPath(first, rest);
+      if (name === "join" || name === "resolve") addJoin(node.arguments);
+      else if (name === "dirname" && getBaseDir(first) !== undefined) mayGoUp = true;
       // An event's name, such as "data", isn't a file or a command.
       else if (name === "on" || name === "once") handled.add(first!);
       else if (moduleLoaders.has(name))
@@ -117,5 +125,5 @@ export function findReferences(file: string, text: string, baseDirs: BaseDirs): 
       if (!handled.has(node)) found.strings.push(...node.quasis.map(({ value }) => value.cooked ?? value.raw));
     },
   }).visit(program);
-  return found;
+  return mayGoUp && found.paths.length > 0 ? { ...found, paths: [...found.paths, "."] } : found;
 }

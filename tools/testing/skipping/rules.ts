@@ -17,7 +17,8 @@ export const listSetupFiles = (suite: string): string[] =>
   suite.startsWith("packages/server/") ? ["packages/server/src/data/shared-postgres.fixture.ts"] : [];
 
 /** Reports whether an environment variable can change what a test does, such as its number of cases. */
-export const isTestSetting = (name: string): boolean => /^(FIELDBOOK_|EXERCISE_|BLIND_|MOVE_|UPDATE_|SEED$)/.test(name);
+export const isTestSetting = (name: string): boolean =>
+  /^(FIELDBOOK_|EXERCISE_|BLIND_|MOVE_|UPDATE_|SEED$|NODE_OPTIONS$)/.test(name);
 
 export const isTestCode = (file: string): boolean => /\.(test|fixture|trial)\.ts$|(^|\/)(tests|testing)\//.test(file);
 
@@ -26,7 +27,9 @@ export const isBookTest = (file: string): boolean => /^book\/.*\.(test|fixture|t
 
 export const baseDirs: BaseDirs = {
   bookDir: "book",
+  bookFolder: "book",
   bookUrl: "book",
+  evidenceFolder: "book/evidence",
   evidenceDir: "book/evidence",
   isInRepository: ".",
   packageDir: ".",
@@ -55,10 +58,14 @@ export const declaredPaths: Readonly<Record<string, DeclaredPaths>> = {
 
   "packages/cli/bin/fieldbook.mjs": { runs: ["packages/cli/src/main.ts"] },
   "packages/lab/src/node/experiment-module.ts": { runs: ["book/**/*.{scenario,system}.ts"] },
+  // The package stores an identity for each claim's experiment.
+  "packages/lab/src/node/engine-identity.ts": { reads: ["book/**/*.claims.ts"] },
   // It also reads the commit's hash, which is only printed.
   "packages/lab/src/node/release.ts": { reads: ["package.json"] },
   "packages/lab/src/node/sources.ts": { reads: simulationPackages.map((name) => `packages/${name}/src`) },
   "packages/rehearse/src/runbook/read-runbook.ts": { reads: ["book/answers"] },
+  // Its paths are all in `node_modules`.
+  "packages/trials/src/start-postgres.ts": {},
   "tools/book/snippets.ts": { reads: ["book"], runs: ["book/**/*.trial.ts"] },
 };
 
