@@ -75,9 +75,11 @@ export function mayReroute(patch: Data): boolean {
   );
 }
 
-/** A memory limit of zero, in any unit, means that there's no limit. So does Docker's -1. */
-export const isZeroLimit = (value: unknown): boolean =>
-  (typeof value === "number" ? value : Number.parseFloat(asText(value))) <= 0;
+/** Whether a memory limit means no limit: zero in any unit, Docker's -1, or a variable that defaults to one of those. */
+export function isUnlimited(value: unknown): boolean {
+  const amount = typeof value === "number" ? value : Number.parseFloat(asText(value).replace(/^\$\{\w+:?-/, ""));
+  return amount <= 0;
+}
 
 /** Lists the changes from one JSON Patch operation or one strategic merge patch. */
 export function listChanges(patch: Data): readonly Change[] {
@@ -94,7 +96,7 @@ export function listChanges(patch: Data): readonly Change[] {
     if (isOptional && toPart.length > 0 && listWrites(written, toPart, false).length === 0) return [];
     const writes = listWrites(written, path.slice(keys.length), isOperation);
     const isUnmet = (value: unknown): boolean =>
-      change.kind === "copies" ? !(Number(value) > 1) : value === null || isZeroLimit(value);
+      change.kind === "copies" ? !(Number(value) > 1) : value === null || isUnlimited(value);
     return writes.length === 0 ? [] : [{ ...change, mayRemove: writes.some(isUnmet) }];
   });
   const containers = [container, initContainer]

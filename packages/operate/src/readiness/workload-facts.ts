@@ -2,7 +2,7 @@ import { runsScript } from "@fieldbook/schema/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences, settingKinds } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
-import { isZeroLimit, listChanges, listWrites, toPatchFacts } from "./patch-facts.ts";
+import { isUnlimited, listChanges, listWrites, toPatchFacts } from "./patch-facts.ts";
 import { extractSelectorFacts, readRoutingInfo } from "./peers.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
@@ -53,7 +53,7 @@ const isFullManifest = ({ apiVersion, spec }: Data): boolean =>
 
 function hasMemoryLimit({ resources }: Data): boolean {
   const { memory } = asData(asData(resources)["limits"]);
-  return isSet(memory) && !isZeroLimit(memory);
+  return isSet(memory) && !isUnlimited(memory);
 }
 
 /** A limit on the whole pod covers every container. Otherwise, init containers and native sidecars need one too. */
@@ -205,16 +205,20 @@ const keepsRunning = (data: Data): boolean =>
 
 const composeCaveat = "a Compose file may not describe production; list the production manifests, or record a sign-off";
 
-const disablesHealthCheck = ({ disable, test }: Data): boolean =>
-  disable === true || disable === "true" || asList(test)[0] === "NONE";
+/** Whether a Compose entry turns off its health check or deletes its test. A variable in `disable` may be true. */
+function mayRemoveHealthCheck(entry: unknown): boolean {
+  const { disable = false, test } = asData(asData(entry)["healthcheck"]);
+  const isDeleted = listWrites(entry, ["healthcheck", "test"], false).includes(null);
+  return isDeleted || (disable !== false && disable !== "false") || asList(test)[0] === "NONE";
+}
 
 /** Lists the settings that an entry in a Compose override file may take away from its base file. */
 function listComposeRemovals(entry: unknown): readonly FactSubject[] {
   const listAt = (...paths: string[]) => paths.flatMap((path) => listWrites(entry, path.split("."), false));
   const limits = listAt("mem_limit", "deploy.resources.limits.memory");
   const isRemoved = {
-    probe: disablesHealthCheck(asData(asData(entry)["healthcheck"])) || listAt("healthcheck.test").includes(null),
-    limit: limits.some((limit) => limit === null || isZeroLimit(limit)),
+    probe: mayRemoveHealthCheck(entry),
+    limit: limits.some((limit) => limit === null || isUnlimited(limit)),
     // A variable, such as ${N:-1}, isn't a number.
     copies: listAt("scale", "deploy.replicas").some((count) => !(Number(count) > 1)),
   };
@@ -238,7 +242,7 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
     const data = asData(config);
     const limit = data["mem_limit"] ?? asData(asData(asData(data["deploy"])["resources"])["limits"])["memory"];
     const check = asData(data["healthcheck"]);
-    const hasHealthCheck = Object.keys(check).some((key) => key !== "$patch") && !disablesHealthCheck(check);
+    const hasHealthCheck = Object.keys(check).length > 0 && !mayRemoveHealthCheck(config);
     const exposesPort = asList(data["ports"]).length + asList(data["expose"]).length > 0;
     const replicaCount = asData(data["deploy"])["replicas"];
     // An override file only contains the fields it changes.
@@ -254,7 +258,7 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
       },
       ...(isComposeDataStore(service, data) ? [{ kind: "trait", value: "data" } as const] : []),
       ...(hasHealthCheck ? [{ kind: "probe", isMet: true, value: "it has a health check" } as const] : []),
-      ...(!isSet(limit) || isZeroLimit(limit)
+      ...(!isSet(limit) || isUnlimited(limit)
         ? []
         : [{ kind: "limit", isMet: true, value: "it has a memory limit" } as const]),
       ...(typeof replicaCount === "number" ? [createReplicasFact(replicaCount)] : []),
@@ -262,7 +266,7 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
     const missing: readonly FactSubject[] = [
       {
         kind: "probe",
-        isMet: exposesPort || disablesHealthCheck(check) ? false : undefined,
+        isMet: exposesPort || mayRemoveHealthCheck(config) ? false : undefined,
         value: `it has no health check${exposesPort ? "" : " and exposes no port"}`,
       },
       { kind: "limit", isMet: false, value: "it has no memory limit" },
