@@ -12,12 +12,14 @@ export class UnreachableError extends UserError {}
 const revalidateTimeoutMs = 3_000;
 const downloadTimeoutMs = 30_000;
 
-const isRedirect = (status: number): boolean => status >= 300 && status < 400;
+/** Returns a redirect's target, without its query. `Location` means something else with another status. */
+const getRedirectTarget = ({ status, headers }: Response): string | undefined =>
+  status >= 300 && status < 400 ? headers.get("Location")?.split("?")[0] : undefined;
 
-function describeStatus({ status, headers }: Response): string {
-  const target = headers.get("Location")?.split("?")[0];
-  if (isRedirect(status) && target !== undefined)
-    return `redirects to ${target}. If the handbook has moved, use its new URL.`;
+function describeStatus(response: Response): string {
+  const { status } = response;
+  const target = getRedirectTarget(response);
+  if (target !== undefined) return `redirects to ${target}. If the handbook has moved, use its new URL.`;
   if (status === 403) return "returned 403. Ask the site's administrator for access.";
   const hint = status === 404 ? " Check the URL. A site from Fieldbook 0.6.0 or earlier needs an upgrade." : "";
   return `returned ${status}.${hint}`;
@@ -34,7 +36,7 @@ function createSignInError(site: string, hasToken: boolean): AccessDeniedError {
 function createStatusError(url: string, response: Response): UserError {
   const message = `${url} ${describeStatus(response)}`;
   if (response.status === 403) return new AccessDeniedError(message);
-  return isRedirect(response.status) ? new UserError(message) : new UnreachableError(message);
+  return getRedirectTarget(response) === undefined ? new UnreachableError(message) : new UserError(message);
 }
 
 /**

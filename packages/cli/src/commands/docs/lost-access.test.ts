@@ -37,6 +37,13 @@ it.each([404, 407, 408, 429, 500, 502, 504])("prints the copy after a %i", async
   expect([code, out]).toEqual([0, expect.stringMatching(/^Warning: using a saved copy.*twice/s)]);
 });
 
+it("prints the copy after a 3xx that doesn't lead anywhere", async () => {
+  const [site, user] = [await startSite(), createUser(dir)];
+  await user.docs(site.url);
+  site.respond = (response) => response.writeHead(300).end();
+  expect(await user.docs(site.url, "retry")).toMatchObject({ code: 0 });
+});
+
 it.each([
   [401, {}],
   [401, { FIELDBOOK_DOCS: "https://other.example/" }],
