@@ -113,6 +113,7 @@ describe("a suite's digest", () => {
     const { getDigest } = createProject({ [suite]: "", [spawning]: 'import "node:child_process";' });
     expect(getDigest(spawning, { programVersions: ["nginx 2"] })).not.toEqual(getDigest(spawning));
     expect(getDigest(suite, { programVersions: ["nginx 2"], env: { TERM: "dumb" } })).toEqual(getDigest());
+    expect(getDigest(suite, { env: { TZ: "Asia/Tokyo" } })).not.toEqual(getDigest());
     expect(getDigest(suite, { env: { FIELDBOOK_CASES: "1" } })).not.toEqual(getDigest());
   });
 

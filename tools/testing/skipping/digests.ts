@@ -4,7 +4,7 @@ import { release } from "node:os";
 import { join } from "node:path";
 import { InputGraph } from "./inputs.ts";
 import { Project } from "./project.ts";
-import { alwaysRun, isTestSetting } from "./rules.ts";
+import { alwaysRun, changesLocale, isTestSetting } from "./rules.ts";
 
 /** A digest of everything that a suite (a test file) reads, or the reason that it can't have one. */
 export type SuiteDigest = { readonly digest: string } | { readonly mustRun: string };
@@ -38,7 +38,7 @@ export function computeDigests(
     return fileHashes.get(file)!;
   }
   const settings = Object.keys(environment.env)
-    .filter(isTestSetting)
+    .filter((name) => isTestSetting(name) || changesLocale(name, environment.env[name]))
     .map((name) => `${name}=${environment.env[name]}`);
   // Only a feature release, such as 6.1, changes what a sandbox can do.
   const kernel = release().split(".", 2).join(".");

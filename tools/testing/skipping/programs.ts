@@ -18,7 +18,7 @@ export const versionCommands: readonly (readonly [program: string, ...args: stri
     .map((program) => [program, "--version"] as const),
   ...["etcdctl", "go", "k6", "openssl", "pgbackrest"].map((program) => [program, "version"] as const),
   ["dig", "-v"],
-  // These have no flag for it.
+  // These packages have no version flag.
   ["dpkg-query", "--show", "dash", "mawk", "postgresql-common"],
   ["ip", "-V"],
   ["kubectl", "version", "--client"],

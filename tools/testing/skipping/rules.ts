@@ -20,6 +20,12 @@ export const listSetupFiles = (suite: string): string[] =>
 export const isTestSetting = (name: string): boolean =>
   /^(FIELDBOOK_|EXERCISE_|BLIND_|MOVE_|UPDATE_|SEED$|NODE_OPTIONS$)/.test(name);
 
+const ciLocale: Readonly<Record<string, string>> = { LANG: "C.UTF-8", TZ: "UTC" };
+
+/** Reports whether an environment variable sets another time zone or locale than `.ci/run` does. */
+export const changesLocale = (name: string, value: string | undefined): boolean =>
+  /^(TZ$|LANG$|LC_)/.test(name) && value !== ciLocale[name];
+
 export const isTestCode = (file: string): boolean => /\.(test|fixture|trial)\.ts$|(^|\/)(tests|testing)\//.test(file);
 
 /** A module that reads the book may read these too, but only runs the ones that it names. */
