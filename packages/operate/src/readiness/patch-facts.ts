@@ -75,11 +75,14 @@ export function mayReroute(patch: Data): boolean {
   );
 }
 
-/** Whether a memory limit means no limit: zero in any unit, Docker's -1, or a variable that defaults to one of those. */
-export function isUnlimited(value: unknown): boolean {
-  const amount = typeof value === "number" ? value : Number.parseFloat(asText(value).replace(/^\$\{\w+:?-/, ""));
-  return amount <= 0;
-}
+/** Returns a value as text. A Compose variable with a default, such as `${MEM:-1g}`, counts as that default. */
+export const readWithDefault = (value: unknown): string =>
+  typeof value === "number" || typeof value === "boolean"
+    ? String(value)
+    : asText(value).replace(/^\$\{\w+:?-(.*)\}$/, "$1");
+
+/** Whether a memory limit means no limit: zero in any unit, or Docker's -1. */
+export const isUnlimited = (value: unknown): boolean => Number.parseFloat(readWithDefault(value)) <= 0;
 
 /** Lists the changes from one JSON Patch operation or one strategic merge patch. */
 export function listChanges(patch: Data): readonly Change[] {

@@ -2,7 +2,7 @@ import { runsScript } from "@fieldbook/schema/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences, settingKinds } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
-import { isUnlimited, listChanges, listWrites, toPatchFacts } from "./patch-facts.ts";
+import { isUnlimited, listChanges, listWrites, readWithDefault, toPatchFacts } from "./patch-facts.ts";
 import { extractSelectorFacts, readRoutingInfo } from "./peers.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
@@ -205,11 +205,11 @@ const keepsRunning = (data: Data): boolean =>
 
 const composeCaveat = "a Compose file may not describe production; list the production manifests, or record a sign-off";
 
-/** Whether a Compose entry turns off its health check or deletes its test. A variable in `disable` may be true. */
+/** Whether a Compose entry turns off its health check or deletes its test. */
 function mayRemoveHealthCheck(entry: unknown): boolean {
-  const { disable = false, test } = asData(asData(entry)["healthcheck"]);
+  const { disable, test } = asData(asData(entry)["healthcheck"]);
   const isDeleted = listWrites(entry, ["healthcheck", "test"], false).includes(null);
-  return isDeleted || (disable !== false && disable !== "false") || asList(test)[0] === "NONE";
+  return isDeleted || readWithDefault(disable) === "true" || asList(test)[0] === "NONE";
 }
 
 /** Lists the settings that an entry in a Compose override file may take away from its base file. */

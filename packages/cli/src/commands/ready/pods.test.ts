@@ -315,6 +315,8 @@ describe("a Compose override file", () => {
     ['web: { healthcheck: { disable: "${OFF:-true}" } }', "unknown passed passed"],
     ['web: { mem_limit: "${MEM:-0}" }', "passed unknown passed"],
     ['web: { mem_limit: "${MEM:-1g}", healthcheck: { disable: false } }', "passed passed passed"],
+    ['web: { healthcheck: { disable: "${OFF:-false}" } }', "passed passed passed"],
+    ["web: { healthcheck: { disable: !reset null } }", "passed passed passed"],
     ["web: !reset null", "unknown unknown unknown"],
     ["web: { mem_limit: -1 }", "passed unknown passed"],
     ['web: { deploy: { replicas: "${N:-1}" } }', "passed passed unknown"],
