@@ -7,6 +7,8 @@ const tsc = (project) => ["tsc", "-p", `tsconfig.${project}.json`, "--checkers",
 /** The static checks, quickest first. Each is a list of commands that must all succeed. */
 export const checks = {
   format: [["oxfmt", "--check"]],
+  // Directives for type-aware rules look unused without them.
+  "quick-lint": [["oxlint", "--deny-warnings", "--report-unused-disable-directives-severity=off"]],
   lint: [["oxlint", "--type-aware", "--deny-warnings"]],
   types: ["pure", "node", "web"].map(tsc),
   unused: [["knip"]],
