@@ -48,11 +48,12 @@ export default class TierReporter implements Reporter {
     reason: TestRunEndReason,
   ): Promise<void> {
     const { CI = "", TEST_INSTALLED_CLI, TEST_RECORD_TIMES, TEST_TIER, TEST_WHOLE_TIER } = process.env;
+    const tier = TEST_TIER === "slow" ? "slow" : "fast";
     const plan = readPlan();
     const shard = files[0]?.project.globalConfig.shard;
     const selected = shard === undefined ? listSlowFiles(TEST_INSTALLED_CLI !== undefined) : listShard(shard);
     const { passed, text } = summarize({
-      tier: TEST_TIER === "slow" ? "slow" : "fast",
+      tier,
       isWholeTier: TEST_WHOLE_TIER === "true",
       isCI: !["", "0", "false"].includes(CI),
       tests: [
@@ -69,6 +70,6 @@ export default class TierReporter implements Reporter {
     process.stdout.write(text);
     if (!passed) process.exitCode = 1;
     if (plan !== undefined) await recordPasses(plan, files, reason !== "interrupted" && unhandledErrors.length === 0);
-    if (TEST_RECORD_TIMES === "true" && TEST_WHOLE_TIER === "true") recordTimes(files);
+    if (TEST_RECORD_TIMES === "true" && TEST_WHOLE_TIER === "true") recordTimes(files, tier);
   }
 }

@@ -34,11 +34,11 @@ it("divides the whole slow tier among the shards", () => {
 
 it("keeps the times of the slow tier's files, and moves a file between tiers by its new time", () => {
   const recorded = { "faster.test.ts": 5, "other.test.ts": 3, "named.slow.test.ts": 9 };
-  const measured = {
-    "faster.test.ts": 1,
-    "slower.test.ts": 2,
-    "named.slow.test.ts": 0,
-    "tests/book/evidence.test.ts": 9,
-  };
-  expect(mergeTimes(recorded, measured)).toEqual({ "named.slow.test.ts": 0, "other.test.ts": 3, "slower.test.ts": 2 });
+  const afterFast = mergeTimes(recorded, { "slower.test.ts": 2, "tests/book/evidence.test.ts": 9 }, "fast");
+  const afterSlow = mergeTimes(afterFast, { "faster.test.ts": 1, "named.slow.test.ts": 0 }, "slow");
+  expect(afterSlow).toEqual({ "named.slow.test.ts": 0, "other.test.ts": 3, "slower.test.ts": 2 });
+});
+
+it("keeps a file in the fast tier when it's only slow against the installed package", () => {
+  expect(mergeTimes({}, { "cli.test.ts": 30, "new.slow.test.ts": 4 }, "slow")).toEqual({ "new.slow.test.ts": 4 });
 });

@@ -5,6 +5,7 @@ import { BaseSequencer } from "vitest/node";
 import type { TestModule, TestSpecification } from "vitest/node";
 import { repoPath, root } from "../shared/paths.mjs";
 import { getTier, listSlowFiles, readTimes, timesFile } from "./tiers.mjs";
+import type { Tier } from "./tiers.mjs";
 
 /** Wall-clock seconds, by file. */
 type Times = Readonly<Record<string, number>>;
@@ -62,20 +63,26 @@ export class LongestFirstSequencer extends BaseSequencer {
   }
 }
 
-/** Replaces the times of the files that ran, and keeps only the files that belong in the slow tier. */
-export function mergeTimes(recorded: Times, measured: Times): Times {
-  const slow = Object.entries({ ...recorded, ...measured }).filter(
+/**
+ * Replaces the times of a tier's files, and keeps only the files that belong in the slow tier.
+ *
+ * The slow tier also runs some fast files against the installed package. Those times are ignored, because they're far
+ * longer than what the files cost `npm test`.
+ */
+export function mergeTimes(recorded: Times, measured: Times, tier: Tier): Times {
+  const inTier = Object.entries(measured).filter(([file]) => getTier(file, recorded[file] ?? 0) === tier);
+  const slow = Object.entries({ ...recorded, ...Object.fromEntries(inTier) }).filter(
     ([file, seconds]) => getTier(file, seconds) === "slow",
   );
   return Object.fromEntries(slow.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-export function recordTimes(files: readonly TestModule[]): void {
+export function recordTimes(files: readonly TestModule[], tier: Tier): void {
   // Imports aren't counted, because the first file in a worker pays for all the others'.
   const measured = files.map(
     (file) => [file.relativeModuleId, Math.round(file.diagnostic().duration / 1_000)] as const,
   );
   const recorded = Object.entries(readTimes()).filter(([file]) => existsSync(repoPath(file)));
-  const times = mergeTimes(Object.fromEntries(recorded), Object.fromEntries(measured));
+  const times = mergeTimes(Object.fromEntries(recorded), Object.fromEntries(measured), tier);
   writeFileSync(timesFile, `${JSON.stringify(times, null, 2)}\n`);
 }
