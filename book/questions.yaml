@@ -419,6 +419,8 @@ robust/failure-domains:
   common-causes:
     - We had two of everything, and both failed together
     - How do I find single points of failure?
+    - We're split into isolated zones, so why did they all fail together?
+    - Something unrelated is down too
   why-recovery-took-17-hours:
     - We fixed the cause, but restarting the fleet takes hours
   a-limit-every-server-shares:
@@ -432,9 +434,6 @@ robust/failure-domains:
   bulkheads:
     - A minor feature hung and took the whole app with it
     - Should each dependency have its own pool?
-  what-else-spreads:
-    - We're split into isolated zones, so why did they all fail together?
-    - Something unrelated is down too
   when-you-don-t-need-cells:
     - Is a cell-based architecture worth it for a small team?
   when-several-cells-fail:
@@ -1166,7 +1165,7 @@ secure/how-a-breach-spreads:
     - human approval for AI actions
     - stop an AI assistant from deleting data
 secure/people-and-agents:
-  single-sign-on:
+  names-you-ll-meet:
     - What's the difference between SSO, OAuth, OIDC, and SAML?
   phishing-and-passkeys:
     - Is two-factor authentication (2FA) enough to stop phishing?
