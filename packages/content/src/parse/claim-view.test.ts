@@ -39,6 +39,7 @@ test.each([
   ['{id="twenty" show="lost"}', "METRIC:TONE:WORDS"],
   ['{id="twenty" labels="Only one"}', "needs two values"],
   ['[{control.severs}]{id="twenty"}', 'no result or parameter "severs"'],
+  ['[{wait:duration}, {control.lost:duration}]{id="twenty"}', `"lost" isn't a duration`],
   ['{id="twenty" as=sentence}', "has no sentence"],
   ['{id="twenty" as=chart}', "has no chart"],
   ['{id="twenty" as=scene}', "has no scene"],

@@ -9,6 +9,10 @@ import { typeset } from "./typography.ts";
 const forms = ["bars", "columns", "chart", "runs", "sentence", "scene"] as const;
 export type ClaimForm = (typeof forms)[number];
 
+const timeUnits = ["ms", "s", "min", "h", "days", "weeks"] as const;
+/** A unit that `{name:duration}` can convert. */
+export type TimeUnit = (typeof timeUnits)[number];
+
 /** What a color means: served, retried or waiting, lost, abandoned, or nothing in particular. */
 const tones = ["ok", "retry", "bad", "gone", "plain"] as const;
 export type Tone = (typeof tones)[number];
@@ -156,8 +160,20 @@ function findProblem(view: ClaimView, claim: ViewedClaim): Problem | undefined {
   if (unknownName !== undefined)
     return [`The claim has no result or parameter "${unknownName}".`, suggestNames(unknownName, known)];
   return (
-    findScaleProblem(view, experiment, claim.figure) ?? findPassProblem(view, expect) ?? findFormProblem(view, claim)
+    findDurationProblem(texts.join(" "), experiment) ??
+    findScaleProblem(view, experiment, claim.figure) ??
+    findPassProblem(view, expect) ??
+    findFormProblem(view, claim)
   );
+}
+
+function findDurationProblem(text: string, { metrics, parameters }: Claim["experiment"]): Problem | undefined {
+  for (const [, name = ""] of text.matchAll(/\{(?:control\.)?(\w+):duration\b/g)) {
+    const spec = metrics[name] ?? parameters[name];
+    if (spec !== undefined && "unit" in spec && timeUnits.some((unit) => unit === spec.unit)) continue;
+    return [`"${name}" isn't a duration.`, `Remove ":duration", which needs a unit of ${timeUnits.join(", ")}.`];
+  }
+  return undefined;
 }
 
 function findPassProblem({ pass, form }: ClaimView, expect: Claim["expect"]): Problem | undefined {

@@ -1,8 +1,8 @@
-import { fillText } from "@fieldbook/lab";
 import type { AnyValues, TextPiece } from "@fieldbook/lab";
 import { escapeText, textElement } from "../../drawing/figures/svg.ts";
 import { joinUnitsWithNbsp } from "./answer-html.ts";
 import type { ClaimData } from "./claim-data.ts";
+import { fillProse } from "./fill-prose.ts";
 import type { Pair, SideResult } from "./measure-sides.ts";
 
 /** One side of a claim, as the figure shows it. */
@@ -16,7 +16,7 @@ export interface Row {
 export function fillFromRow(template: string, { parameters, metrics }: ClaimData, row: Row): readonly TextPiece[] {
   const { values, result } = row;
   const counts = result && { violations: result.violations, runs: result.runs };
-  return fillText(template, { parameters, values, metrics, measured: result?.means, counts });
+  return fillProse(template, { parameters, values, metrics, measured: result?.means, counts });
 }
 
 export const joinPieces = (pieces: readonly TextPiece[]): string =>
@@ -25,7 +25,7 @@ export const joinPieces = (pieces: readonly TextPiece[]): string =>
 /** Fills in a title or sentence, where `{lost}` is the claim's number and `{control.lost}` is its control's. */
 export function fillTitle(data: ClaimData, [claim, control]: Pair<Row>): readonly TextPiece[] {
   return data.view.title
-    .split(/(\{control\.[^{}]+\})/)
+    .split(/(\{control\.[^{}]+\}%?)/)
     .flatMap((part, index) =>
       index % 2 === 0 ? fillFromRow(part, data, claim) : fillFromRow(part.replace("control.", ""), data, control),
     );
