@@ -4,7 +4,8 @@ export const reconnectScene: ClaimScene<QueuePicture> = {
   title: "A fleet reconnects all at once",
   setup:
     "The cloud completes {connectionsPerSecond} handshakes per second. Each device waits up to {timeoutSeconds} s for its turn, and then hangs up and retries.",
-  result: "{back} of {devices} devices are back after 20 min",
+  // If some devices never get back, `secondsToAll` is the whole time observed.
+  result: "{back} of {devices} devices are back after {secondsToAll:0} s",
   sliders: [
     {
       parameter: "queueSeconds",
@@ -56,12 +57,12 @@ export const reconnectScene: ClaimScene<QueuePicture> = {
     {
       when: { back: ["devices"], wasted: 0 },
       title: "Every handshake counts.",
-      text: "No device waits longer than its {timeoutSeconds} s timeout, so the cloud wastes nothing. The whole fleet is back in {secondsToAll:0} s.",
+      text: "No device waits longer than its {timeoutSeconds} s timeout, so the cloud wastes nothing.",
     },
     {
       when: { back: ["devices"] },
       title: "Some handshakes are wasted, but the fleet gets back.",
-      text: "The wait passed {timeoutSeconds} s for a while, but too few devices were left retrying to keep it there. The last one is back after {secondsToAll:0} s.",
+      text: "The wait passed {timeoutSeconds} s for a while, but too few devices were left retrying to keep it there.",
     },
     {
       title: "The cloud is busy with devices that have hung up.",
@@ -81,6 +82,7 @@ export const reconnectScene: ClaimScene<QueuePicture> = {
   why: {
     side: "control",
     label: "A 40 s queue",
+    result: "Only {back} back in 20 min",
     title: "The cloud is busy with devices that have hung up.",
     text: "A full queue takes {queueSeconds} s, and devices wait {timeoutSeconds}. Each one gives up, retries, and joins the back of the same queue.",
   },
@@ -88,7 +90,7 @@ export const reconnectScene: ClaimScene<QueuePicture> = {
     {
       label: "A 5 s queue",
       title: "With a short queue, every handshake counts.",
-      text: "A device that gets into the queue is served before it hangs up, so the whole fleet is back in {secondsToAll} s.",
+      text: "A device that gets into the queue is served before it hangs up, so the cloud wastes nothing.",
       price: "Most attempts are rejected, so rejections have to be cheap.",
       captions: { end: "**{connectionsPerSecond} devices get back every second,** and each one stops retrying." },
     },
