@@ -8,7 +8,7 @@
 # short  A shorter title for the front page.
 #
 # Labs and exercises follow their chapter. A drill comes a little later, so its position doesn't give away the cause.
-# Each unit ends with the reader's results. Within a unit, at most three chapters come in a row.
+# A `suggested` drill is optional, and only needs core chapters. Within a unit, at most three chapters come in a row.
 units:
   - id: failure
     title: How requests fail
@@ -33,7 +33,7 @@ units:
         needs: [robust/timeouts-retries-idempotency]
       - exercise: retry-policy
       - drill: nobody-can-open-the-shop
-        core: true
+        suggested: true
   - id: load
     title: Load and latency
     goal: "Size a service, tame its p99, and choose what to drop under overload."
@@ -92,7 +92,7 @@ units:
         blurb: "Debug an incident with heatmaps, wide events, and traces."
         needs: [physics/why-more-than-one-machine]
       - drill: the-database-is-busy
-        core: true
+        suggested: true
       - chapter: operate/on-call-incidents
         core: true
         blurb: "The first fifteen minutes, and the blameless postmortem."
@@ -130,7 +130,7 @@ units:
         blurb: "Migrations while two versions are live."
         needs: [operate/progressive-delivery]
       - drill: one-order-in-twenty-fails
-        core: true
+        suggested: true
   - id: replication
     title: Replicas and shards
     goal: "Know which writes survive a failover, and move data under load."
@@ -156,7 +156,7 @@ units:
         needs: [physics/replication]
       - lab: consistent-hashing
       - drill: the-shop-cannot-reach-its-database
-        core: true
+        suggested: true
   - id: consistency
     title: Time and consistency
     goal: "Say exactly what a read may return, and what that guarantee costs."
@@ -295,7 +295,7 @@ units:
         blurb: "Splitting a live system, and keeping one maintainable."
         needs: [physics/transactions-and-sagas, change/schema-api-change]
       - drill: a-zone-is-gone
-        core: true
+        suggested: true
       - chapter: change/designing-a-service
         new: true
         blurb: "From a request to a priced, reviewed, one-page design."
@@ -306,11 +306,192 @@ units:
         blurb: "Case study: 300,000 devices and one cloud."
         needs: [robust/metastable-failure, robust/failure-domains, operate/progressive-delivery]
       - drill: access-points-are-offline
-        core: true
+        suggested: true
 
 # Chapters that follow the course and aren't part of it.
 appendix:
   - chapter: cases/this-handbook
+
+# The short book's lessons are the core chapters. A bridge ends one lesson and leads into the next. Editions can add or
+# hide other lessons, so a bridge shouldn't count them. See docs/contributing/chapters.md.
+shortBook:
+  parts:
+    - title: "Robust: staying up"
+      summary: "One server grows into ten cells for 300,000 access points, and things no longer stop together."
+      units: [failure, load, containment]
+    - title: "Maintainable: living with it"
+      summary: "The company gets older, makes promises, and has several teams shipping changes."
+      units: [on-call, change]
+    - title: "Robust: staying right"
+      summary: "We hold orders and money that we can’t lose, and there’s no longer one copy or one clock."
+      units: [replication, consistency, consensus, transactions]
+    - title: "Secure: deserving trust"
+      summary: "We hold other people’s data, and we’ve become worth attacking."
+      units: [security]
+    - title: One bad Monday
+      summary: "Everything goes wrong at once."
+      units: [production]
+      finale: true
+  bridges:
+    - from: physics/why-more-than-one-machine
+      to: physics/partial-failure
+      text: >-
+        Those ten cells are years away, so we'll go back and start with the smallest piece: one arrow, and an order for
+        a kettle. The shop sends the order to another machine and waits. A tenth of a second goes by, which is a long
+        time for a computer, and nothing comes back. The customer is still looking at the screen. What should we tell
+        them?
+    - from: physics/partial-failure
+      to: robust/timeouts-retries-idempotency
+      text: >-
+        A spare kettle is only an embarrassment. Follow the order one arrow further, though, and it reaches Billing, our
+        payment service, where the thing that happens twice is a charge on someone's card. Our whole cure so far is to
+        give the order an ID and resend it, which leaves out who remembers the ID, and for how long, and what happens if
+        they crash halfway through remembering it. How do you charge a card exactly once?
+    - from: robust/timeouts-retries-idempotency
+      to: robust/metastable-failure
+      text: >-
+        Of everything in this lesson, the retry budget is the easiest to skip. Retries are safe now, three of them
+        sounds polite, and on an ordinary day you couldn't find the difference on a graph. So let's skip it. We'll take
+        a healthy service with a fifth of its capacity to spare, slow it down for ten seconds, and then put everything
+        back exactly as it was. How long will it take to recover?
+    - from: robust/metastable-failure
+      to: operate/queues
+      text: >-
+        "So it can serve 100, and it only gets 80," says someone from finance, who has been reading over your shoulder.
+        "I'd like the rest back." We had better have an answer ready, because the access points are selling, every
+        employee who joins the Wi-Fi goes through our login servers, and it's time to order more. At the busiest moment
+        of the day, there's enough work for twenty. How many would you buy?
+    - from: operate/queues
+      to: robust/failure-domains
+      text: >-
+        Fifty servers, three zones, and a reason for every spare. We can lose a whole data center at the peak and still
+        be fast. The plan rests on one assumption, so natural that we never wrote it down, which is that when some of
+        the servers fail, the others won't. Yet we built all fifty from the same code and gave them the same config.
+        What if they all have the same bad day?
+    - from: robust/failure-domains
+      to: operate/ducks-in-a-row
+      figure:
+        file: physics/figures/company-staying-up.svg
+        caption: Any one part can fail, and the rest keeps going.
+        alt: >-
+          Our first server has become a front door that only does a lookup, ten cells, 50 login servers in three zones,
+          and a shop. One cell has failed, and nine carry on. The shop calls Orders with a timeout and a retry budget,
+          and Billing sends the payment provider an idempotency key.
+      text: >-
+        That's the company we promised you: 300,000 access points, a front door, and ten cells. From here on, it mostly
+        gets older. Suppose that we've done everything right, and a year goes by in which no machine dies, no customer
+        sends a poison pill, and the graphs are so flat that we stop looking at them. Nobody touches a thing. What
+        breaks first?
+    - from: operate/ducks-in-a-row
+      to: operate/error-budgets
+      text: >-
+        Thirty-nine free hours a week won't stay free for long. The product team has a list of features for them, and we
+        have a list too, with a six-hour restore at the top. Both lists are reasonable and neither has an end, since
+        there's always another feature and a service can always be made a little safer. Left like that, the argument
+        goes to the side that had the worse week. How reliable is reliable enough?
+    - from: operate/error-budgets
+      to: operate/finding-the-cause
+      text: >-
+        An alert is a very short message. It says that customers are suffering, and how quickly, and then it has nothing
+        to add. Back when we had one server, that was enough, because the rest of the story was in the one log. Today, a
+        single report from an access point passes through four services, each with its own log, and all four may believe
+        that it went well. Where do you start looking?
+    - from: operate/finding-the-cause
+      to: operate/on-call-incidents
+      text: >-
+        You had every advantage this morning. It was a quarter past nine, nothing was actually failing, and a wrong
+        guess cost three minutes. Now make it three in the morning, and make it logins, so that people are locked out
+        for as long as you're thinking. Add a helpful colleague, and a director who'd like an update. Is finding the
+        cause still the first thing to do?
+    - from: operate/on-call-incidents
+      to: operate/delivery
+      text: >-
+        Bob was luckier than he knew. When he went looking for the last change, there was just one. Down the hall, the
+        team that runs our shop saves up its work and ships every other Thursday, a hundred changes at a time, because
+        deployments are risky and it seems prudent to have fewer of them. If checkout is broken on Friday, they have a
+        hundred suspects. Could the careful team be the one that's taking the bigger risk?
+    - from: operate/delivery
+      to: operate/progressive-delivery
+      text: >-
+        We slipped something past you. In the shop's last step, the pipeline took over watching the graphs, as if that
+        were as easy as copying a file. The three people who used to stay until ten could use their judgment. The
+        program that replaced them has only a sample of requests, some of which would have failed anyway, and one change
+        in fifty is still bad. How does it tell a bad release from bad luck?
+    - from: operate/progressive-delivery
+      to: physics/replication
+      figure:
+        file: physics/figures/company-living-with-it.svg
+        caption: We added no features, only ways to see the system and change it.
+        alt: >-
+          The same company, with monitoring and a pipeline. Events feed a 99.9% SLO, which pages two people. A release
+          goes from Build to Deploy, and through a canary gate to one cell first.
+      text: >-
+        Code is the forgiving part of a system. Every version is still in version control, which is why so much of our
+        advice has come down to "roll it back." An order is different. It exists because a customer told us something
+        once, and if we lose it, there's nothing to rebuild it from. That's why we've kept a standby database since the
+        early days. At the moment we thank a customer for her order, does the standby have it?
+    - from: physics/replication
+      to: physics/cap-and-pacelc
+      text: >-
+        Five designs, and every one has a bad day. One loses orders, another stalls them, and a third accepts two
+        changes that can't both be true. Any engineer who reads such a list starts sketching a sixth, with a smarter
+        timeout or one more message, in which both sides keep working while the link is down and no one is ever told
+        anything wrong. You may have started already. Before it takes your weekend, can such a design exist?
+    - from: physics/cap-and-pacelc
+      to: physics/consensus
+      text: >-
+        Halve a pool of addresses, and each wing of the hotel can carry on alone. The same trick works for kettles,
+        licenses, and anything else you can count. Now try it on the question of which database is the primary. There's
+        no half of that to give each side. Somewhere, a few machines will simply have to agree, even though any of them
+        may crash and any message may be lost. How do they ever know that they have?
+    - from: physics/consensus
+      to: physics/transactions-and-sagas
+      text: >-
+        It took terms, votes, and a witness with a good memory, but we've won back two things that our first server gave
+        us for nothing: one version of the data, and one order of events. You might expect the trouble to end there. So
+        take the most reliable database you can imagine, give Ann $100 of store credit, and put her in front of a slow
+        checkout page. She clicks _Buy_ twice. How much can she spend?
+    - from: physics/transactions-and-sagas
+      to: secure/how-a-breach-spreads
+      figure:
+        file: physics/figures/company-staying-right.svg
+        caption: Every copy has a rule for who's right.
+        alt: >-
+          The same company, with its databases. Orders has a primary, two standbys, a distant replica, and three
+          referees. An outbox leads to the warehouse, and a saga to an outside installer.
+      text: >-
+        Nearly all of our trouble so far has been honest mistakes and bad luck. Luck drops a message or crashes a server
+        at the worst moment, but it doesn't go looking for the gap, and it doesn't come back to do it again. Flexcoin's
+        attacker did both. Look at our company as that person would, and every arrow we added to get work done becomes a
+        way from one machine to the next. If you could break into just one, which would you pick?
+    - from: secure/how-a-breach-spreads
+      to: secure/people-and-agents
+      text: >-
+        One sentence in that lesson should still be bothering you. After all seven defenses, no server leads to Bastion,
+        "but every administrator's laptop does." We drew nine boxes and left out the people who log in to them, along
+        with their inboxes, their phones, and their reasonable wish to get through the morning's messages quickly.
+        Finding a flaw in a server can be hard work. Why wouldn't an intruder just ask someone for the key?
+    - from: secure/people-and-agents
+      to: secure/tenants-personal-data-audit
+      text: >-
+        A hotel in Hamburg is nearly ready to sign. We tell its manager about the passkeys, the roles that expire, and
+        the agent in its sandbox, and she listens politely. She isn't thinking about intruders. Our access points will
+        know which floor each of her guests sleeps on, and we plan to keep that in the same tables as a thousand other
+        customers' data. "They all have a perfectly good login," she says. "What stops them from seeing mine?"
+    - from: secure/tenants-personal-data-audit
+      to: operate/fleet
+      figure:
+        file: physics/figures/company-deserving-trust.svg
+        caption: Every check has a second source.
+        alt: >-
+          The same company, with a border around its cloud. Di, a deployment job, and an agent enter through one gate. A
+          second build checks the first, Ann's row stays in the Frankfurt cell, and the erasure log and audit hashes are
+          kept outside.
+      text: >-
+        Until now, you've met problems one at a time, with a title at the top to tell you which one it was. No real
+        outage is so considerate. For the finale, we've put a few of our old mistakes back, and added some that take a
+        fleet of devices to make. It's Monday morning, all 300,000 access points are connected, and the dashboard is
+        green. How long would it take you to notice that something is wrong?
 
 # The questions on /summary/. Editions replace them by ID: see docs/reference/leaders.md.
 meeting:

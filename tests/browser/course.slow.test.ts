@@ -8,7 +8,7 @@ import { narrow, useSite, wide } from "./site-visits.ts";
 const site = useSite();
 
 const readDoneCount = async (page: Page): Promise<string | undefined> =>
-  (await page.locator('.resume [data-field="count"]').textContent())?.split(" done")[0];
+  (await page.locator('.resume [data-field="count"]').textContent())?.split(" read")[0];
 const readUpNext = (page: Page): Promise<string | null> => page.locator('.resume [data-field="title"]').textContent();
 
 describe.skipIf(whyNoChromium !== undefined)("the course", () => {
@@ -55,16 +55,16 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
       for (const step of steps) {
         const end = page.locator(`.step-end[data-step="${step!}"]:visible`);
         const next = end.locator('[rel="next"]');
-        if ((await next.getAttribute("data-completes")) === null) await end.getByRole("checkbox").check();
         const url = site.url + (await next.getAttribute("href"))!;
         await next.click();
         await page.waitForURL(url);
       }
+      await page.goto(`${site.url}/course/failure/`);
       await page.getByText("Unit complete").waitFor();
       storageState = await page.context().storageState();
     });
     await site.visit("/", { storageState }, async (page) => {
-      expect(await readDoneCount(page)).toBe("Unit 2: 0 of 1");
+      expect(await readDoneCount(page)).toBe("4 of 20");
       await page.getByRole("link", { name: "Continue", exact: true }).click();
       await page.waitForURL(/\/operate\/queues\/$/);
     });
@@ -96,7 +96,7 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
       ];
       await page.evaluate(`for (const key of ${JSON.stringify(keys)}) localStorage.setItem(key, "1")`);
       await page.reload();
-      expect(await readDoneCount(page)).toBe("Unit 1: 1 of 5");
+      expect(await readDoneCount(page)).toBe("1 of 20");
       expect(await readUpNext(page)).toBe("Partial failure");
       const download = page.waitForEvent("download");
       await page.getByRole("button", { name: "Export" }).click();
@@ -108,16 +108,13 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
       page.once("dialog", (dialog) => void dialog.accept());
       await page.getByRole("button", { name: "Reset" }).click();
       await page.getByText("Progress reset.").waitFor();
-      expect([await readDoneCount(page), await readUpNext(page)]).toEqual([
-        "Unit 1: 0 of 5",
-        "Why more than one machine?",
-      ]);
+      expect([await readDoneCount(page), await readUpNext(page)]).toEqual(["0 of 20", "Why more than one machine?"]);
       const picker = page.locator('.resume input[type="file"]');
       await picker.setInputFiles({ name: "notes.json", mimeType: "application/json", buffer: Buffer.from("{}") });
       await page.getByText("This isn't a progress file.").waitFor();
       await picker.setInputFiles({ name: "progress.json", mimeType: "application/json", buffer });
       await page.getByText("Imported progress.json.").waitFor();
-      expect(await readDoneCount(page)).toBe("Unit 1: 1 of 5");
+      expect(await readDoneCount(page)).toBe("1 of 20");
     });
   });
 

@@ -21,8 +21,8 @@ async function solve(page: Page, id: string): Promise<void> {
   await card.getByText("Solved.").waitFor();
 }
 
-async function goNext(page: Page): Promise<void> {
-  const next = page.locator('[rel="next"]:visible');
+async function follow(page: Page, selector: string): Promise<void> {
+  const next = page.locator(`.step-end ${selector}:visible`);
   const url = site.url + (await next.getAttribute("href"))!;
   await next.tap();
   await page.waitForURL(url);
@@ -46,22 +46,20 @@ async function winDrill(page: Page): Promise<void> {
 }
 
 describe.skipIf(whyNoChromium !== undefined)("unit 1", () => {
-  it("is finished by touch, and ends on the reader's results and a challenge", async () => {
+  it("is finished by touch, and offers the reader's results and a challenge", async () => {
     await site.visit("/", phone, async (page) => {
       await page.getByRole("link", { name: "Start", exact: true }).tap();
       await page.waitForURL(/why-more/);
       expect((await page.locator("#card-healthy-request").boundingBox())!.y).toBeLessThan(1.6 * viewport.height);
-      for (const ids of [
-        ["healthy-request", "needless-failover"],
-        ["two-kettles"],
-        ["double-charge", "free-kettle"],
-        [],
-      ]) {
+      for (const ids of [["healthy-request", "needless-failover"], ["two-kettles"], ["double-charge", "free-kettle"]]) {
         for (const id of ids) await solve(page, id);
-        await goNext(page);
+        await follow(page, '[rel="next"]');
       }
+      await page.locator("#summary").scrollIntoViewIfNeeded();
+      await page.locator("#lesson .step-end[data-done]").waitFor();
+      await follow(page, '[href^="/on-call/"]');
       await winDrill(page);
-      await goNext(page);
+      await follow(page, '[href="/course/failure/"]');
       await page.getByRole("heading", { name: "You broke it, then saved it." }).waitFor();
       await page.locator("#guess-key-ttl .guess-check").tap();
       await page.getByText("0 of 1 prediction right").waitFor();
@@ -92,7 +90,7 @@ describe.skipIf(whyNoChromium !== undefined)("unit 1", () => {
       await page.reload();
       await page.getByRole("heading", { name: "You found out how it breaks." }).waitFor();
       expect(await page.locator("#results [data-played] small").allTextContents()).toEqual(["✓ Solved"]);
-      expect(await page.locator(".challenge-message").textContent()).not.toMatch(/\d/);
+      expect(await page.locator(".challenge-message").isVisible()).toBe(false);
       expect(await page.getByText("Unit complete").isVisible()).toBe(false);
     });
   });

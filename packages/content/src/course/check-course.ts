@@ -1,7 +1,8 @@
 import { suggestNames } from "@fieldbook/schema";
 import { ContentError } from "../content-error.ts";
-import { toStepKey } from "./course-file.ts";
+import { listLessonIds, toStepKey } from "./course-file.ts";
 import type { CoursePlan, PlannedStep, PlannedUnit, StepKind, Tracks } from "./course-file.ts";
+import type { PlannedBridge, PlannedPart } from "./short-book-plan.ts";
 
 /** A chapter, lab, exercise, or drill that exists in the book. */
 export interface CatalogEntry {
@@ -15,12 +16,12 @@ export interface CatalogEntry {
 export type Catalog = ReadonlyMap<string, CatalogEntry>;
 
 /**
- * Checks that the course has every catalog entry exactly once, after its prerequisites, and that the core needs
- * nothing outside it.
+ * Checks that the course has every catalog entry exactly once, after its prerequisites, that the core needs nothing
+ * outside it, and that the short book's parts and bridges follow its order.
  *
  * @throws ContentError at the first problem
  */
-export function checkCourse({ path, units, appendix, tracks }: CoursePlan, catalog: Catalog): void {
+export function checkCourse({ path, units, appendix, tracks, shortBook }: CoursePlan, catalog: Catalog): void {
   const steps = [...units.flatMap((unit) => unit.steps), ...appendix];
   assertUnitOrder(units);
   assertKnown(steps, catalog);
@@ -38,15 +39,43 @@ export function checkCourse({ path, units, appendix, tracks }: CoursePlan, catal
   assertPrerequisites(stepsWithChapters);
   assertCoreStandsAlone(stepsWithChapters);
   assertTracks(tracks, catalog);
+  assertParts(shortBook?.parts ?? [], units);
+  assertBridges(shortBook?.bridges ?? [], listLessonIds(units));
+}
+
+function assertParts(parts: readonly PlannedPart[], units: readonly PlannedUnit[]): void {
+  const expected = units.filter((unit) => listLessonIds([unit]).length > 0).map(({ id }) => id);
+  const listed = parts.flatMap((part) => part.units.map((id) => ({ id, location: part.location })));
+  const wrong = listed.find(({ id }, index) => id !== expected[index]);
+  if (wrong === undefined) return;
+  const hint = `List the units that have core chapters, in this order: ${expected.join(", ")}.`;
+  throw new ContentError(wrong.location, `The unit "${wrong.id}" doesn't come next in the short book.`, hint);
+}
+
+function assertBridges(bridges: readonly PlannedBridge[], lessons: readonly string[]): void {
+  const seen = new Set<string>();
+  for (const { from, to, location } of bridges) {
+    const unknown = [from, to].find((id) => !lessons.includes(id));
+    if (unknown !== undefined) {
+      throw new ContentError(location, `"${unknown}" isn't a core chapter.`, suggestNames(unknown, lessons));
+    }
+    if (lessons[lessons.indexOf(from) + 1] !== to) {
+      const hint = "Rewrite the bridge for the lesson that does, or remove it.";
+      throw new ContentError(location, `The lesson "${to}" doesn't come right after "${from}".`, hint);
+    }
+    if (seen.has(from)) throw new ContentError(location, `"${from}" already has a bridge.`, "Remove one of the two.");
+    seen.add(from);
+  }
 }
 
 function assertCoreStandsAlone(steps: readonly PlannedStep[]): void {
   const core = steps.filter(({ isCore }) => isCore === true);
   const keys = new Set(core.map(({ key }) => key));
-  for (const { kind, id, needs, location } of core) {
+  const suggested = steps.filter(({ isSuggested }) => isSuggested === true);
+  for (const { kind, id, needs, isCore, location } of [...core, ...suggested]) {
     const skipped = needs.find((chapter) => !keys.has(toStepKey("chapter", chapter)));
     if (skipped === undefined) continue;
-    const problem = `The core ${kind} "${id}" needs "${skipped}", which isn't in the core.`;
+    const problem = `The ${isCore === true ? "core" : "suggested"} ${kind} "${id}" needs "${skipped}", which isn't in the core.`;
     throw new ContentError(location, problem, 'Add "core: true" to that chapter, or stop relying on it.');
   }
 }

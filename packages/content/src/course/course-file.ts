@@ -6,6 +6,8 @@ import type { SourceLocation } from "../content-error.ts";
 import { keySchema, readYaml } from "../yaml-data.ts";
 import { meetingSchema, meetingSwapsSchema } from "./meeting-plan.ts";
 import type { PlannedQuestion } from "./meeting-plan.ts";
+import { shortBookSchema } from "./short-book-plan.ts";
+import type { ShortBookPlan } from "./short-book-plan.ts";
 
 export const stepKinds = ["chapter", "lab", "exercise", "drill"] as const;
 
@@ -20,6 +22,7 @@ const stepSchema = v.strictObject({
   short: v.optional(textSchema),
   blurb: v.optional(textSchema),
   core: v.optional(v.boolean("expected true or false")),
+  suggested: v.optional(v.boolean("expected true or false")),
   new: v.optional(v.boolean("expected true or false")),
   needs: v.optional(v.array(textSchema, "expected a list of chapters")),
 });
@@ -45,6 +48,7 @@ const courseSchema = v.strictObject({
     "expected a list of units",
   ),
   appendix: v.optional(v.array(v.strictObject({ chapter: textSchema }), "expected a list of chapters"), []),
+  shortBook: v.optional(shortBookSchema, {}),
   meeting: v.optional(meetingSchema, []),
   tracks: v.optional(
     v.strictObject({
@@ -100,6 +104,8 @@ export interface PlannedStep {
   readonly blurb?: string | undefined;
   /** Whether it's on the default path. An edition's steps are, unless they say otherwise. */
   readonly isCore?: boolean | undefined;
+  /** Whether it's optional practice that only needs the core. */
+  readonly isSuggested?: boolean | undefined;
   /** Whether readers could have finished its unit before it was added. */
   readonly isNew?: boolean | undefined;
   /** IDs of the chapters that must come first. */
@@ -134,7 +140,14 @@ export interface CoursePlan {
   readonly appendix: readonly PlannedStep[];
   readonly tracks: Tracks;
   readonly meeting?: readonly PlannedQuestion[];
+  readonly shortBook?: ShortBookPlan;
 }
+
+/** Returns the IDs of the core chapters in these units, in order. */
+export const listLessonIds = (units: readonly PlannedUnit[]): readonly string[] =>
+  units.flatMap(({ steps }) =>
+    steps.flatMap(({ kind, id, isCore }) => (kind === "chapter" && isCore === true ? id : [])),
+  );
 
 export const toStepKey = (kind: StepKind, id: string): string => `${kind}:${id}`;
 
@@ -162,6 +175,7 @@ export function planSteps(
       short: entry.short,
       blurb: entry.blurb,
       isCore: entry.core,
+      isSuggested: entry.suggested,
       isNew: entry.new,
       needs: entry.needs ?? [],
       location,
@@ -187,16 +201,28 @@ export function planTracks(tracks: CourseChanges["tracks"] = {}, locate: Locate)
  * @throws ContentError
  */
 export function parseCourse(text: string, path: string): CoursePlan {
-  const { units, appendix, meeting, tracks } = readYaml(text, courseSchema, { path, firstLine: 1 });
+  const { units, appendix, shortBook, meeting, tracks } = readYaml(text, courseSchema, { path, firstLine: 1 });
   const lines = findLines(text);
   const locate: Locate = (...keys) => ({ path, line: lines.of(keys) });
+  const plannedUnits = units.map((unit, index) => ({
+    ...unit,
+    steps: planSteps(unit.steps, locate, "units", index, "steps"),
+    location: locate("units", index),
+  }));
   return {
     path,
-    units: units.map((unit, index) => ({
-      ...unit,
-      steps: planSteps(unit.steps, locate, "units", index, "steps"),
-      location: locate("units", index),
-    })),
+    units: plannedUnits,
+    shortBook: {
+      parts: shortBook.parts.map((part, index) => ({
+        ...part,
+        lessons: listLessonIds(plannedUnits.filter(({ id }) => part.units.includes(id))),
+        location: locate("shortBook", "parts", index),
+      })),
+      bridges: shortBook.bridges.map((bridge, index) => ({
+        ...bridge,
+        location: locate("shortBook", "bridges", index),
+      })),
+    },
     appendix: planSteps(appendix, locate, "appendix"),
     meeting: meeting.map((question, index) => ({ ...question, location: locate("meeting", index) })),
     // The schema supplies all three.

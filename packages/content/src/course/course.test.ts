@@ -48,6 +48,29 @@ const toCatalog = (list: readonly CatalogEntry[]): Catalog =>
 
 const check = (course: string): void => checkCourse(parseCourse(course, "course.yaml"), toCatalog(entries));
 
+describe("the short book's check", () => {
+  const bridge = "    - { from: a/first, to: a/second, text: And then? }\n";
+  const withShortBook = `shortBook:
+  parts:
+    - { title: Both, summary: All of it., units: [one, two] }
+  bridges:
+${bridge}${text.replaceAll(/ {6}- chapter: .*/g, "$&\n        core: true")}`;
+
+  it("accepts parts and bridges that follow the course", () => {
+    expect(() => check(withShortBook)).not.toThrow();
+  });
+
+  it.each([
+    ["[one, two]", "[two, one]", `course.yaml:3: The unit "two" doesn't come next in the short book.`],
+    ["to: a/second", "to: b/third", `course.yaml:5: The lesson "b/third" doesn't come right after "a/first".`],
+    ["to: a/second", "to: b/methods", `course.yaml:5: "b/methods" isn't a core chapter.`],
+    [bridge, bridge + bridge, 'course.yaml:6: "a/first" already has a bridge.'],
+    ["text:", "figure: { file: a.png, alt: A, caption: B }, text:", "expected PART/figures/NAME.svg"],
+  ])("rejects %j as %j", (from, to, message) => {
+    expect(catchContentError(() => check(withShortBook.replace(from, to))).message).toContain(message);
+  });
+});
+
 describe("the course check", () => {
   it("accepts a complete course", () => {
     expect(() => check(text)).not.toThrow();
@@ -61,6 +84,7 @@ describe("the course check", () => {
     ["[a/first]", "[a/frist]", `needs "a/frist", which isn't in the course.`],
     ["[a/first]", "[a/first]\n        core: true", 'course.yaml:8: The core chapter "a/second" needs "a/first"'],
     ["drill: outage", "{ drill: outage, core: true }", 'course.yaml:11: The core drill "outage" needs "a/first"'],
+    ["drill: outage", "{ drill: outage, suggested: true }", 'The suggested drill "outage" needs "a/first"'],
     ["[one]", "[two]", `The unit "two" builds on "two", which isn't an earlier unit.`],
     ["chapter: b/methods", "chapter: b/third", 'The chapter "b/third" is already listed on line 17.'],
     ["id: two", "id: one", 'Two units have the ID "one".'],

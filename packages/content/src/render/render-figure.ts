@@ -42,11 +42,20 @@ function renderArrowhead(id: string, tone: string): Element {
 }
 
 /**
- * Renders an SVG file as it would appear in a chapter, for previews.
+ * Renders an SVG file as it would appear in a chapter.
  *
+ * @param description By default, the alt text is the path, and there's no caption.
  * @throws ContentError
  */
-export const renderFigureFile = (svg: string, path: string, id: string): string =>
-  unified()
+export function renderFigureFile(
+  svg: string,
+  path: string,
+  id: string,
+  description?: { readonly alt: string; readonly caption: string },
+): string {
+  const figure = renderDrawing(parseFigure(svg, path), description?.alt ?? path, id);
+  if (description !== undefined) figure.children.push(element("figcaption", {}, [text(description.caption)]));
+  return unified()
     .use(rehypeStringify)
-    .stringify({ type: "root", children: [renderDrawing(parseFigure(svg, path), path, id)] });
+    .stringify({ type: "root", children: [figure] });
+}

@@ -5,5 +5,7 @@ export { getBookTitle, readSiteBook } from "./data/site-book.ts";
 export { findAnswerSource } from "./data/answer-source.ts";
 export { groupAnswers } from "./data/answers.ts";
 export { renderAnswerLead } from "./sections/answer-html.ts";
-export { listCoreChapters } from "./data/course.ts";
 export { renderOpening } from "./sections/opening.ts";
+export { outlineShortBook } from "./data/short-book.ts";
+export type { Lesson } from "./data/short-book.ts";
+export { renderBridge } from "./sections/bridge.ts";

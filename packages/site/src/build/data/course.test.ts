@@ -4,13 +4,13 @@ import { listCountedSteps } from "../../features/course/resume-data.ts";
 import type { PathStep } from "../../features/course/resume-data.ts";
 import { buildCoursePage } from "../pages/course-page.ts";
 import { buildUnitPages } from "../pages/unit-pages.ts";
-import { groupChaptersByUnit } from "./course.ts";
-import type { Step } from "./course.ts";
-import { buildToolsPage, renderChapterTools } from "../pages/docs-pages.ts";
+import { getReviewUrl, groupChaptersByUnit, listCoreChapterSteps } from "./course.ts";
+import { renderChapterTools } from "../pages/docs-pages.ts";
 import { listManuals, repositoryRoot } from "./manuals.ts";
 import { book } from "./site-book.fixture.ts";
 import { readSiteBook } from "./site-book.ts";
-import { renderResumePanel, renderStepEnd, renderUnitEnd } from "../sections/step-html.ts";
+import { renderResumePanel } from "../sections/resume-panel.ts";
+import { renderStepEnd, renderUnitEnd } from "../sections/step-end.ts";
 
 const { course } = book;
 const unitPages = buildUnitPages(book);
@@ -21,22 +21,24 @@ it("lists every step on the course page", () => {
   expect(listed.map(([, key]) => key)).toEqual(course.steps.map(({ key }) => key));
 });
 
-/** Returns the steps that a reader reaches from Start by following the links that match. */
-function follow(links: RegExp): readonly Step[] {
-  const ends = new Map([
-    ...course.steps.map(({ url, kind, id }) => [url, renderStepEnd(course, kind, id)] as const),
-    ...course.units.map((unit) => [`/course/${unit.id}/`, renderUnitEnd(unit, course)] as const),
-    ...course.units.map(({ id, steps }) => [`/course/#unit-${id}`, `<li><a href="${steps[0]!.url}">`] as const),
-  ]);
+/** Returns the URLs that a reader reaches from Start by following the links that match. */
+function follow(links: RegExp): readonly string[] {
+  const ends = new Map(course.steps.map(({ url, kind, id }) => [url, renderStepEnd(course, kind, id)]));
   const urls = new Set([course.steps[0]!.url]);
   for (const url of urls) for (const [next] of ends.get(url)?.matchAll(links) ?? []) urls.add(next);
-  return [...urls].flatMap((url) => course.steps.filter((step) => step.url === url));
+  return [...urls];
 }
 
-it("leads through exactly the core with Next, and offers everything else on the way", () => {
-  expect(follow(/[^"]+(?=" rel="next")/g)).toEqual(course.steps.filter(({ isCore }) => isCore));
-  expect(follow(/[^"]+(?=" rel="next")|(?<=<li><a href=")[^"]+/g)).toHaveLength(course.steps.length);
+it("leads through exactly the lessons with Next, and offers everything else on the way", () => {
+  expect(follow(/[^"]+(?=" rel="next")/g)).toEqual(listCoreChapterSteps(course).map(({ url }) => url));
+  const everything = [...course.steps.map(({ url }) => url), ...course.units.map(getReviewUrl), "/course/"];
+  expect(follow(/[^"]+(?=" rel="next")|(?<=<li><a href=")[^"]+/g).toSorted()).toEqual(everything.toSorted());
   expect(course.steps.filter(({ kind, isOptional }) => kind === "exercise" && isOptional !== true)).toEqual([]);
+});
+
+it("never leads to a unit's review with Next or Previous", () => {
+  const ends = course.steps.map(({ kind, id }) => renderStepEnd(course, kind, id)).join("");
+  expect(ends).not.toMatch(/\/course\/[\w-]+\/" rel="next"|rel="prev" href="\/course\//);
 });
 
 it("keeps every unit finished for a reader who did all of 0.5.0", () => {
@@ -68,7 +70,7 @@ it.each([
     return listCountedSteps(steps, unit.number, isDone).every(({ key }) => isDone(key));
   };
   const done = former.split(" ");
-  for (const html of [renderResumePanel(course, false), unitPages[unit.number - 1]!.html]) {
+  for (const html of [renderResumePanel(course, "front"), unitPages[unit.number - 1]!.html]) {
     const steps = readEmbeddedSteps(html);
     expect([isFinished(steps, done), isFinished(steps, done.slice(1))]).toEqual([true, false]);
   }
@@ -96,13 +98,6 @@ it("links every chapter to a tool, and every command-line tool to a manual", () 
   const manuals = listManuals().map(({ url }) => url);
   const commands = book.lookups.tools.filter(({ command }) => command !== undefined);
   expect(commands.map(({ url }) => url).filter((url) => !manuals.includes(url))).toEqual([]);
-});
-
-it("leads the Tools page with real output, and links to every tool", () => {
-  const { html } = buildToolsPage(book, []);
-  expect(html.match(/(?<=<figcaption>\$ fieldbook )\w+/g)).toEqual(["probe", "faults", "slo"]);
-  expect(html).toContain("POST /checkout does its work twice");
-  for (const { url } of book.lookups.tools) expect(html).toContain(`href="${url}"`);
 });
 
 it("follows the example edition's order and leaves out what it hides or removes", async () => {

@@ -11,7 +11,7 @@ import {
 } from "@fieldbook/content";
 import type { Book, Chapter, EditionBook, Part, StepKind } from "@fieldbook/content";
 import { reuse } from "@fieldbook/content/internal";
-import type { PlannedQuestion } from "@fieldbook/content/internal";
+import type { PlannedQuestion, ShortBookPlan } from "@fieldbook/content/internal";
 import { exercises } from "@fieldbook/exercises/course";
 import { systems } from "@fieldbook/lab";
 import { suggestNames } from "@fieldbook/schema";
@@ -34,10 +34,12 @@ export interface Step {
   readonly chapter?: string;
   /** The IDs of a chapter's claims. */
   readonly claims?: readonly string[];
-  /** Its position among the course's steps of the same kind, from 1. */
-  readonly number?: number;
+  /** A lesson's position in the short book, from 1. No other step has a number. */
+  readonly number?: number | undefined;
   /** Whether it's on the default path. */
   readonly isCore?: boolean | undefined;
+  /** Whether it's optional practice that only needs the core. */
+  readonly isSuggested?: boolean | undefined;
   /** Whether its unit can be finished without it. */
   readonly isOptional?: boolean;
   /** Whether its unit needed it before the core changed. */
@@ -57,6 +59,10 @@ export interface Unit {
   readonly steps: readonly Step[];
 }
 
+/** Whether a step is one of the short book's chapters. */
+export const isLesson = ({ kind, isCore }: Pick<Step, "kind" | "isCore">): boolean =>
+  kind === "chapter" && isCore === true;
+
 export const hasCore = ({ steps }: { readonly steps: readonly Pick<Step, "isCore">[] }): boolean =>
   steps.some(({ isCore }) => isCore === true);
 
@@ -68,9 +74,11 @@ export function findNextUnit(unit: Unit, { units }: Course): Unit | undefined {
   return units.slice(unit.number).find((later) => hasCore(later) || !hasCore(unit));
 }
 
+export const findStep = ({ steps }: Course, key: string): Step | undefined => steps.find((step) => step.key === key);
+
 export const getExerciseUrl = (id: string): string => `/exercises/${id}/`;
 
-/** Returns the URL of the review that ends a unit. */
+/** Returns the URL of a unit's review. */
 export const getReviewUrl = ({ id }: Unit): string => `/course/${id}/`;
 
 export interface RankedChapter {
@@ -86,6 +94,8 @@ export interface Course {
   /** The handbook's chapters that are in no unit. */
   readonly appendix: readonly Step[];
   readonly start: { readonly title: string; readonly steps: readonly Step[] };
+  /** The handbook's parts and bridges. `outlineShortBook` picks the ones that fit this edition. */
+  readonly shortBook?: ShortBookPlan | undefined;
   /** The questions on the leaders' page. */
   readonly meeting: readonly PlannedQuestion[];
   readonly manager: readonly RankedChapter[];
@@ -209,22 +219,23 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
     edition === undefined
       ? toFormerPlan(base)
       : buildEditionCourse(toFormerPlan(base), { catalog, parts, changes, report: () => undefined });
-  const counts = { chapter: 0, lab: 0, exercise: 0, drill: 0, page: 0 };
+  const lessons = plan.units.flatMap((unit) => unit.steps.filter(isLesson));
+  const numbers = new Map(lessons.map(({ key }, index) => [key, index + 1]));
   const units = plan.units.map(({ id, title, goal, buildsOn, steps }, index) => ({
     id,
     number: index + 1,
     title,
     goal,
     buildsOn: plan.units.slice(0, index).flatMap((unit, earlier) => (buildsOn.includes(unit.id) ? earlier + 1 : [])),
-    steps: steps.map(({ key, kind, short, blurb, isCore, isNew }): Step => {
+    steps: steps.map(({ key, short, blurb, isCore, isSuggested, isNew }): Step => {
       const step = catalog.get(key)!;
-      counts[kind] += 1;
       const isOptional = !listRequiredKeys(plan, id).has(key);
       const wasRequired = listRequiredKeys(formerPlan, id).has(key) || undefined;
       return {
         ...step,
-        number: counts[kind],
+        number: numbers.get(key),
         isCore,
+        isSuggested,
         isOptional,
         wasRequired,
         isNew,
@@ -252,6 +263,7 @@ export function readCourse({ parts }: Book, edition: EditionBook | undefined): C
         ({ key, kind }) => (kind === "page" ? catalog.get(key) : steps.find((step) => step.key === key)) ?? [],
       ),
     },
+    shortBook: plan.shortBook,
     meeting: plan.meeting ?? [],
     manager: toRankedChapters(manager),
     executive: toRankedChapters(executive),
@@ -296,12 +308,11 @@ export function groupChaptersByUnit({
   return rest.chapters.length === 0 ? groups : [...groups, rest];
 }
 
-/** Lists the chapters in course order, so that each one's position is its number. */
+/** Lists the chapters in course order. */
 export const listChaptersInOrder = (book: Parameters<typeof groupChaptersByUnit>[0]): readonly Chapter[] =>
   groupChaptersByUnit(book).flatMap(({ chapters }) => chapters);
 
-export const listCoreChapterSteps = ({ steps }: Course): readonly Step[] =>
-  steps.filter(({ kind, isCore }) => kind === "chapter" && isCore === true);
+export const listCoreChapterSteps = ({ steps }: Course): readonly Step[] => steps.filter(isLesson);
 
 /** Lists the short book's chapters, in order. */
 export function listCoreChapters(book: Parameters<typeof groupChaptersByUnit>[0]): readonly Chapter[] {

@@ -6,11 +6,16 @@ import { join } from "node:path";
 
 type CoursePlan = ReturnType<typeof parseCourse>;
 
-/** Returns the keys of a unit's core steps or, if it has none, of everything except its exercises. */
+/**
+ * Returns the keys of a unit's core steps. If an edition has moved them all, its suggested steps finish it, as they did
+ * in 0.7.0, when they were in the core. A unit with neither needs everything except its exercises.
+ */
 export function listRequiredKeys({ units }: CoursePlan, unitId: string): ReadonlySet<string> {
   const steps = units.find(({ id }) => id === unitId)?.steps ?? [];
   const core = steps.filter(({ isCore }) => isCore === true);
-  const required = core.length > 0 ? core : steps.filter(({ kind }) => kind !== "exercise");
+  const suggested = steps.filter(({ isSuggested }) => isSuggested === true);
+  const required =
+    [core, suggested].find(({ length }) => length > 0) ?? steps.filter(({ kind }) => kind !== "exercise");
   return new Set(required.map(({ key }) => key));
 }
 
@@ -26,7 +31,7 @@ export function toFormerPlan(plan: CoursePlan): CoursePlan {
   const stepsByKey = new Map(
     plan.units
       .flatMap(({ steps }) => steps)
-      .map((step) => [step.key, { ...step, isCore: released.core.includes(step.key) }]),
+      .map((step) => [step.key, { ...step, isCore: released.core.includes(step.key), isSuggested: false }]),
   );
   const units = Object.entries(released.units).flatMap(([id, keys]) => {
     const unit = plan.units.find((candidate) => candidate.id === id);

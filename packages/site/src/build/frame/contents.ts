@@ -4,6 +4,7 @@ import { uiText } from "../../shared/i18n/ui-text.ts";
 import { escapeHtml } from "../html.ts";
 import { hasTabs } from "../pages/page.ts";
 import type { Page } from "../pages/page.ts";
+import { formatStepLabel } from "../sections/step-html.ts";
 
 /** Lists the page's main sections, or returns "" if it has too few to need a list. */
 export function renderOutline({ headings, hasToc }: Page): string {
@@ -14,7 +15,7 @@ export function renderOutline({ headings, hasToc }: Page): string {
 }
 
 function renderLink({ title, url, step }: NavigationLink, pageUrl: string): string {
-  const kind = step === undefined || step.kind === "chapter" ? "" : `<small>${labels.kinds[step.kind]}:</small> `;
+  const kind = step === undefined ? "" : `<small>${formatStepLabel(step)}:</small> `;
   const done = step === undefined ? "" : `<span class="sr-only when-done"> (${labels.done})</span>`;
   const note = step?.isOptional === true ? ` <small>(${labels.optional.toLowerCase()})</small>` : "";
   const attributes = step === undefined ? "" : ` data-step="${escapeHtml(step.key)}"`;
@@ -63,7 +64,7 @@ export function renderContents(page: Page, { units, reference, docs, hasPages }:
       labels.ourPages,
       page.neighbors === undefined ? "" : `<div class="neighbors">${page.neighbors}</div>`,
     ),
-    renderSection(labels.site, renderList(mainLinks, url)),
+    renderSection(labels.site, renderList([{ title: labels.shortBook, url: "/short-book/" }, ...mainLinks], url)),
     renderSection(labels.chapters, renderGroups(units, url)),
     renderSection(escapeHtml(reference.title), renderList(reference.links, url)),
   ];

@@ -17,12 +17,12 @@ export function buildNavigation(book: SiteBook, manuals: readonly ManualLink[]):
           links: chapters.map((chapter) => ({ title: getChapterSubject(chapter), url: chapterUrl(chapter.id) })),
         }
       : {
-          title: `${unit.number}. ${title}${hasCore(unit) ? "" : ` (${labels.optional.toLowerCase()})`}`,
+          title: `${labels.unit} ${unit.number}: ${title}${hasCore(unit) ? "" : ` (${labels.optional.toLowerCase()})`}`,
           links: [
             ...unit.steps.map((step) => ({
               title: step.title,
               url: step.url,
-              step: { key: step.key, kind: step.kind, isOptional: step.isOptional === true },
+              step: { key: step.key, kind: step.kind, number: step.number, isOptional: step.isOptional === true },
             })),
             { title: labels.unitReview, url: getReviewUrl(unit) },
           ],

@@ -9,7 +9,8 @@ import type { Course, Step, Unit } from "../data/course.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import type { Page } from "./page.ts";
-import { renderResumePanel, renderStepAttributes, formatStepLabel, sumMinutes } from "../sections/step-html.ts";
+import { renderResumePanel } from "../sections/resume-panel.ts";
+import { renderStepAttributes, formatStepLabel, sumMinutes } from "../sections/step-html.ts";
 import { drawUnitGlyph } from "../sections/unit-glyphs.ts";
 
 /** The same for every drill, because anything more specific would give away the cause. */
@@ -32,7 +33,8 @@ function describeUnitContents(unit: Unit): string {
   const required = listRequiredSteps(unit);
   const counts = stepKinds.flatMap((kind) => {
     const { length } = required.filter((step) => step.kind === kind);
-    return length === 0 ? [] : `<span>${icon(kind)}${pluralize(length, kind)}</span>`;
+    const noun = kind === "chapter" && hasCore(unit) ? "lesson" : kind;
+    return length === 0 ? [] : `<span>${icon(kind)}${pluralize(length, noun)}</span>`;
   });
   if (required.length < steps.length) counts.push(`<span>+ ${steps.length - required.length} optional</span>`);
   const earlier = new Intl.ListFormat("en-US").format(buildsOn.map(String));
@@ -45,8 +47,8 @@ function describeCore({ steps }: Course): string {
   const chapters = steps.filter(({ kind }) => kind === "chapter");
   const core = chapters.filter(({ isCore }) => isCore === true);
   const rest =
-    core.length === chapters.length ? "" : " The rest are marked optional, and are there when you need them.";
-  return `<b>The core, or <a href="/short-book/">the short book</a>, is ${pluralize(core.length, "chapter")}, about ${formatMinutes(sumMinutes(core))} of reading.</b>${rest}`;
+    core.length === chapters.length ? "" : " The other chapters are marked optional, and are there when you need them.";
+  return `<b><a href="/short-book/">The short book</a> is ${pluralize(core.length, "lesson")}, about ${formatMinutes(sumMinutes(core))} of reading.</b>${rest}`;
 }
 
 const renderUnitCard = (
@@ -56,7 +58,7 @@ const renderUnitCard = (
 <div><h3>${escapeHtml(unit.title)}${hasCore(unit) ? "" : optionalTag}</h3><span class="unit-goal">${escapeHtml(unit.goal)}</span>${describeUnitContents(unit)}</div>
 <span class="unit-time"><b>${formatMinutes(sumMinutes(listRequiredSteps(unit)))}</b> <span data-unit="${unit.number}"></span></span>${icon("down")}</summary>
 <ol>${unit.steps.map(renderStepRow).join("\n")}</ol>
-<a class="unit-review" href="${getReviewUrl(unit)}"><b>Your results</b> for unit ${unit.number}, and a challenge to send</a></details></li>`;
+<a class="unit-review" href="${getReviewUrl(unit)}"><b>Review and results</b> for unit ${unit.number}</a></details></li>`;
 
 /** Only an edition has a start track. Otherwise, links to it lead to the Start button. */
 function renderStartTrack({ start: { title, steps } }: Course): string {
@@ -92,9 +94,9 @@ export function buildCoursePage(book: SiteBook): Page {
 <h1 id="_top">From your first timeout <br>to a production launch</h1>
 <p class="course-lead">${describeCore(course)} If you’ve built a service that calls another one, you’re ready.</p>${reasons.join("")}
 <ul class="course-counts">${counts.join("")}<li>${icon("graph")}<a href="/practice/#puzzles"><b>${puzzleCount}</b> puzzle${puzzleCount === 1 ? "" : "s"}</a></li></ul>${leadersNote}</div>
-${renderResumePanel(course, true)}</div>
+${renderResumePanel(course, "course")}</div>
 ${renderStartTrack(course)}
-<section><div class="section-header"><h2 id="units">Every unit</h2><p>Next and Continue follow the core. Nothing is locked.</p></div>
+<section><div class="section-header"><h2 id="units">Every unit</h2><p>Next and Continue follow the short book. Nothing is locked.</p></div>
 <ol>${units.map(renderUnitCard).join("\n")}</ol>
 ${course.appendix.map(({ url, title }) => `<p class="course-note">Appendix: <a href="${url}">${escapeHtml(title)}</a></p>`).join("")}
 <p class="course-note">Times are estimates: ${pace.wordsPerMinute} words per minute, ${pluralize(pace.minutesPerClaim, "minute")} per figure, and ${pace.minutesPerLab} minutes per lab. Puzzles and practice questions are extra. You get a check mark when you solve an exercise, finish a drill, reach a chapter’s summary, or follow Next from a chapter or lab.</p></section>
@@ -102,5 +104,6 @@ ${course.appendix.map(({ url, title }) => `<p class="course-note">Appendix: <a h
     headings: [],
     hasToc: false,
     landing: true,
+    layout: "index",
   };
 }

@@ -7,7 +7,7 @@ import { readDrills } from "../data/drills.ts";
 import type { LoadedDrill } from "../data/drills.ts";
 import { escapeHtml } from "../html.ts";
 import type { Page } from "./page.ts";
-import { renderStepEnd } from "../sections/step-html.ts";
+import { renderStepEnd } from "../sections/step-end.ts";
 import type { SiteBook } from "../data/site-book.ts";
 
 /** Serializes JSON for a script element, escaping anything that could close the element. */

@@ -4,7 +4,7 @@ import type { AnyExercise } from "@fieldbook/exercises/course";
 import { sortByCourseOrder } from "../data/course.ts";
 import { escapeHtml } from "../html.ts";
 import { renderExercise } from "../sections/exercise-section.ts";
-import { renderStepEnd } from "../sections/step-html.ts";
+import { renderStepEnd } from "../sections/step-end.ts";
 import type { Page } from "./page.ts";
 import type { SiteBook } from "../data/site-book.ts";
 

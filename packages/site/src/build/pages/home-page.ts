@@ -7,7 +7,7 @@ import { drawOpening } from "../../features/puzzle/thumbnail.ts";
 import { groupAnswersByTopic } from "../data/answers.ts";
 import { countPuzzles, featuredPuzzle } from "../data/card-chapters.ts";
 import { groupChaptersByUnit, listCoreChapterSteps, renderPartAnchor } from "../data/course.ts";
-import type { ChapterGroup } from "../data/course.ts";
+import type { ChapterGroup, Unit } from "../data/course.ts";
 import { readFirstDrill } from "../data/drills.ts";
 import { reuseRendered } from "../data/reuse-rendered.ts";
 import { escapeHtml } from "../html.ts";
@@ -23,7 +23,8 @@ import {
 import { getBookTitle } from "../data/site-book.ts";
 import { probeLab } from "../data/probe-lab.ts";
 import type { SiteBook } from "../data/site-book.ts";
-import { renderResumePanel, renderStepAttributes } from "../sections/step-html.ts";
+import { renderResumePanel } from "../sections/resume-panel.ts";
+import { renderStepAttributes } from "../sections/step-html.ts";
 import { renderFrontStage } from "../sections/front-stage.ts";
 import { renderToolOutput } from "../sections/tool-output.ts";
 import { drawUnitGlyph } from "../sections/unit-glyphs.ts";
@@ -44,7 +45,7 @@ interface Tile {
 
 function renderTiles(book: SiteBook): string {
   const count = (kind: StepKind, noun: string): string =>
-    pluralize(book.course.steps.filter((step) => step.kind === kind && step.url !== probeLab.url).length, noun);
+    pluralize(book.course.steps.filter((step) => step.kind === kind).length, noun);
   const drills = [readFirstDrill(book)]
     .filter((drill) => drill !== undefined)
     .map((drill): Tile => ({
@@ -79,7 +80,7 @@ function renderTiles(book: SiteBook): string {
       url: "/practice/#labs",
       icon: "lab",
       title: "Labs",
-      note: count("lab", "protocol"),
+      note: count("lab", "lab"),
       says: "Step through Raft or Paxos, then plant a bug.",
       preview: reuseRendered(["lab preview"], drawLabPreview),
     },
@@ -108,14 +109,27 @@ function renderTiles(book: SiteBook): string {
     .join("\n");
 }
 
-function renderUnitColumn({ title, chapters, unit }: ChapterGroup, book: SiteBook): string {
+function renderUnitColumn({ title, chapters }: ChapterGroup, unit: Unit, book: SiteBook): string {
   const renderEntry = (chapter: Chapter): string => {
-    const step = unit?.steps.find(({ kind, id }) => kind === "chapter" && id === chapter.id);
+    const step = unit.steps.find(({ kind, id }) => kind === "chapter" && id === chapter.id)!;
     const anchor = renderPartAnchor(book, chapter, "part-");
-    return `<li ${step === undefined ? "" : renderStepAttributes(step)}${step?.isCore === true ? " data-core" : ""}>${anchor}<a href="${chapterUrl(chapter.id)}" title="${escapeHtml(step?.blurb ?? chapter.subtitle)}"><span class="contents-number">${step?.number ?? ""}</span>${icon("check")} <span>${escapeHtml(step?.short ?? getChapterSubject(chapter))}<span class="sr-only when-done"> (done)</span></span></a></li>`;
+    return `<li ${renderStepAttributes(step)}${step.isCore === true ? " data-core" : ""}>${anchor}<a href="${chapterUrl(chapter.id)}" title="${escapeHtml(step.blurb ?? chapter.subtitle)}"><span class="contents-number">${step.number ?? ""}</span>${icon("check")} <span>${escapeHtml(step.short ?? getChapterSubject(chapter))}<span class="sr-only when-done"> (done)</span></span></a></li>`;
   };
-  return `<li><div class="contents-header">${drawUnitGlyph(unit?.id)}<span class="eyebrow">${unit === undefined ? "" : `Unit ${unit.number}`}</span></div>
+  return `<li><div class="contents-header">${drawUnitGlyph(unit.id)}<span class="eyebrow">Unit ${unit.number}</span></div>
 <h3>${escapeHtml(title)}</h3><ol>${chapters.map(renderEntry).join("\n")}</ol></li>`;
+}
+
+/** Renders a column for each unit, and then a line for the chapters that are in none. */
+function renderChapterList(groups: readonly ChapterGroup[], book: SiteBook): string {
+  const columns = groups.flatMap((group) =>
+    group.unit === undefined ? [] : renderUnitColumn(group, group.unit, book),
+  );
+  const renderLink = (chapter: Chapter): string =>
+    `${renderPartAnchor(book, chapter, "part-")}<a href="${chapterUrl(chapter.id)}">${escapeHtml(getChapterSubject(chapter))}</a>`;
+  const rest = groups
+    .filter(({ unit }) => unit === undefined)
+    .map(({ title, chapters }) => `<p class="course-note">${title}: ${chapters.map(renderLink).join(" · ")}</p>`);
+  return `<div data-search-ignore><ol class="front-contents">${columns.join("\n")}</ol>${rest.join("")}</div>`;
 }
 
 const probeGuide = "/docs/guides/probe/";
@@ -152,7 +166,7 @@ export function buildHomePage(book: SiteBook): Page {
   const core = listCoreChapterSteps(course);
   const start =
     course.start.steps.length === 0
-      ? renderArrowLink("/short-book/", "Read the short book")
+      ? renderArrowLink("/short-book/", "The short book")
       : renderArrowLink("/course/#start", course.start.title);
   return {
     id: "index",
@@ -162,11 +176,11 @@ export function buildHomePage(book: SiteBook): Page {
     html: `<div class="front landing not-content">
 <div class="front-hero"><div><h1 id="_top">Break it <br>here first.</h1>
 <p class="front-lead">A hands-on guide to distributed systems. <b>Solve puzzles, run the figures, and take the pager.</b></p>${renderEditionLine(book)}
+${renderResumePanel(course, "front")}
 <p class="front-links">${start} ${renderArrowLink("/practice/", "Play a puzzle")} ${renderArrowLink("/summary/", "For leaders")} ${renderArrowLink("/answers/", "Something broken?")}</p></div>
 ${renderFrontStage(book)}</div>
-${renderResumePanel(course, false)}
-<section id="book"><div class="section-header"><h2 id="chapters">Chapters</h2><p>The ${core.length} in bold are the short book. The other ${chapters.length - core.length} are there when you need them.</p>${renderArrowLink("/course/", "Your progress")}</div>
-<ol class="front-contents" data-search-ignore>${groups.map((group) => renderUnitColumn(group, book)).join("\n")}</ol></section>
+<section id="book"><div class="section-header"><h2 id="chapters">Chapters</h2><p>The ${core.length} numbered lessons are the short book. The other ${chapters.length - core.length} are there when you need them.</p>${renderArrowLink("/course/", "Your progress")}</div>
+${renderChapterList(groups, book)}</section>
 ${renderAnswersSection(book)}
 <section><div class="section-header"><h2 id="learn-by-doing">Learn by doing</h2><p>Break a protocol, fix a bug, take the pager.</p>${renderArrowLink("/practice/", "All practice")}</div>
 <div class="front-tiles" data-search-ignore>${renderTiles(book)}</div></section>

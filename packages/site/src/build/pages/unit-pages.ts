@@ -8,7 +8,8 @@ import { reuseForChapter } from "../data/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderOptions } from "../sections/render-options.ts";
-import { renderUnitEnd, sumMinutes } from "../sections/step-html.ts";
+import { renderUnitEnd } from "../sections/step-end.ts";
+import { sumMinutes } from "../sections/step-html.ts";
 import { listReviewGuesses, renderUnitResults } from "../sections/unit-results.ts";
 import type { Page } from "./page.ts";
 
@@ -28,15 +29,25 @@ function renderSummary(chapter: Chapter, book: SiteBook): string {
 }
 
 function renderGuesses(chapter: Chapter, book: SiteBook): string {
-  const note = book.course.steps.some(({ id, isOptional }) => id === chapter.id && isOptional)
-    ? ", an optional chapter"
-    : "";
   return listReviewGuesses(chapter, book)
     .map(([id, guess]) => {
       const link = `<a href="${chapterUrl(chapter.id, guess.claim)}">${escapeHtml(getChapterSubject(chapter))}</a>`;
-      return `${renderGuess(id, guess)}<p class="review-source">From ${link}${note}</p>`;
+      return `${renderGuess(id, guess)}<p class="review-source">From ${link}</p>`;
     })
     .join("\n");
+}
+
+/** Folds away the questions on optional chapters, which the reader may have skipped. */
+function renderQuestions(unit: Unit, chapters: readonly Chapter[], book: SiteBook): string {
+  const required = new Set(listRequiredSteps(unit).map(({ id }) => id));
+  const render = (isRequired: boolean): string =>
+    chapters
+      .filter(({ id }) => required.has(id) === isRequired)
+      .map((chapter) => renderGuesses(chapter, book))
+      .join("");
+  const optional = render(false);
+  const folded = `<details class="optional-questions"><summary>Questions on the optional chapters</summary>${optional}</details>`;
+  return render(true) + (optional === "" ? "" : folded);
 }
 
 const describeNext = (next: Unit | undefined): string =>
@@ -57,7 +68,7 @@ function renderFormerAnchor(unit: Unit, guesses: string): string {
 
 function buildUnitPage(unit: Unit, chapters: readonly Chapter[], book: SiteBook): Page {
   const next = findNextUnit(unit, book.course);
-  const guesses = chapters.map((chapter) => renderGuesses(chapter, book)).join("");
+  const guesses = renderQuestions(unit, chapters, book);
   const score = `<div class="review-score not-content" data-review="${escapeHtml(unit.title)}"><p role="status"></p></div>`;
   const sections = [
     {
@@ -77,7 +88,7 @@ function buildUnitPage(unit: Unit, chapters: readonly Chapter[], book: SiteBook)
   ].filter(({ html }) => html !== "");
   return {
     id: `course/${unit.id}`,
-    title: `Unit ${unit.number} results: ${unit.title}`,
+    title: `Unit ${unit.number} review: ${unit.title}`,
     description: unit.goal,
     html: [
       renderUnitResults(unit, chapters, book),
@@ -91,7 +102,7 @@ function buildUnitPage(unit: Unit, chapters: readonly Chapter[], book: SiteBook)
   };
 }
 
-/** Returns the review that ends each unit. It isn't a step, so it doesn't count toward progress. */
+/** Returns each unit's review. It isn't a step, so Next skips it, and it doesn't count toward progress. */
 export const buildUnitPages = (book: SiteBook): readonly Page[] =>
   groupChaptersByUnit(book).flatMap(({ unit, chapters }) =>
     unit === undefined ? [] : buildUnitPage(unit, chapters, book),

@@ -1,10 +1,15 @@
-import { collectReviewFacts } from "@fieldbook/content";
+import { collectReviewFacts, toStepKey } from "@fieldbook/content";
 import type { Chapter, ReviewFacts, VerificationStatus } from "@fieldbook/content";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { findStep } from "../data/course.ts";
+import type { Step } from "../data/course.ts";
+import { findUnit } from "../data/reading-order.ts";
+import { outlineShortBook } from "../data/short-book.ts";
 import { getRingName, getVerificationStatus } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
+import { formatStepPlace } from "./step-html.ts";
 
 const renderDate = (date: string, attributes = ""): string => `<time datetime="${date}"${attributes}>${date}</time>`;
 
@@ -40,11 +45,19 @@ function describeChecks({ date, proved, claims, controls, engine, digest = "–"
   return `${result}<p>${escapeHtml(uiText.verificationDetail(engine, controls, digest))}</p>`;
 }
 
-/** Renders a chapter's unit, title, and subtitle, and a line that opens into its review and verification status. */
+/** Links a lesson to its part of the short book's contents, and any other chapter to its unit. */
+function renderPlace(step: Step, book: SiteBook): string {
+  const part = outlineShortBook(book).parts.find(({ lessons }) => lessons.some((lesson) => lesson.step === step));
+  if (part !== undefined) {
+    return `<a class="lesson-place" href="/short-book/#${part.id}">${formatStepPlace(step, book.course)}</a> · ${escapeHtml(part.title)}`;
+  }
+  const { id, number, title } = findUnit(book.course, step);
+  return `<a href="/course/#unit-${id}">${labels.unit} ${number} · ${escapeHtml(title)}</a>`;
+}
+
+/** Renders a chapter's place, title, and subtitle, and a line that opens into its review and verification status. */
 export function renderChapterTitle(chapter: Chapter, book: SiteBook): string {
-  const isThis = ({ kind, id }: { kind: string; id: string }): boolean => kind === "chapter" && id === chapter.id;
-  const unit = book.course.units.find(({ steps }) => steps.some(isThis));
-  const step = unit?.steps.find(isThis);
+  const step = findStep(book.course, toStepKey("chapter", chapter.id));
   const [review, checks] = [collectReviewFacts(chapter), getVerificationStatus(chapter, book)];
   const summary = [
     ...(step === undefined ? [] : [`${step.minutes} min`, ...(step.isCore === true ? [] : [labels.optional])]),
@@ -52,7 +65,7 @@ export function renderChapterTitle(chapter: Chapter, book: SiteBook): string {
     `<span data-review-every="${review.everyDays}">${summarizeReview(review)}</span>`,
   ];
   const ring = `<span class="ring" data-ring="${chapter.ring}" lang="en">${escapeHtml(getRingName(book, chapter.ring))}</span>`;
-  const up = unit && `<a href="/course/#unit-${unit.id}">${labels.unit} ${unit.number} · ${escapeHtml(unit.title)}</a>`;
+  const up = step && renderPlace(step, book);
   return `<header class="page-header not-content">${up === undefined ? "" : `<p class="eyebrow">${up}</p>`}
 <h1 id="_top">${escapeHtml(chapter.title)}</h1>
 ${chapter.subtitle === "" ? "" : `<p class="page-subtitle">${escapeHtml(chapter.subtitle)}</p>`}

@@ -4,7 +4,8 @@ import type { AnyExercise } from "@fieldbook/exercises/course";
 import type { ExerciseData } from "../../features/exercise/exercise-data.ts";
 import { buildCompletions } from "./exercise-completions.ts";
 import { escapeHtml } from "../html.ts";
-import { findFollowing } from "./step-html.ts";
+import { findStepAfter } from "../data/reading-order.ts";
+import { findStep } from "../data/course.ts";
 import type { Course } from "../data/course.ts";
 
 /** The code that readers see is stored next to the package's sources. */
@@ -21,10 +22,11 @@ const renderLines = (code: string): string =>
     .join("");
 
 /** Renders an exercise. Without JavaScript, it shows the code, question, hints, and solution. */
-export function renderExercise(exercise: AnyExercise, course: readonly AnyExercise[], { units }: Course): string {
+export function renderExercise(exercise: AnyExercise, all: readonly AnyExercise[], course: Course): string {
   const { id, title, minutes, question, uses, hints } = exercise;
-  const position = course.indexOf(exercise);
-  const next = findFollowing(units, `exercise:${id}`);
+  const position = all.indexOf(exercise);
+  const step = findStep(course, `exercise:${id}`);
+  const next = step && findStepAfter(course, step);
   const data: ExerciseData = {
     id,
     chapter: exercise.chapter,
@@ -37,7 +39,7 @@ export function renderExercise(exercise: AnyExercise, course: readonly AnyExerci
     ({ name, says }) => `<dt><code>${escapeHtml(name)}</code></dt><dd>${withCode(says)}</dd>`,
   );
   return `<fieldbook-exercise class="not-content" id="${id}" data-exercise="${escapeHtml(JSON.stringify(data))}">
-<p class="ex-header">Exercise ${position + 1} of ${course.length}, about ${minutes} minutes, best with a keyboard <span class="ex-done" hidden>Solved</span></p>
+<p class="ex-header">Exercise ${position + 1} of ${all.length}, about ${minutes} minutes, best with a keyboard <span class="ex-done" hidden>Solved</span></p>
 <p class="ex-task">${withCode(question)}</p>
 <div class="ex-code">
 <div class="ex-file"><span>${id}.ts</span><span class="ex-keys">Esc, then Tab to leave</span><span class="ex-tools" hidden><button type="button" class="ex-edit">Edit</button> <button type="button" class="ex-reset">Start over</button></span></div>

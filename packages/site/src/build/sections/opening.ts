@@ -13,11 +13,11 @@ export function renderOpening(book: SiteBook): { readonly title: string; readonl
   const chapters = listCoreChapters(book);
   const reviewed = chapters.filter((chapter) => collectReviewFacts(chapter).reviewed !== undefined).length;
   const source = readFileSync(join(bookDir, "opening.md"), "utf8")
-    .replace("{chapters}", pluralize(chapters.length, "chapter"))
+    .replace("{chapters}", pluralize(chapters.length, "lesson"))
     .replace("{time}", formatMinutes(sumMinutes(listCoreChapterSteps(book.course))))
     .replace(
       "{reviews}",
-      reviewed === 0 ? "no person has reviewed it yet" : `a person has reviewed ${reviewed} of its chapters`,
+      reviewed === 0 ? "no person has reviewed it yet" : `a person has reviewed ${reviewed} of its lessons`,
     );
   const { title, html } = renderManual(source, (url) => url);
   return { title: title!, html };

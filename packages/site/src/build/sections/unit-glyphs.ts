@@ -41,6 +41,10 @@ const drawings = new Map([
     '<rect x="4" y="17" width="22" height="18" rx="3"/><path d="M9 17v-5a6 6 0 0 1 12 0v5M15 24v4"/><path class="faint" d="M27 26h14M41 8v26M41 8h14M41 21h14M41 34h14"/><rect class="solid" x="55" y="4.5" width="13" height="7" rx="2"/><rect class="solid" x="55" y="17.5" width="13" height="7" rx="2"/><rect class="hollow" x="55" y="30.5" width="13" height="7" rx="2"/>',
   ],
   [
+    "data-and-models",
+    '<path d="M3 9l3 23c0 4 18 4 18 0l3-23M3 9c0-5 24-5 24 0s-24 5-24 0"/><path class="faint" d="M30 20h11l13-13 13 13-13 13-13-13h26"/><circle class="solid" cx="41" cy="20" r="3"/><circle class="hollow" cx="54" cy="7" r="3"/><circle class="hollow" cx="54" cy="20" r="3"/><circle class="hollow" cx="54" cy="33" r="3"/><circle class="solid" cx="67" cy="20" r="3"/>',
+  ],
+  [
     "production",
     '<rect class="faint" x="2" y="7" width="27" height="27" rx="5"/><path class="loss" d="M11 16l9 9m0-9-9 9"/><rect x="43" y="7" width="27" height="27" rx="5"/><path d="M50 21l5 5 8-10M32 20.500h8m-3-3 3 3-3 3"/>',
   ],
@@ -49,5 +53,5 @@ const drawings = new Map([
 /** For an edition's own units. */
 const openBook = '<path class="hollow" d="M36 9C31 5 24 4 16 4v28c8 0 15 1 20 5 5-4 12-5 20-5V4c-8 0-15 1-20 5v28"/>';
 
-export const drawUnitGlyph = (unit = ""): string =>
+export const drawUnitGlyph = (unit: string): string =>
   `<svg class="unit-glyph" viewBox="0 0 72 40" width="72" height="40" aria-hidden="true">${drawings.get(unit) ?? openBook}</svg>`;

@@ -1,16 +1,15 @@
-/** The top of the page that ends a unit. Without JavaScript or results, its cards lead to what there is to play. */
+/** The top of a unit's review. Its cards lead to what there is to play, and a score only appears once there is one. */
 import { findAnswer, guesses, reviewGuesses } from "@fieldbook/book/internal";
 import type { Guess } from "@fieldbook/book/internal";
 import { puzzles } from "@fieldbook/book/puzzles";
 import { chapterUrl, findLensBlock, getChapterSubject, typeset } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { pluralize } from "@fieldbook/kernel/internal";
-import { drawPredictions } from "../../features/results/predictions.ts";
 import type { UnitData, UnitGuess } from "../../features/results/unit-data.ts";
 import { featuredPuzzle, listCueIds } from "../data/card-chapters.ts";
 import { listRequiredSteps } from "../data/course.ts";
-import type { Unit } from "../data/course.ts";
+import type { Step, Unit } from "../data/course.ts";
 import { readDrills } from "../data/drills.ts";
+import { findStepAfterUnit } from "../data/reading-order.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { isUnchanged } from "./cues.ts";
@@ -45,6 +44,8 @@ const listQuestions = ({ id, blocks }: Chapter): UnitData["questions"] =>
     return grading === undefined ? [] : { ...grading, url: chapterUrl(id, block.id) };
   });
 
+const isRecommended = ({ isOptional, isSuggested }: Step): boolean => isOptional !== true || isSuggested === true;
+
 /** Returns one card of each kind, and then the other puzzles and drills. */
 function listCards(unit: Unit, chapters: readonly Chapter[], data: UnitData, book: SiteBook) {
   const puzzleCards = chapters
@@ -53,33 +54,26 @@ function listCards(unit: Unit, chapters: readonly Chapter[], data: UnitData, boo
     .toSorted((a, b) => Number(b === featuredPuzzle) - Number(a === featuredPuzzle))
     .map((id) => renderPuzzlePick(id, "Play the puzzle"));
   const drillCards = unit.steps
-    .toSorted((a, b) => Number(a.isOptional) - Number(b.isOptional))
-    .flatMap(({ kind, id, isOptional }) => {
+    .toSorted((a, b) => Number(isRecommended(b)) - Number(isRecommended(a)))
+    .flatMap(({ kind, id }) => {
       const drill = kind === "drill" ? readDrills(book).find((other) => other.id === id) : undefined;
-      return drill === undefined
-        ? []
-        : renderDrillPick(drill, isOptional === true ? "Optional drill" : "Play the drill");
+      return drill === undefined ? [] : renderDrillPick(drill, "Play the drill");
     });
-  const all = [...data.guesses, ...data.questions];
-  const predictions = all.slice(0, 1).map(({ url }) =>
-    renderPick({
-      url,
-      title: `${pluralize(all.length, "prediction")} to make`,
-      picture: drawPredictions(all.length).toString(),
-      note: "Try the first one",
-    }),
-  );
+  // The script fills in this card and shows it.
+  const predictions = [...data.guesses, ...data.questions]
+    .slice(0, 1)
+    .map(({ url }) =>
+      renderPick({ url, title: "Your predictions", picture: "", note: "" }, { "data-predictions": "", hidden: "" }),
+    );
   return {
     first: [...puzzleCards.slice(0, 1), ...predictions, ...drillCards.slice(0, 1)],
     rest: [...puzzleCards.slice(1), ...drillCards.slice(1)],
   };
 }
 
-const renderChallenge = ({
-  title,
-}: Unit): string => `<div class="needs-script"><section class="feature"><div><h2 id="challenge">Challenge a colleague</h2>
+const challenge = `<div class="unit-challenge" hidden><section class="feature"><div><h2 id="challenge">Challenge a colleague</h2>
 <p class="gallery-note">They get the same problem and your score, but not your moves.</p>
-<p class="challenge-message">Here’s one from “${escapeHtml(title)}.” Can you solve it?</p>
+<p class="challenge-message"></p>
 <div class="pills"><button type="button" class="pill pill-main" data-action="send">Send the challenge</button><button type="button" class="pill" data-action="link">Copy link</button><span role="status"></span></div></div>
 <div class="challenge-picture pick-picture" aria-hidden="true"></div></section></div>`;
 
@@ -121,13 +115,17 @@ export function renderUnitResults(unit: Unit, chapters: readonly Chapter[], book
     (step) =>
       `<li ${renderStepAttributes(step)}><a href="${step.url}">${formatStepLabel(step)}: ${escapeHtml(step.title)}</a></li>`,
   );
+  const next = findStepAfterUnit(book.course, unit);
+  const onward =
+    next &&
+    `<div class="pills"><a class="pill" href="${next.url}">Keep going · ${formatStepLabel(next)}: ${escapeHtml(next.title)}</a></div>`;
   const { first, rest } = listCards(unit, chapters, data, book);
   return `<div class="gallery landing not-content" data-unit-end="${escapeHtml(JSON.stringify(data))}">
 <p class="unit-status"><span class="when-finished">✓ Unit complete · </span>Unit ${unit.number} of ${book.course.units.length} · ${escapeHtml(unit.title)}</p>
-<h1 id="_top">${escapeHtml(unit.title)}</h1><p class="gallery-lead">${escapeHtml(unit.goal)}</p>
+<h1 id="_top">${escapeHtml(unit.title)}</h1><p class="gallery-lead">${escapeHtml(unit.goal)}</p>${onward ?? ""}
 <div class="unit-remaining needs-script"><b>Still to do</b><ul>${remaining.join("")}</ul></div>
 <div id="results"><div class="picks picks-wide">${first.join("\n")}</div>
-${first.length === 0 ? "" : renderChallenge(unit)}
+${challenge}
 ${rest.length === 0 ? "" : `<section class="shelf"><h2 id="more">Also in this unit</h2><div class="picks">${rest.join("\n")}</div></section>`}</div>
 ${renderTeamQuestions(required)}</div>`;
 }

@@ -1,29 +1,35 @@
-/** Updates the Continue panel on the home page and the course page, and handles export, import, and reset. */
+/** Updates the Continue panel, and handles export, import, and reset. */
 import { hasAccount, storedEvent } from "../../shared/storage.ts";
 import { exportProgress, importProgress, maxFileBytes, resetProgress } from "./progress-file.ts";
 import { isDone, findNextStep, watchProgress } from "./progress.ts";
-import { buildMeter, listCountedSteps } from "./resume-data.ts";
-import type { ResumeStep } from "./resume-data.ts";
+import { buildMeter, listCountedSteps, listLessons } from "./resume-data.ts";
+import type { ResumePage, ResumeStep } from "./resume-data.ts";
 
 const panel = document.querySelector<HTMLElement>(".resume")!;
 const steps = JSON.parse(panel.dataset["resume"]!) as readonly ResumeStep[];
 /** An edition's start track, which comes before the course. */
 const track = JSON.parse(panel.dataset["track"] ?? "[]") as readonly ResumeStep[];
+const page = panel.dataset["resumePage"] as ResumePage;
+const coreUnits = new Set(steps.filter(({ isCore }) => isCore === true).map(({ unit }) => unit));
+/** Only the course page continues an optional unit. The other pages lead back to the book. */
+const path = steps.filter(({ unit }) => page === "course" || coreUnits.has(unit));
 const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
 const getField = (name: string): HTMLElement => panel.querySelector(`[data-field="${name}"]`)!;
 
 function render(): void {
   const isNew = ![...track, ...steps].some(({ key }) => isDone(key));
-  const next = track.find(({ key }) => !isDone(key)) ?? findNextStep(steps);
+  const isOpen = ({ key }: ResumeStep): boolean => !isDone(key);
+  // A unit that was finished in an earlier release can have unread lessons, which come last.
+  const next = track.find(isOpen) ?? findNextStep(path) ?? listLessons(steps).find(isOpen);
   const unread = steps.find(({ key }) => key.startsWith("chapter:") && !isDone(key));
   const shown = next ?? unread;
-  const finished = unread === undefined ? "Course complete" : "Core complete. There’s more when you need it";
+  const finished = unread === undefined ? "Course complete" : "Book finished. Optional reading";
   getField("lead").textContent = next === undefined ? finished : isNew ? "Start here" : "Continue where you left off";
   getField("title").textContent = shown?.title ?? "You’ve read every chapter";
   getField("meta").textContent = shown?.meta ?? "";
   getField("verb").textContent = shown === undefined ? "Try the tools" : isNew ? "Start" : "Continue";
   getField("link").setAttribute("href", shown?.url ?? "/tools/");
-  const meter = buildMeter(steps, (shown ?? steps.at(-1))?.unit ?? 1, isDone);
+  const meter = buildMeter(steps, isDone);
   getField("count").textContent = meter.count;
   panel.querySelector(".resume-bars")!.innerHTML = meter.bars;
   for (const item of queryAll("main [data-step]"))

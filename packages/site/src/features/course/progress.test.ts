@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createMemoryStorage } from "../../shared/memory-storage.fixture.ts";
 import { exportProgress, importProgress, resetProgress } from "./progress-file.ts";
 import { markDoneIfAnswered, isDone, findNextStep, setDone } from "./progress.ts";
-import { buildMeter, formatMinutes } from "./resume-data.ts";
+import { buildMeter, formatMinutes, listCountedSteps } from "./resume-data.ts";
 
 function useStorage(storage: Storage): Storage {
   vi.stubGlobal("localStorage", storage);
@@ -80,7 +80,12 @@ describe("the core path", () => {
     useStorage(createMemoryStorage());
     for (const key of done) setDone(key, true);
     expect(findNextStep(path)?.key).toBe(next);
-    expect(buildMeter(path, 1, isDone).count).toContain(count);
+    const counted = listCountedSteps(path, 1, isDone);
+    expect(`${counted.filter(({ key }) => isDone(key)).length} of ${counted.length}`).toBe(count);
+  });
+
+  it("counts only lessons in the meter", () => {
+    expect(buildMeter(path, (key) => key !== "chapter:last").count).toBe("2 of 3 read · 5 min to go");
   });
 });
 

@@ -12,10 +12,16 @@ export interface PathStep {
 export interface ResumeStep extends PathStep {
   readonly title: string;
   readonly url: string;
-  /** Such as "Unit 1 · Chapter 3 · 30 min". */
+  /** Such as "Lesson 3 of 20 · 15 min". */
   readonly meta: string;
   readonly minutes: number;
 }
+
+/** The pages that have a Continue panel. */
+export type ResumePage = "front" | "course" | "short-book";
+
+export const listLessons = <Step extends PathStep>(steps: readonly Step[]): readonly Step[] =>
+  steps.filter(({ key, isCore }) => isCore === true && key.startsWith("chapter:"));
 
 /** Returns the key of a second mark, which says that a chapter was first finished with today's core. */
 export const getCurrentCoreKey = (step: string): string => `core-2:${step}`;
@@ -55,18 +61,17 @@ export function formatMinutes(minutes: number): string {
   return quarters === 4 ? "1 hour" : `${Math.floor(quarters / 4)}${["", "¼", "½", "¾"][quarters % 4]!} hours`;
 }
 
-/** Returns the progress through one unit: the HTML of a bar per step, and a count. */
+/** Returns the progress through the short book: the HTML of a bar per lesson, and a count. */
 export function buildMeter(
   steps: readonly ResumeStep[],
-  unit: number,
   isDone: (key: string) => boolean,
 ): { readonly bars: string; readonly count: string } {
-  const inUnit = listCountedSteps(steps, unit, isDone);
-  const remaining = inUnit.filter(({ key }) => !isDone(key));
+  const lessons = listLessons(steps);
+  const remaining = lessons.filter(({ key }) => !isDone(key));
   const minutes = remaining.reduce((sum, step) => sum + step.minutes, 0);
   const left = remaining.length === 0 ? "" : ` · ${formatMinutes(minutes)} to go`;
   return {
-    bars: inUnit.map(({ key }) => `<span>${isDone(key) ? "<i></i>" : ""}</span>`).join(""),
-    count: `Unit ${unit}: ${inUnit.length - remaining.length} of ${inUnit.length} done${left}`,
+    bars: lessons.map(({ key }) => `<span>${isDone(key) ? "<i></i>" : ""}</span>`).join(""),
+    count: `${lessons.length - remaining.length} of ${lessons.length} read${left}`,
   };
 }

@@ -9,6 +9,8 @@ const formatScore = (right: number): string => `${right} of ${guesses.length}`;
 function showChallenge(): void {
   const score = new URLSearchParams(location.search).get("beat") ?? "";
   if (!/^\d+$/.test(score) || Number(score) > guesses.length) return;
+  // The colleague answered every question.
+  document.querySelector(".optional-questions")?.setAttribute("open", "");
   guesses[0]!.before(make("p", {}, `Your colleague got ${formatScore(Number(score))}. Your first guess counts.`));
 }
 

@@ -22,9 +22,11 @@ watchProgress(renderProgress);
 const lesson = document.getElementById("lesson");
 const lessonEnd = lesson?.querySelector(".step-end");
 if (lesson && lessonEnd) {
-  new IntersectionObserver((entries) => {
+  const observer = new IntersectionObserver((entries) => {
     if (entries.some(({ isIntersecting }) => isIntersecting)) markDoneIfRead(getStepKey(lessonEnd));
-  }).observe(lesson.querySelector("#summary") ?? lessonEnd);
+  });
+  // A reader can jump past the summary, and the last lesson has no Next to mark it as read.
+  for (const target of lesson.querySelectorAll("#summary, .step-end")) observer.observe(target);
 }
 
 const header = document.querySelector<HTMLElement>(".site-header")!;

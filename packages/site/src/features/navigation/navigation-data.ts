@@ -5,6 +5,8 @@ export interface NavigationLink {
   readonly step?: {
     readonly key: string;
     readonly kind: "chapter" | "lab" | "exercise" | "drill" | "page";
+    /** Only a lesson has one. */
+    readonly number?: number | undefined;
     readonly isOptional: boolean;
   };
 }

@@ -1,4 +1,4 @@
-/** Fills the end of a unit with the reader's results, and offers the first of them as a challenge. */
+/** Fills a unit's review with the reader's results, and offers the first of them as a challenge. */
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Markup } from "../../drawing/dashboard/markup.ts";
 import { copyText } from "../../shared/challenge-button.ts";
@@ -35,8 +35,7 @@ const cards = [...root.querySelectorAll<HTMLAnchorElement>("#results .pick")].ma
 type Card = (typeof cards)[number];
 
 const plainTitle = find("h1").textContent;
-const invitation: Challenge | undefined = cards[0] && { ...cards[0], text: find(".challenge-message").textContent };
-let challenge = invitation;
+let challenge: Challenge | undefined;
 
 function fill(
   pick: HTMLAnchorElement,
@@ -111,6 +110,18 @@ function chooseHeadline(): string {
   return hasBroken ? "You found out how it breaks." : plainTitle;
 }
 
+/** Shows only the scores that exist. A first guess adds them above the questions, which mustn't move as a result. */
+function revealScores(): void {
+  const questions = document.querySelector(".unit-after")!;
+  const { top } = questions.getBoundingClientRect();
+  const predictions = root.querySelector("[data-predictions]");
+  predictions?.toggleAttribute("hidden", !predictions.hasAttribute("data-played"));
+  find(".unit-challenge").hidden = challenge === undefined;
+  if (questions.querySelector("[data-answered]") !== null && top < innerHeight) {
+    scrollBy({ top: questions.getBoundingClientRect().top - top, behavior: "instant" });
+  }
+}
+
 async function render(): Promise<void> {
   root.toggleAttribute(
     "data-finished",
@@ -118,10 +129,10 @@ async function render(): Promise<void> {
   );
   const results = await Promise.all(cards.map((card) => showCard(card)));
   find("h1").textContent = chooseHeadline();
-  challenge = results.find((result) => result !== undefined) ?? invitation;
-  if (challenge === undefined) return;
-  find(".challenge-message").textContent = challenge.text;
-  find(".challenge-picture").innerHTML = challenge.picture;
+  challenge = results.find((result) => result !== undefined);
+  find(".challenge-message").textContent = challenge?.text ?? "";
+  find(".challenge-picture").innerHTML = challenge?.picture ?? "";
+  revealScores();
 }
 
 async function send({ text, url }: Challenge, status: HTMLElement): Promise<void> {

@@ -35,18 +35,12 @@ function drawBar({ label, unit, said, answer, isRight }: Guessed, index: number)
 <text class="muted" y="60">You said ${said}${unit}. It was ${answer}${unit}.</text></g>`;
 }
 
-/** Draws a dot for each prediction, which is hollow until it's made, below the biggest misses. */
-export function drawPredictions(
-  total: number,
-  results: readonly boolean[] = [],
-  bars: readonly Guessed[] = [],
-): Markup {
-  const pitch = Math.min(44, 300 / total);
-  const dots = Array.from({ length: total }, (_, index) => {
-    const isRight = results[index];
-    const [x, y] = [150 + pitch * (index - (total - 1) / 2), 90 + 36 * bars.length];
-    const style = isRight === undefined ? "box" : `result-mark tone-${isRight ? "ok" : "retry"}`;
-    return markup`<circle class="${style}" cx="${x}" cy="${y}" r="${0.4 * pitch}"/>${isRight !== false && markup`<text class="center ${isRight ? "on-action" : "muted"}" x="${x}" y="${y + 4}">${isRight ? "✓" : "?"}</text>`}`;
+/** Draws a dot for each prediction that the reader made, below the biggest misses. */
+function drawPredictions(results: readonly boolean[], bars: readonly Guessed[]): Markup {
+  const pitch = Math.min(44, 300 / results.length);
+  const dots = results.map((isRight, index) => {
+    const [x, y] = [150 + pitch * (index - (results.length - 1) / 2), 90 + 36 * bars.length];
+    return markup`<circle class="result-mark tone-${isRight ? "ok" : "retry"}" cx="${x}" cy="${y}" r="${0.4 * pitch}"/>${isRight && markup`<text class="center on-action" x="${x}" y="${y + 4}">✓</text>`}`;
   });
   return markup`<svg class="preview" viewBox="0 0 300 184">${bars.map((bar, index) => drawBar(bar, index))}${dots}</svg>`;
 }
@@ -74,6 +68,6 @@ export function summarizePredictions({ guesses, questions }: Pick<UnitData, "gue
     text: sentences.filter(Boolean).join(" "),
     note: missed.length > 0 ? "Revisit one you missed" : open.length > 0 ? "Try the next one" : "See them again",
     url: (missed[0] ?? open[0] ?? made[0]!).url,
-    picture: drawPredictions(all.length, results, guessed.slice(0, 2)),
+    picture: drawPredictions(results, guessed.slice(0, 2)),
   };
 }

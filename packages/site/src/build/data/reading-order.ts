@@ -1,0 +1,39 @@
+/** Where Next and Previous lead. */
+import { findNextUnit, listRequiredSteps } from "./course.ts";
+import type { Course, Step, Unit } from "./course.ts";
+
+export const findUnit = ({ units }: Course, step: Step): Unit => units.find(({ steps }) => steps.includes(step))!;
+
+/** Whether a reader at this step is still following the core: it's a core step, or practice for one. */
+const isOnCorePath = ({ isCore, isSuggested, kind, chapter }: Step, { steps }: Unit): boolean =>
+  isCore === true ||
+  isSuggested === true ||
+  (kind === "exercise" && steps.some((step) => step.isCore === true && step.id === chapter));
+
+export function findStepAfterUnit(course: Course, unit: Unit): Step | undefined {
+  const next = findNextUnit(unit, course);
+  return next && (listRequiredSteps(next)[0] ?? next.steps[0]);
+}
+
+/** Next stays in the core. For a reader who has left it, Next skips only exercises until the unit ends. */
+export function findStepAfter(course: Course, from: Step): Step | undefined {
+  const unit = findUnit(course, from);
+  const later = course.steps.slice(course.steps.indexOf(from) + 1);
+  if (isOnCorePath(from, unit)) return later.find(({ isCore }) => isCore === true);
+  const inUnit = later.find((step) => unit.steps.includes(step) && (step.isCore === true || step.kind !== "exercise"));
+  return inUnit ?? findStepAfterUnit(course, unit);
+}
+
+export function findStepBefore(course: Course, from: Step): Step | undefined {
+  const staysInCore = isOnCorePath(from, findUnit(course, from));
+  return course.steps.slice(0, course.steps.indexOf(from)).findLast(({ isCore }) => isCore === true || !staysInCore);
+}
+
+/** Lists the steps that Next passes over. A skipped chapter stands for its own labs and exercises. */
+export function listSkippedSteps({ steps }: Course, from: Step, next: Step | undefined): Step[] {
+  const skipped = steps.slice(steps.indexOf(from) + 1, next && steps.indexOf(next));
+  const firstChapter = skipped.findIndex(({ kind }) => kind === "chapter");
+  return skipped.filter(
+    ({ kind }, index) => firstChapter < 0 || index < firstChapter || kind === "chapter" || kind === "drill",
+  );
+}

@@ -1,0 +1,152 @@
+/** The end of a page in the course: a lesson's bridge, Next, and the optional links below it. */
+import { chapterUrl, getChapterSubject, toStepKey } from "@fieldbook/content";
+import type { Chapter, StepKind } from "@fieldbook/content";
+import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
+import { rehearsalText } from "../../shared/i18n/rehearsal-text.ts";
+import { findStep, getReviewUrl, groupChaptersByUnit, isLesson, listRequiredSteps } from "../data/course.ts";
+import type { Course, Step, Unit } from "../data/course.ts";
+import { findStepAfter, findStepAfterUnit, findStepBefore, findUnit, listSkippedSteps } from "../data/reading-order.ts";
+import { outlineShortBook } from "../data/short-book.ts";
+import type { SiteBook } from "../data/site-book.ts";
+import { escapeHtml } from "../html.ts";
+import { renderBridge } from "./bridge.ts";
+import { listRehearsalOffers } from "./rehearsal-note.ts";
+import { contentsUrl, formatStepPlace, renderCard, renderStepAttributes } from "./step-html.ts";
+import type { Destination } from "./step-html.ts";
+
+const allChapters: Destination = { url: "/course/", lead: labels.next, title: labels.backToCourse };
+
+const toNext = (step: Step, course: Course): Destination => ({
+  url: step.url,
+  lead: `${labels.next} · ${formatStepPlace(step, course)} · ${step.minutes} min`,
+  title: step.title,
+});
+
+const renderPreviousLink = (step: Step | undefined): string =>
+  step === undefined ? "" : `<a rel="prev" href="${step.url}">${labels.previous}: ${escapeHtml(step.title)}</a>`;
+
+function renderLinkGroup(name: string, links: readonly Destination[]): string {
+  const items = links.map(
+    ({ url, lead, title }) =>
+      `<li><a href="${url}">${escapeHtml(title)}</a>${lead === "" ? "" : ` <small>${escapeHtml(lead)}</small>`}</li>`,
+  );
+  return items.length === 0 ? "" : `<div class="step-detours"><b>${name}</b><ul>${items.join("")}</ul></div>`;
+}
+
+/** Lists what Next skips, including the unit's review if Next leaves the unit. */
+function renderDetours(course: Course, step: Step, ownPractice: readonly Destination[]): string {
+  const unit = findUnit(course, step);
+  const next = findStepAfter(course, step);
+  const skipped = listSkippedSteps(course, step, next);
+  // A start track can lead somewhere else, and then the course's next step is optional too.
+  if (next !== undefined && (findNextInTrack(course.start, step.key) ?? next).url !== next.url) skipped.unshift(next);
+  const review = { url: getReviewUrl(unit), title: labels.unitReview, lead: unit.title };
+  const practice = [
+    ...ownPractice,
+    ...skipped.flatMap(({ kind, url, title }) => (kind === "chapter" ? [] : { url, title, lead: labels.kinds[kind] })),
+    ...(next !== undefined && unit.steps.includes(next) ? [] : [review]),
+  ];
+  const reading = skipped.flatMap(({ kind, url, title }) => (kind === "chapter" ? { url, title, lead: "" } : []));
+  return renderLinkGroup(labels.optionalPractice, practice) + renderLinkGroup(labels.optionalReading, reading);
+}
+
+/** Next and Previous for a unit's review. */
+export function renderUnitEnd(unit: Unit, course: Course): string {
+  const next = findStepAfterUnit(course, unit);
+  const card = renderCard(next === undefined ? allChapters : toNext(next, course), ' rel="next"');
+  return `\n<div class="step-end not-content">${card}<p>${renderPreviousLink(listRequiredSteps(unit).at(-1))}</p></div>`;
+}
+
+/** Returns the step after this one in an edition's start track. */
+function findNextInTrack({ title, steps }: Course["start"], key: string): Destination | undefined {
+  const position = steps.findIndex((step) => step.key === key) + 1;
+  const next = position === 0 ? undefined : steps[position];
+  return (
+    next && { url: next.url, title: next.title, lead: `${labels.next} · ${title} · ${position + 1}/${steps.length}` }
+  );
+}
+
+/** Next and Previous for an edition's ordinary page. Empty unless it's in the start track. */
+export function renderTrackEnd({ start }: Course, page: string): string {
+  const step = start.steps.find(({ kind, id }) => kind === "page" && id === page);
+  if (step === undefined) return "";
+  const previous = start.steps[start.steps.indexOf(step) - 1];
+  const next = findNextInTrack(start, step.key) ?? allChapters;
+  const back = previous === undefined ? "" : `<p>${renderPreviousLink(previous)}</p>`;
+  return `<div class="step-end not-content" ${renderStepAttributes(step)}>${renderCard(next, ' rel="next" data-completes')}${back}</div>`;
+}
+
+function findDestination(course: Course, step: Step): Destination | undefined {
+  const next = findStepAfter(course, step);
+  return findNextInTrack(course.start, step.key) ?? (next && toNext(next, course));
+}
+
+const closing = `<div class="book-end"><b>${labels.theEnd}</b><p>${labels.closing}</p>
+<a href="/summary/" data-completes>${labels.askYourTeam}</a> <a href="/tools/" data-completes>${labels.tryTheTools}</a> <a href="/course/" data-completes>${labels.backToCourse}</a></div>`;
+
+function renderNext(course: Course, step: Step): string {
+  const next = findDestination(course, step);
+  if (next === undefined && isLesson(step)) return closing;
+  // Exercises and drills only count once they're solved or played.
+  const completes = step.kind === "chapter" || step.kind === "lab" ? " data-completes" : "";
+  return renderCard(next ?? allChapters, ` rel="next"${completes}`);
+}
+
+/** @param links Trusted HTML, for the line below Next. */
+const renderEnd = (course: Course, step: Step, links: string, ownPractice: readonly Destination[] = []): string =>
+  `\n<div class="step-end not-content" ${renderStepAttributes(step)}>
+${renderNext(course, step)}
+<p>${links}</p>${renderDetours(course, step, ownPractice)}</div>`;
+
+/** The end of a lab, exercise, or drill: Next, Previous, and a Done checkbox. Empty if an edition removed the step. */
+export function renderStepEnd(course: Course, kind: StepKind, id: string): string {
+  const step = findStep(course, toStepKey(kind, id));
+  if (step === undefined) return "";
+  const unit = findUnit(course, step);
+  const links = `${renderPreviousLink(findStepBefore(course, step))}
+<a href="/course/#unit-${unit.id}">${labels.unit} ${unit.number}: ${escapeHtml(unit.title)}</a>
+<label class="needs-script"><input type="checkbox" class="step-done" autocomplete="off"> ${labels.done}<span class="sr-only">: ${escapeHtml(step.title)}</span></label>`;
+  return renderEnd(course, step, links);
+}
+
+const renderChapterLinks = ({ sources }: Chapter, step: Step): string =>
+  `<a href="${contentsUrl}">${isLesson(step) ? labels.contents : labels.shortBook}</a> <a href="#production">${labels.inProduction}</a> <a href="#for-leaders">${labels.forLeaders}</a>
+${sources.length === 0 ? "" : `<a href="#sources">${labels.sources}</a>`}`;
+
+/** In an edition, a start track or a required drill can come between two lessons, and then their bridge doesn't fit. */
+function renderBridgeToNext(book: SiteBook, step: Step): string {
+  const bridge = outlineShortBook(book).lessons.find((lesson) => lesson.step === step)?.bridge;
+  const fits = bridge !== undefined && findDestination(book.course, step)?.url === chapterUrl(bridge.to);
+  return fits ? renderBridge(bridge) : "";
+}
+
+/** The end of a chapter's first tab. Empty if the chapter isn't in the course. */
+export function renderLessonEnd(book: SiteBook, chapter: Chapter): string {
+  const step = findStep(book.course, toStepKey("chapter", chapter.id));
+  if (step === undefined) return "";
+  const hasQuestions = chapter.blocks.some(({ id }) => id === "try-it-yourself");
+  const practice = [
+    ...(hasQuestions ? [{ url: "#practice", title: labels.checkYourself, lead: "" }] : []),
+    ...listRehearsalOffers(chapter, book).map(({ url, title }) => ({ url, title, lead: rehearsalText.kind })),
+  ];
+  return renderBridgeToNext(book, step) + renderEnd(book.course, step, renderChapterLinks(chapter, step), practice);
+}
+
+export function renderPracticeEnd(course: Course, chapter: Chapter): string {
+  const step = findStep(course, toStepKey("chapter", chapter.id));
+  return step === undefined ? "" : renderEnd(course, step, renderChapterLinks(chapter, step));
+}
+
+/** Next for a manager or an executive: through their track or else the meeting's briefs, and then by chapter. */
+export function renderLensEnd(chapter: Chapter, book: SiteBook, lens: "manager" | "executive"): string {
+  const inOrder = groupChaptersByUnit(book).flatMap(({ chapters }) => chapters);
+  const top = book.course[lens].map((ranked) => ranked.chapter);
+  const briefs = book.course.meeting.flatMap(({ brief }) => inOrder.find(({ id }) => id === brief) ?? []);
+  const sequence = [...new Set([...(top.length > 0 ? top : briefs), ...inOrder])];
+  const position = sequence.findIndex(({ id }) => id === chapter.id) + 1;
+  const next = sequence[position];
+  if (next === undefined) return "";
+  const lead = labels.nextFor[lens] + (position < top.length ? ` · ${labels.topFive}: ${position + 1}` : "");
+  const url = `${chapterUrl(next.id)}?lens=${lens}#for-${lens}`;
+  return `\n<div class="step-end lens-end not-content" data-lens-end="${lens}">${renderCard({ url, lead, title: getChapterSubject(next) })}</div>`;
+}
