@@ -79,6 +79,7 @@ it.skipIf(whyNoChromium !== undefined)("a company with no standby prices one, an
     await page.locator(".meeting").getByText("Proposed: Separate cells").waitFor();
     await page.emulateMedia({ media: "print" });
     expect(await page.locator(":is(.meeting, .decision-list) li:visible").count()).toBe(9 + 7);
+    expect(await page.locator("b:visible", { hasText: "Without the fix:" }).count()).toBe(9);
     for (const format of ["A4", "Letter"]) {
       const pdf = await page.pdf({ format });
       expect(pdf.toString("latin1").match(/\/Type \/Page\b/g), format).toHaveLength(1);

@@ -55,7 +55,13 @@ it.each([brief, decision])("one block serves both audiences and keeps their link
   expect(renderLensBox(chapter, "executive", fixtureOptions)).not.toContain("data-check");
 });
 
+it("lets a brief say what goes wrong without the fix", () => {
+  const chapter = parse(brief.replace("- The fix", "- Without the fix: Outages.\n- The fix"));
+  expect(renderLensBox(chapter, "executive", fixtureOptions)).toContain("Without the fix:</span> Outages.");
+});
+
 it.each([
+  [brief, "- Ask:", "- Without the fix: Outages.\n- Ask:", "The lines are: - Without the fix: …, - The fix costs"],
   [brief, "- The fix costs: Fallbacks.\n", "", "doesn't belong here"],
   [brief, "Not very.", "Only 98% of the time.", "without a claim"],
   [decision, "min: 1, max: 9", "value: 5, min: 1, max: 9", "is money"],

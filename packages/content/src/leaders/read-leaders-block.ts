@@ -30,6 +30,15 @@ interface Parts {
 }
 
 const briefLines = ["The fix costs", "Ask", "A good answer"];
+const riskLine = "Without the fix";
+
+/** Reads a brief's labeled lines. The risk is optional, and comes first. */
+function readBriefLines(lines: List, path: string): List {
+  const hasRisk =
+    lines.children.length > briefLines.length ||
+    lines.children.some((line) => toCanonicalText(line).startsWith(`${riskLine}:`));
+  return readLabeledLines(lines, hasRisk ? [riskLine, ...briefLines] : briefLines, path);
+}
 
 function sortParts(children: readonly RootContent[], path: string): Parts {
   const stray = children.find(({ type }) => !["paragraph", "code", "list"].includes(type));
@@ -78,7 +87,7 @@ function readBriefParts(node: ContainerDirective, parts: Parts, path: string, { 
   }
   assertLength(paragraphs[0]!, limits.answer, "answer", path);
   return {
-    text: [...paragraphs, readLabeledLines(lines, briefLines, path)],
+    text: [...paragraphs, readBriefLines(lines, path)],
     sum: calculator && readCalculatorBlock(calculator, path),
     sumTitle: readCalculatorTitle(calculator),
     comparison:

@@ -179,6 +179,7 @@ Start with a situation the reader knows, then introduce the topic.
 :::brief[Could it happen to us?]
 Answer in one sentence for someone in a hurry. Quote a result, such as ${buildNumberDirective(claim, template)}.
 
+- Without the fix: Say what goes wrong.
 - The fix costs: Say what we pay or give up.
 - Ask: What should an executive ask their teams?
 - A good answer: It has a name and a date.

@@ -20,6 +20,8 @@ interface Brief {
   readonly url: string;
   readonly ask: string;
   readonly answer: string;
+  /** The harm that the fix prevents, if the brief has that line. */
+  readonly risk: string | undefined;
   readonly cost: string;
 }
 
@@ -47,7 +49,7 @@ function findPage(name: string, book: SiteBook, report: Report): Chapter | undef
 }
 
 /** The labeled lines of a brief, or of an executive's box. */
-const briefLines = /^(?:The fix costs|Cost): (.+?)\s+Ask: (.+?)\s+A good answer: (.+)$/s;
+const briefLines = /^(?:Without the fix: (.+?)\s+)?(?:The fix costs|Cost): (.+?)\s+Ask: (.+?)\s+A good answer: (.+)$/s;
 
 function findBrief(name: string, book: SiteBook, report: Report): Brief | undefined {
   const chapter = findPage(name, book, report);
@@ -55,8 +57,8 @@ function findBrief(name: string, book: SiteBook, report: Report): Brief | undefi
   // An edition's own box for executives takes precedence over the brief.
   for (const box of [findLensBlock(chapter, "executive"), ...chapter.blocks]) {
     if (box?.kind !== "lens") continue;
-    const [, cost, ask, answer] = box.blocks.map(({ text }) => briefLines.exec(text)).find(Boolean) ?? [];
-    if (cost && ask && answer) return { chapter, url: chapterUrl(chapter.id, box.id), ask, answer, cost };
+    const [, risk, cost, ask, answer] = box.blocks.map(({ text }) => briefLines.exec(text)).find(Boolean) ?? [];
+    if (cost && ask && answer) return { chapter, url: chapterUrl(chapter.id, box.id), ask, answer, risk, cost };
   }
   report(`"${name}" has no brief.`, "Add a :::brief to it, or name another page.");
   return undefined;

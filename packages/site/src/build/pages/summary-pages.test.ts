@@ -17,9 +17,27 @@ it("asks nine questions in their briefs' words", () => {
   const { questions } = readMeeting(book);
   expect(questions).toHaveLength(9);
   expect(questions.map(({ brief }) => brief.ask).join(" ")).toMatch(/backup.*intruder.*approval.*cloud bill/);
-  for (const { chapter, cost, ask, answer } of questions.map(({ brief }) => brief)) {
-    expect(findLensBlock(chapter, "executive")!.text).toContain(`${cost}\nAsk: ${ask}\nA good answer: ${answer}\n`);
+  for (const { chapter, risk, cost, ask, answer } of questions.map(({ brief }) => brief)) {
+    expect(findLensBlock(chapter, "executive")!.text).toContain(
+      `Without the fix: ${risk}\nThe fix costs: ${cost}\nAsk: ${ask}\nA good answer: ${answer}\n`,
+    );
   }
+});
+
+it("gives each question's risk beside its cost", () => {
+  expect(html.match(/Without the fix:<\/b> [^<]+<\/p><p><b>The fix costs:/g)).toHaveLength(9);
+});
+
+it("still asks the question of a brief that doesn't state its risk", () => {
+  const meeting = [{ ...book.course.meeting[0]!, brief: "robust/caching" }];
+  const page = buildSummaryPage({ ...book, course: { ...book.course, meeting } });
+  expect(page.html).toContain('<div class="meeting-cost"><p><b>The fix costs:');
+});
+
+it("quotes a brief's cost without its risk in an edition's track for executives", () => {
+  const { chapter, ask, cost } = readMeeting(book).questions[0]!.brief;
+  const page = buildSummaryPage({ ...book, course: { ...book.course, executive: [{ chapter, ask }] } });
+  expect(page.html).toContain(`<small>The fix costs: ${cost}</small>`);
 });
 
 it("links each question to a check that says what has to happen", () => {

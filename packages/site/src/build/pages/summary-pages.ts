@@ -39,7 +39,7 @@ function renderBriefIndex(book: SiteBook): string {
       ({ id, title, chapters }) =>
         `<section id="${id}"><h3>${escapeHtml(title)}</h3><ul>${chapters.map(renderEntry).join("\n")}</ul></section>`,
     );
-  return `<h2 id="other-chapters">Every brief and checklist</h2><div class="brief-index not-content">${units.join("\n")}</div>`;
+  return `<h2 id="other-chapters">Every brief and checklist</h2><div class="link-index not-content">${units.join("\n")}</div>`;
 }
 
 /** Renders an edition's `manager` or `executive` track. The handbook has neither. */
@@ -82,6 +82,7 @@ ${renderRollUp(book)}
 <div id="checklist" class="meeting-more">${renderTrack(book, "manager")}${renderTrack(book, "executive")}${renderBriefIndex(book)}</div>`,
     headings: [],
     hasToc: false,
+    layout: "index",
   };
 }
 

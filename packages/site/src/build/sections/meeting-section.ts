@@ -20,12 +20,13 @@ function renderLinks({ id, brief, checkUrl, rehearsal }: MeetingQuestion, book: 
 
 function renderQuestion(question: MeetingQuestion, book: SiteBook): string {
   const { id, brief, decision } = question;
+  const riskLine = brief.risk === undefined ? "" : `<p><b>Without the fix:</b> ${renderText(brief.risk)}</p>`;
   const decisionLine =
     decision === undefined
       ? ""
       : `<p>Decision: <a href="${escapeHtml(decision.url)}">${renderText(decision.question)}</a> <b data-choice-for="${decision.id}"></b></p>`;
-  return `<li><div><h3 id="ask-${id}">${renderText(brief.ask)}</h3><p><b>A good answer:</b> ${renderText(brief.answer)}</p></div>
-<div class="meeting-cost"><p><b>The fix costs:</b> ${renderText(brief.cost)}</p>${decisionLine}</div>
+  return `<li><h3 id="ask-${id}">${renderText(brief.ask)}</h3><p><b>A good answer:</b> ${renderText(brief.answer)}</p>
+<div class="meeting-cost">${riskLine}<p><b>The fix costs:</b> ${renderText(brief.cost)}</p>${decisionLine}</div>
 <p class="meeting-links">${renderLinks(question, book)}</p>${printedFields}</li>`;
 }
 

@@ -8,7 +8,7 @@ function extractCost(chapter: Chapter): string {
   const box = findLensBlock(chapter, "executive");
   if (box?.decision !== undefined) return `To decide: ${box.decision.options.map(({ name }) => name).join(" · ")}`;
   const list = box?.blocks.find(({ kind }) => kind === "list");
-  return /^(?:Cost: |(?=The fix costs: ))(.+?)\s+Ask: /s.exec(list?.text ?? "")?.[1] ?? "";
+  return /^(?:Cost: |(?=The fix costs: ))(.+?)\s+Ask: /ms.exec(list?.text ?? "")?.[1] ?? "";
 }
 
 /** The ranked questions for managers or executives, each linking to its chapter's one-page view. */
