@@ -42,6 +42,8 @@ export interface DecisionInput {
   readonly atLeast?: string;
   /** Whether every decision uses the same value. */
   readonly isShared?: boolean;
+  /** Whether it was added to complete a range. No formula can use it, so a signature doesn't cover it. */
+  readonly isImplied?: boolean;
 }
 
 export const numberFormats = ["whole", "dollars", "roughDollars", "minutes", "often"] as const;

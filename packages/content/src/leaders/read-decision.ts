@@ -118,6 +118,10 @@ class Scope {
     this.isLinted = isLinted(code);
   }
 
+  has(name: string): boolean {
+    return this.#names.has(name);
+  }
+
   define(name: string, location: SourceLocation): void {
     if (this.#names.has(name)) throw new ContentError(location, `The name "${name}" is taken.`, "Choose another.");
     this.#names.add(name);
@@ -178,6 +182,15 @@ function readInputs({ uses, numbers }: Data, scope: Scope, locate: Locate): read
     throw new ContentError(location, `The range of "${name}" is invalid.`, "Fix the value, min, or max.");
   });
   return [...uses.map((name) => lookUp(shared, "shared number", name, locate("uses"))), ...own];
+}
+
+/** Asks for the high cost of an hour down beside the low one, so that a recommendation can cover the range. */
+function completeRange(inputs: readonly DecisionInput[], { options }: Data, scope: Scope): readonly DecisionInput[] {
+  if (options.some(({ total }) => total === undefined)) return inputs;
+  return inputs.flatMap((input) => {
+    const high = sharedInputs.find(({ name, atLeast }) => atLeast === input.name && !scope.has(name));
+    return input.isShared && high !== undefined ? [input, { ...high, isImplied: true }] : input;
+  });
 }
 
 function readOptions({ options, rows }: Data, scope: Scope, locate: Locate): readonly DecisionOption[] {
@@ -257,7 +270,7 @@ function readBody(
   const inputsByName = new Map(inputs.map((input) => [input.name, input]));
   for (const name of Object.keys(data.dependsOn)) lookUp(inputsByName, "input", name, locate("dependsOn", name));
   return {
-    inputs,
+    inputs: completeRange(inputs, data, scope),
     dependsOn: data.dependsOn,
     simulated,
     omits: data.omits,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { calculateDecision, fillPlain, pickAnswer } from "../../features/decision/calculate.ts";
-import { readRecord } from "../../features/decision/entries.ts";
+import { applyEdit, readRecord } from "../../features/decision/entries.ts";
 import type { Entries } from "../../features/decision/entries.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
 import { recommend } from "../../features/decision/recommend.ts";
@@ -56,7 +56,11 @@ describe("a decision's conclusion", () => {
     // One more server, against $800 per outage, or a third of that with short queues.
     ["lost-data-center", "tiny", /\$4,800 a year.* 6 times a year.* 18 times a year/],
     // $144,000 against $80,000 per outage, or a ninth of that.
-    ["lost-data-center", "medium", /\$140,000 a year.*once in 7 months.*once in 20 months.* 16 times a year/],
+    [
+      "lost-data-center",
+      "medium",
+      /\$140,000 a year.*once in 7 months.*once in 20 months.* 16 times a year or 5\.4 times/,
+    ],
     ["lost-data-center", "huge", /\$32,000,000 a year.*once in 7 months.* 9\.6 times a year/],
     ["what-saved-means", "tiny", /\$18,000 a year.*90 hours a year/],
     ["what-saved-means", "medium", /\$18,000 a year.*54 minutes a year/],
@@ -231,7 +235,7 @@ describe("the recommendation", () => {
     ["separate-releases", "medium", { weekValue: 5_000, freezeWeeks: 4, interval: 13 }, /favor “Split.*\$2,100,000/],
     ["separate-releases", "huge", { weekValue: 5_000, freezeWeeks: 4 }, /favor “Split ownership/],
   ] as const)("for %s fits a %s company", (id, size, own, expected) => {
-    expect(advise(id, complete(id, companies[size], own))?.headline).toMatch(expected);
+    expect(advise(id, complete(id, { ...companies[size], hourHigh: "" }, own))?.headline).toMatch(expected);
   });
 
   const id = "lost-data-center";
@@ -242,7 +246,8 @@ describe("the recommendation", () => {
     const changes = [
       "“Do nothing” wins if an hour down costs less than about $4,500.",
       "“Keep spare servers” wins if an hour down costs more than about $610,000.",
-      "“Do nothing” wins if a data center fails less than about 1.1 times in ten years.",
+      "At $20,000 an hour down, “Do nothing” wins if a data center fails less than about 1.1 times in ten years. At $60,000, the threshold is 0.37.",
+      "At $60,000 an hour down, “Keep spare servers” wins if a data center fails more than about 51 times in ten years.",
     ];
     expect(advise(id, entries)?.changes).toEqual(changes);
     expect(formatMemo(findDecision(id), entries, { today, link: "", checked: new Set() })).toContain(changes.join(" "));
@@ -255,7 +260,7 @@ describe("the recommendation", () => {
       complete(id, company, { shedWeeks: 1, regionWeeks: 6, zoneFailures: 3, regionFailures: 1 }),
     )!;
     expect(advice.headline).toMatch(
-      /^There’s nothing to buy.*“Do nothing” and “Keep spare.*\$200 a year.*against \$4,200 for “Turn/,
+      /there’s nothing to buy.*“Do nothing” and “Keep spare.*\$200 to \$1,200 a year.*against \$4,200 to \$5,200 for “Turn/,
     );
     expect(advice.changes.join(" ")).not.toContain("times in ten years");
   });
@@ -287,11 +292,49 @@ describe("the recommendation", () => {
     },
   );
 
-  it("names the winner at the high cost of an hour down, if it's another option", () => {
-    expect(advise(id, entries)?.headline).not.toContain("high estimate");
-    expect(advise(id, { ...entries, hourHigh: "1,000,000" })?.headline).toMatch(
-      /favor “Turn away.*high estimate of \$1,000,000 an hour down, “Keep spare servers” wins/,
-    );
+  describe("with a range for an hour down", () => {
+    const own = { standbyCost: 300, standbyWeeks: 1, restoreHours: 6, failoverMinutes: 1, lossCost: 300, failures: 1 };
+    const enterRange = (hourHigh: string) => complete("standby-or-restore", { hourLow: "500", hourHigh }, own);
+
+    it("gives the totals and thresholds at both ends", () => {
+      // A tenth of six hours and $300 comes to $330 or $1,830.
+      const { headline, changes } = advise("standby-or-restore", enterRange("3,000"))!;
+      expect(headline).toMatch(/^At \$500 to \$3,000 an hour down, .*\$330 to \$1,800 a year, against \$7,600 for/);
+      expect(changes.join("\n")).toMatch(/^At \$500 .*150 hours\. At \$3,000, the threshold is 25 hours\.$/m);
+    });
+
+    it("favors neither option if the ends disagree", () => {
+      const { headline, changes } = advise("standby-or-restore", enterRange("50,000"))!;
+      expect(headline).toMatch(/^It depends.*At \$500, our numbers favor “Rely.*At \$50,000, .*favor “Add.*\$30,000/);
+      expect(changes).toContain("“Add a standby” wins if an hour down costs more than about $13,000.");
+      expect(changes.join("\n")).toMatch(/^At \$50,000 an hour down, “Rely.*less than about 1\.5 hours/m);
+    });
+
+    it("reports a tie at one end", () => {
+      expect(advise("standby-or-restore", enterRange("12,600"))?.headline).toMatch(/favor.*12,600, .*don’t separate/);
+    });
+
+    it.each(["", "500", "100"])("gives one total if the high estimate is %j", (high) => {
+      expect(advise("standby-or-restore", enterRange(high))?.headline).toMatch(/^Our numbers favor.*\$330 a year/);
+    });
+
+    it("gives both break-even points before the totals are known", () => {
+      expect(conclude("standby-or-restore", enterRange("3,000"))).toMatch(/once in 5 months at \$500.*2\.4 years at/);
+    });
+
+    const priced = decisions.filter(({ inputs }) => inputs.some(({ name }) => name === "hourLow"));
+    it.each(priced.map((decision) => decision.id))("names both ends in the headline of %s", (name) => {
+      const numbers = complete(name, medium, { ...zones, ...cells, ...saves, ...freeze, ...own });
+      expect(advise(name, numbers)?.headline).toMatch(/At \$20,000.*(?:to|At) \$60,000/);
+    });
+
+    it("keeps a signature from before the decision asked for a high estimate", () => {
+      const decision = findDecision("blast-radius");
+      const chosen = { ...tiny, "blast-radius.chosen-option": decision.options[0]!.id };
+      const signed = applyEdit(chosen, "blast-radius.decided-by", "Ada", today, decision);
+      expect(readRecord(decision, { ...signed, hourHigh: "900" }, today).status).toBe("Decided");
+      expect(readRecord(decision, { ...signed, hourLow: "900" }, today).status).toBe("Proposed");
+    });
   });
 
   it.each([

@@ -2,6 +2,7 @@
 import type { DecisionInput, DecisionOption } from "@fieldbook/content/internal";
 import { collectNames, evaluate } from "@fieldbook/content/sums";
 import type { Formula, Values } from "@fieldbook/content/sums";
+import { capitalize } from "@fieldbook/kernel/internal";
 import { calculateDecision, deriveValues } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
 import type { Entries } from "./entry-keys.ts";
@@ -28,15 +29,33 @@ function rankOptions({ options }: DecisionData, values: Values): readonly Ranked
 const calculateOwnValues = (decision: DecisionData, entries: Entries): Values =>
   calculateDecision({ ...decision, inputs: decision.inputs.map((input) => ({ ...input, value: undefined })) }, entries);
 
-/** Lists the blank or invalid inputs that the totals depend on. */
-export function listMissingInputs(decision: DecisionData, entries: Entries): readonly DecisionInput[] {
-  const values = calculateOwnValues(decision, entries);
+/** Lists the inputs that the totals depend on. */
+function listNeededInputs(decision: DecisionData): readonly DecisionInput[] {
   const derived = new Map(decision.let.map(({ name, is }) => [name, is]));
   const expand = (formula: Formula): readonly string[] =>
     collectNames(formula).flatMap((name) => (derived.has(name) ? expand(derived.get(name)!) : name));
   const needed = new Set(decision.options.flatMap(({ total = 0 }) => expand(total)));
-  return decision.inputs.filter(({ name }) => needed.has(name) && !Number.isFinite(values[name]));
+  return decision.inputs.filter(({ name }) => needed.has(name));
 }
+
+/** Lists the blank or invalid inputs that the totals depend on. */
+export function listMissingInputs(decision: DecisionData, entries: Entries): readonly DecisionInput[] {
+  const values = calculateOwnValues(decision, entries);
+  return listNeededInputs(decision).filter(({ name }) => !Number.isFinite(values[name]));
+}
+
+/**
+ * Recalculates everything with the high cost of an hour down in place of the low one. Returns `undefined` if the reader
+ * gave no range, or if the totals ignore that cost or already use both ends.
+ */
+function calculateHighEnd(decision: DecisionData, low: Values): Values | undefined {
+  const needed = new Set(listNeededInputs(decision).map(({ name }) => name));
+  const { hourLow = Number.NaN, hourHigh = Number.NaN } = low;
+  const hasRange = hourHigh > hourLow && needed.has("hourLow") && !needed.has("hourHigh");
+  return hasRange ? deriveValues(decision, { ...low, hourLow: hourHigh }) : undefined;
+}
+
+const formatHourCost = (values: Values): string => formats.dollars(values["hourLow"]!);
 
 const bisections = 60;
 
@@ -63,26 +82,38 @@ function findSwitch(decision: DecisionData, values: Values, name: string, limit:
 /** A count this many times the reader's estimate is too unlikely to mention, such as a region failing every month. */
 const maxCountFactor = 20;
 
-function describeSwitches(decision: DecisionData, values: Values, input: DecisionInput): readonly string[] {
+const directions = ["less than", "more than"] as const;
+type Direction = (typeof directions)[number];
+
+/** Describes the point where another option wins as one input moves. The clause has no final period. */
+function describeSwitch(decision: DecisionData, values: Values, input: DecisionInput, direction: Direction) {
   const condition = decision.dependsOn[input.name];
-  if (condition === undefined || !Number.isFinite(values[input.name])) return [];
+  if (condition === undefined || !Number.isFinite(values[input.name])) return undefined;
   const isCount = input.unit === undefined;
   const max = isCount ? Math.min(input.max, maxCountFactor * Math.max(1, values[input.name]!)) : input.max;
-  return Object.entries({ "less than": input.min, "more than": max }).flatMap(([comparison, limit]) => {
-    const found = findSwitch(decision, values, input.name, limit);
-    if (found === undefined) return [];
-    const threshold = `${comparison} about ${formatInput(input, roundRoughly(found.at))}`;
-    return `“${found.rival.name}” wins if ${condition.replace("{}", () => threshold)}.`;
-  });
+  const found = findSwitch(decision, values, input.name, direction === "less than" ? input.min : max);
+  if (found === undefined) return undefined;
+  const threshold = formatInput(input, roundRoughly(found.at));
+  const clause = `“${found.rival.name}” wins if ${condition.replace("{}", () => `${direction} about ${threshold}`)}`;
+  return { rival: found.rival, threshold, clause };
 }
 
-/** Totals use the low cost of an hour down, but the reader's range may span two winners. */
-function describeHighEstimate(decision: DecisionData, values: Values): string {
-  const high = values["hourHigh"] ?? Number.NaN;
-  const rival = findRival(decision, values, "hourLow", high);
-  return rival === undefined
-    ? ""
-    : ` But at our high estimate of ${formats.dollars(high)} an hour down, “${rival.name}” wins.`;
+/** Describes an input's thresholds, and says which end of the range each one is for. */
+function describeSwitches(decision: DecisionData, input: DecisionInput, low: Values, high = low): readonly string[] {
+  return directions.flatMap((direction) => {
+    const atLow = describeSwitch(decision, low, input, direction);
+    // Moving the cost of an hour down already covers its range.
+    const atHigh = high === low || input.name === "hourLow" ? atLow : describeSwitch(decision, high, input, direction);
+    if (atLow?.clause === atHigh?.clause) return atLow === undefined ? [] : `${atLow.clause}.`;
+    const [lowCost, highCost] = [formatHourCost(low), formatHourCost(high)];
+    if (atLow !== undefined && atLow.rival === atHigh?.rival) {
+      return `At ${lowCost} an hour down, ${atLow.clause}. At ${highCost}, the threshold is ${atHigh.threshold}.`;
+    }
+    return [
+      ...(atLow === undefined ? [] : [`At ${lowCost} an hour down, ${atLow.clause}.`]),
+      ...(atHigh === undefined ? [] : [`At ${highCost} an hour down, ${atHigh.clause}.`]),
+    ];
+  });
 }
 
 /** Finds the options that tie with a free favorite because they'd buy nothing, such as spares for a half-idle fleet. */
@@ -95,28 +126,66 @@ function findEquivalents([best, ...rest]: readonly Ranked[], values: Values): re
   );
 }
 
-function describeRanking(ranked: readonly Ranked[], values: Values): string {
+/** The result for one cost of an hour down. */
+interface Outcome {
+  readonly kind: "favorite" | "tie" | "nothing to buy";
+  readonly winners: readonly DecisionOption[];
+  readonly runnerUp: DecisionOption | undefined;
+  readonly values: Values;
+}
+
+function findOutcome(decision: DecisionData, values: Values): Outcome {
+  const ranked = rankOptions(decision, values);
   const best = ranked[0]!;
-  const same = [best, ...findEquivalents(ranked, values)];
-  const next = ranked.find((item) => !same.includes(item));
-  const cost = formats.roughDollars(best.total);
-  const against = next === undefined ? "." : `, against ${formats.roughDollars(next.total)} for “${next.option.name}.”`;
-  if (same.length > 1) {
-    const names = same.map(({ option }) => `“${option.name}”`).join(" and ");
-    return `There’s nothing to buy. With our numbers, ${names} come to the same thing: about ${cost} a year in expected losses${against}`;
+  const winners = [best, ...findEquivalents(ranked, values)].map(({ option }) => option);
+  const next = ranked.find(({ option }) => !winners.includes(option));
+  if (winners.length > 1) return { kind: "nothing to buy", winners, runnerUp: next?.option, values };
+  return next !== undefined && formats.roughDollars(next.total) === formats.roughDollars(best.total)
+    ? { kind: "tie", winners: [best.option, next.option], runnerUp: undefined, values }
+    : { kind: "favorite", winners, runnerUp: next?.option, values };
+}
+
+const haveSameWinners = (a: Outcome, b: Outcome): boolean =>
+  a.kind === b.kind && a.winners.length === b.winners.length && a.winners.every((option) => b.winners.includes(option));
+
+/** Describes outcomes that have the same winners, with each total as a range. The text starts in lowercase. */
+function describeOutcomes(...outcomes: readonly [Outcome, ...Outcome[]]): string {
+  const formatTotal = ({ total }: DecisionOption): string =>
+    [...new Set(outcomes.map(({ values }) => formats.roughDollars(evaluate(total!, values))))].join(" to ");
+  const [{ kind, winners }] = outcomes;
+  const names = winners.map(({ name }) => name);
+  const cost = formatTotal(winners[0]!);
+  const runnersUp = [...new Set(outcomes.flatMap(({ runnerUp }) => runnerUp ?? []))];
+  const rivals = runnersUp.map((option) => `${formatTotal(option)} for “${option.name}`);
+  const against = rivals.length === 0 ? "." : `, against ${rivals.join("” and ")}.”`;
+  switch (kind) {
+    case "nothing to buy":
+      return `there’s nothing to buy. With our numbers, “${names.join("” and “")}” come to the same thing: about ${cost} a year in expected losses${against}`;
+    case "tie":
+      return `our numbers don’t separate “${names[0]}” from “${names[1]}.” With expected losses, each costs about ${cost} a year.`;
+    case "favorite":
+      return `our numbers favor “${names[0]}.” With expected losses, it costs about ${cost} a year${against}`;
   }
-  return next !== undefined && formats.roughDollars(next.total) === cost
-    ? `Our numbers don’t separate “${best.option.name}” from “${next.option.name}.” With expected losses, each costs about ${cost} a year.`
-    : `Our numbers favor “${best.option.name}.” With expected losses, it costs about ${cost} a year${against}`;
+}
+
+function writeHeadline(decision: DecisionData, low: Values, high: Values | undefined): string {
+  const atLow = findOutcome(decision, low);
+  if (high === undefined) return capitalize(describeOutcomes(atLow));
+  const atHigh = findOutcome(decision, high);
+  const [lowCost, highCost] = [formatHourCost(low), formatHourCost(high)];
+  return haveSameWinners(atLow, atHigh)
+    ? `At ${lowCost} to ${highCost} an hour down, ${describeOutcomes(atLow, atHigh)}`
+    : `It depends on what an hour down costs. At ${lowCost}, ${describeOutcomes(atLow)} At ${highCost}, ${describeOutcomes(atHigh)}`;
 }
 
 /** Returns `undefined` until every option has a total, because an unpriced option could be the cheapest. */
 export function recommend(decision: DecisionData, entries: Entries): Recommendation | undefined {
-  const values = calculateOwnValues(decision, entries);
-  const ranked = rankOptions(decision, values);
-  if (ranked.length === 0 || listMissingInputs(decision, entries).length > 0) return undefined;
+  const low = calculateOwnValues(decision, entries);
+  const high = calculateHighEnd(decision, low);
+  const isPriced = [low, high ?? low].every((values) => rankOptions(decision, values).length > 0);
+  if (!isPriced || listMissingInputs(decision, entries).length > 0) return undefined;
   return {
-    headline: describeRanking(ranked, values) + describeHighEstimate(decision, values),
-    changes: decision.inputs.flatMap((input) => describeSwitches(decision, values, input)),
+    headline: writeHeadline(decision, low, high),
+    changes: decision.inputs.flatMap((input) => describeSwitches(decision, input, low, high)),
   };
 }

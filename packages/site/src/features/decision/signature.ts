@@ -65,7 +65,7 @@ export function checkSignature(
   const [before, now] = [readInputs(decision, signed).values, readInputs(decision, entries).values];
   const price = signed[priceParam];
   const holds =
-    decision.inputs.every(({ name }) => Object.is(before[name], now[name])) &&
+    decision.inputs.every(({ name, isImplied }) => isImplied === true || Object.is(before[name], now[name])) &&
     (price === undefined || listNumbers(price) === listNumbers(formatPrice(decision, entries)));
   return { holds, price: listNumbers(price ?? "") === "" ? undefined : price };
 }
