@@ -8,10 +8,15 @@
     - change/schema-api-change
     - secure/tenants-personal-data-audit
     - secure/supply-chain-firmware-updates
+- title: Rehearse an incident
+  url: /docs/guides/rehearse/
+  command: fieldbook rehearse
+  outputLines: 10
+  says: Get paged for real servers in a Linux sandbox, fix them by hand or with your runbook, and have your recovery graded
+  chapters: [operate/on-call-incidents]
 - title: Find races and lost writes
   url: /docs/guides/probe/
   command: fieldbook probe
-  outputLines: 8
   says: Send a few sample requests to your service with faults and overlaps, and see which data ends up wrong
   chapters:
     - physics/partial-failure
@@ -67,7 +72,6 @@
 - title: Inject faults
   url: /docs/guides/faults/
   command: fieldbook faults
-  outputLines: 4
   says: Measure how your HTTP service times out, retries, and recovers
   chapters:
     - robust/timeouts-retries-idempotency
@@ -108,7 +112,6 @@
 - title: Backtest your alerts
   url: /docs/guides/slo/
   command: fieldbook slo
-  outputLines: 10
   says: Lint your alerts, and replay them against past incidents
   chapters: [operate/error-budgets, operate/measuring]
 - title: Measure delivery

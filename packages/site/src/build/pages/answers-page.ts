@@ -52,5 +52,6 @@ ${renderHalf("everyday", everyday)}</div>`,
     headings: [],
     hasToc: false,
     landing: true,
+    layout: "index",
   };
 }

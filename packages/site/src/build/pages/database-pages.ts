@@ -59,7 +59,7 @@ function buildIndexPage(reports: readonly Report[]): Page {
     return markup`<tr><th scope="row"><a href="${getDatabaseUrl(report)}">${report.title} ${report.version}</a> <small>${report.date}</small></th>
 <td>${links.length === 0 ? "None in these runs" : markup`<ul class="db-anomalies">${links}</ul>`}</td></tr>\n`;
   });
-  return createPage(
+  const page = createPage(
     "databases",
     "What real databases allowed",
     "Lost updates, write skew, lost writes, and stale reads on real databases, each with a recorded history.",
@@ -75,6 +75,7 @@ ${renderTable(
 npx fieldbook database --url postgres://me@127.0.0.1:5432/empty_test</code></pre>
 ${limits}`,
   );
+  return { ...page, layout: "index" };
 }
 
 function buildProductPage(report: Report, checkerUrls: CheckerUrls): Page {

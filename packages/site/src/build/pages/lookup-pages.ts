@@ -37,6 +37,7 @@ export const createLookupPage = (id: string, title: string, description: string,
   headings: [],
   hasToc: false,
   lookup: true,
+  layout: "index",
 });
 
 export function buildIncidentsPage(book: SiteBook): Page {

@@ -17,8 +17,8 @@ export interface Page {
   readonly lookup?: boolean;
   /** A full-width page with its own title. */
   readonly landing?: boolean;
-  /** With "stage", one picture follows the prose. */
-  readonly layout?: "stage";
+  /** With "stage", one picture follows the prose. Pages with "index" list other pages, and share a width and title. */
+  readonly layout?: "stage" | "index";
   /** An edition's nearby pages, as HTML. */
   readonly neighbors?: string;
   /** The page's Atom feed. */

@@ -112,5 +112,6 @@ ${renderFeature(book)}${shelves.map((shelf) => renderShelf(shelf)).join("\n")}</
     headings: [],
     hasToc: false,
     landing: true,
+    layout: "index",
   };
 }

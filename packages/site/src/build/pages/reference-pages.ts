@@ -53,6 +53,7 @@ export function buildGlossaryPage(book: SiteBook): Page {
     headings: [],
     hasToc: false,
     lookup: true,
+    layout: "index",
   };
 }
 

@@ -1,0 +1,17 @@
+import { expect, it } from "vitest";
+import { book } from "../data/site-book.fixture.ts";
+import { buildToolsPage } from "./tools-page.ts";
+
+const [lead, ...tables] = buildToolsPage(book, []).html.split("<table");
+
+it("leads with the incidents that you can rehearse", () => {
+  expect(lead!.match(/(?<=<figcaption>\$ fieldbook )\w+/g)).toEqual(["rehearse"]);
+  expect(lead).toMatch(/href="\/docs\/guides\/rehearse\/".*>failover .*>redis-full /s);
+});
+
+it("fits every other tool into one table, under the released anchors", () => {
+  expect(tables).toHaveLength(1);
+  const unlisted = book.lookups.tools.filter(({ url }) => !tables[0]!.includes(`href="${url}"`));
+  expect(unlisted.map(({ command }) => command)).toEqual(["fieldbook rehearse"]);
+  expect(tables[0]).toMatch(/id="on-the-command-line".*fieldbook probe.*id="in-your-browser".*Playground.*id="docs"/s);
+});
