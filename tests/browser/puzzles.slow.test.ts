@@ -2,7 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { whyNoChromium } from "./chromium.ts";
-import { narrow, useSite } from "./site-visits.ts";
+import { narrow, useSite, wide } from "./site-visits.ts";
 
 const site = useSite();
 const leases = "/physics/leases-locks-and-fencing/";
@@ -36,6 +36,16 @@ describe.skipIf(whyNoChromium !== undefined)(`puzzles ${whyNoChromium ?? ""}`.tr
       expect(await findProblemsInAllLayouts(page, "main")).toEqual([]);
       await page.goto(new URL("/practice/", link).href);
       await page.locator('[data-puzzle="two-kettles"]').getByText("Solved in 4 moves").waitFor();
+    });
+  });
+
+  it.each([wide, narrow])("keeps its notes closed until they're wanted, at $width px", async (viewport) => {
+    await site.visit(leases, { ...still, viewport }, async (page) => {
+      await openPuzzle(page, "lost-deposit");
+      const notes = page.locator("#card-lost-deposit .net-notes");
+      expect(await notes.innerText()).toBe("Keyboard shortcuts and sharing");
+      await notes.locator("summary").press("Enter");
+      expect(await notes.innerText()).toMatch(/X drops.*how to embed it/s);
     });
   });
 

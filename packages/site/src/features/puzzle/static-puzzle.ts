@@ -11,8 +11,9 @@ export const getPuzzleUrl = (id: string): string => `/c/puzzle-${id}/`;
 const renderInstructions = (id: string): Markup => markup`<div class="net-instructions scene-controls">
 <p class="net-turn">${uiText.card.yourTurn(puzzleSubject.cards[id]!.title)}</p>
 <p>Nothing happens until you move. The machines run real code, and react to whatever you do.</p>
-<p>Keys: <kbd>Enter</kbd> delivers, <kbd>X</kbd> drops, <kbd>W</kbd> waits, <kbd>U</kbd> undoes, and <kbd>H</kbd> gives a hint.</p>
-<p><a class="card-page" href="${getPuzzleUrl(id)}">Open this puzzle on its own page</a> to share it, or see <a href="/docs/reference/server/#links-from-other-sites">how to embed it</a>.</p>
+<details class="net-notes"><summary>Keyboard shortcuts and sharing</summary>
+<p><kbd>Enter</kbd> delivers, <kbd>X</kbd> drops, <kbd>W</kbd> waits, <kbd>U</kbd> undoes, and <kbd>H</kbd> gives a hint.</p>
+<p><a class="card-page" href="${getPuzzleUrl(id)}">Open this puzzle on its own page</a> to share it, or see <a href="/docs/reference/server/#links-from-other-sites">how to embed it</a>.</p></details>
 <p class="net-answer-below">${uiText.card.answerBelow}</p></div>`;
 
 /** Renders a puzzle in a page's text. It has its own short rail, so the rest of the page keeps its layout. */
