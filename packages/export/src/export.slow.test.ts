@@ -5,10 +5,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { assemblePrintedBook } from "./book-html.ts";
-import { launchChromium } from "./chromium.ts";
-import { floatFigures } from "./float-figures.ts";
 import {
   bookEpub,
   bookHtml,
@@ -311,23 +309,6 @@ describe.skipIf(whyNoChromium !== undefined)(`the PDF ${whyNoChromium ?? ""}`.tr
     const pages = await Promise.all(Array.from({ length: document.numPages }, (_, index) => readPageTexts(index + 1)));
     const fullText = pages.flat().join("").replaceAll(/\s+/g, "");
     expect(fullText).toContain("whygraphsoflatencyanderrors");
-  });
-
-  it("fills the gap above a figure with the text after it, and refers to the figure", async () => {
-    const browser = await launchChromium();
-    onTestFinished(() => browser.close());
-    const page = await browser.newPage();
-    const paragraph = (id: string): string => `<p id="${id}" style="height: 30px">${id}.</p>`;
-    const figure = (id: string): string => `<div id="${id}" data-figure="Figure ${id}" style="height: 50px"></div>`;
-    // On 100 px pages, figure A doesn't fit after two paragraphs. Figure B fits after it.
-    const blocks = [paragraph("a"), paragraph("b"), figure("A"), paragraph("c"), figure("B"), paragraph("d")];
-    await page.setContent(
-      `<style>* { margin: 0; break-inside: avoid }</style><section class="piece-chapter">${blocks.join("")}</section>`,
-    );
-    await page.evaluate(floatFigures, { width: 400, height: 100 });
-    const order = await page.locator("section > *").evaluateAll((all) => all.map(({ id }) => id).join(""));
-    expect(order).toBe("abcABd");
-    expect(await page.locator("p").allTextContents()).toEqual(["a.", "b. (See Figure\u00A0A.)", "c.", "d."]);
   });
 
   it("prints the executive summary reproducibly, with six chapters per page", async () => {

@@ -12,6 +12,10 @@ export function floatFigures({ width, height }: { readonly width: number; readon
   const isText = (block: Element | null): block is Element =>
     block?.matches("p, ul, ol, blockquote, .guess, :is(.claim-slot, .stage):not([data-figure])") === true;
 
+  /** A paragraph stays with the list or code that it introduces, and an experiment's setup stays with its result. */
+  const staysWithNext = (block: Element): boolean =>
+    block.textContent.trim().endsWith(":") || block.matches(":has(+ .claim-slot:not([data-figure]))");
+
   /** Returns the space between the text before a figure and the end of its page, or 0 if the figure starts there. */
   const measureGap = (figure: Element, chapter: Element): number => {
     let previous = figure.previousElementSibling;
@@ -28,8 +32,9 @@ export function floatFigures({ width, height }: { readonly width: number; readon
     if (isFigure(next)) next = next.nextElementSibling;
     const blocks: Element[] = [];
     for (; isHeading(next) || next?.matches(".sketch") === true; next = next!.nextElementSibling) blocks.push(next!);
-    // A paragraph that introduces a list or code has to stay with it.
-    while (isText(next) && next.textContent.trim().endsWith(":")) {
+    // Under the next main heading, the figure would seem to illustrate a different subject.
+    if (blocks.some((block) => block.matches('[data-depth="2"]'))) return [];
+    while (isText(next) && staysWithNext(next)) {
       blocks.push(next);
       next = next.nextElementSibling;
     }
