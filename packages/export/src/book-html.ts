@@ -3,7 +3,7 @@ import type { SiteBook } from "@fieldbook/site/static";
 import type { Element } from "hast";
 import { toHtml } from "hast-util-to-html";
 import { bookStyles } from "./book-styles.ts";
-import { renderHeading } from "./section.ts";
+import { getChapterNumber, renderHeading } from "./section.ts";
 import type { Section } from "./section.ts";
 import { buildPrintStylesheet, embedFonts } from "./styles.ts";
 import { element } from "./tree.ts";
@@ -29,18 +29,14 @@ export const bookInOne = (book: SiteBook, lens?: Lens): WholeBook => assembleWho
 export const assemblePrintedBook = (book: SiteBook, lens?: Lens): WholeBook =>
   assembleWholeBook(book, { ...singleDocument, hasProofs: false }, lens);
 
-const renderTocEntry = (
-  { name, title, label = "" }: Section,
-  pages: PageNumbers,
-  children: readonly Element[] = [],
-): Element =>
+const renderTocEntry = (section: Section, pages: PageNumbers, children: readonly Element[] = []): Element =>
   element("li", {}, [
-    element("a", { href: `#${name}` }, [
-      element("span", { className: ["contents-label"] }, [label.replace("Chapter ", "")]),
+    element("a", { href: `#${section.name}` }, [
+      element("span", { className: ["contents-label"] }, [getChapterNumber(section) ?? section.label ?? ""]),
       " ",
-      element("span", { className: ["contents-title"] }, [title]),
+      element("span", { className: ["contents-title"] }, [section.title]),
       " ",
-      element("span", { className: ["contents-page"] }, [String(pages.get(name) ?? "")]),
+      element("span", { className: ["contents-page"] }, [String(pages.get(section.name) ?? "")]),
     ]),
     ...children,
   ]);
@@ -55,10 +51,7 @@ function renderContents(book: WholeBook, pages: PageNumbers): Element {
       ),
     ]),
   );
-  const front = (book.front ?? []).map((item) => ({
-    ...renderTocEntry(item, pages),
-    properties: { className: ["contents-lesson"] },
-  }));
+  const front = (book.front ?? []).map((item) => renderTocEntry(item, pages));
   const list = element("ol", {}, [...front, ...parts, ...book.back.map((item) => renderTocEntry(item, pages))]);
   return element("nav", { className: ["contents"], ariaLabelledBy: ["contents"] }, [
     element("h1", { id: "contents" }, ["Contents"]),

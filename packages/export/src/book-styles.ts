@@ -10,18 +10,16 @@ export const bookStyles = `
 .contents > ol > li { margin-top: 1rem; break-inside: avoid; }
 .contents > ol > li > a { font-weight: 640; }
 .contents a { display: flex; align-items: baseline; gap: 0.75rem; text-decoration: none; }
-.contents > ol > .contents-lesson { margin-top: 0.6rem; }
-.contents > ol > .contents-lesson > a { font-weight: 400; }
 .contents-label { flex: 0 0 5.5rem; color: var(--ink-muted); font: 0.95rem var(--font-interface); text-align: right; }
 .contents-title { flex: 1; }
-.contents :is(li li, .contents-lesson) .contents-title { display: flex; align-items: baseline; gap: 0.5rem; }
-.contents :is(li li, .contents-lesson) .contents-title::after { flex: 1; border-bottom: 1px dotted var(--line-strong); content: ""; }
+.contents li li .contents-title { display: flex; align-items: baseline; gap: 0.5rem; }
+.contents li li .contents-title::after { flex: 1; border-bottom: 1px dotted var(--line-strong); content: ""; }
 .contents-page { flex: 0 0 2.25rem; text-align: right; font-variant-numeric: tabular-nums; }
 
 .prose.piece { --measure: none; font-size: 1.125rem; line-height: 1.48; }
 .piece a, .piece a.term { text-decoration: none; }
 .piece a[data-chapter]::after { content: " (ch.\\A0" attr(data-chapter) ")"; color: var(--ink-muted); }
-.piece a[data-online]:not([class])::after { content: " (online)"; color: var(--ink-muted); }
+.piece:has(> .lesson-notes) a[data-chapter]::after { content: " (lesson\\A0" attr(data-chapter) ")"; }
 .piece > :is(p, ul, ol) { margin-top: 0.7em; }
 .piece li + li { margin-top: 0.3em; }
 .piece > .section-label { margin: 0; color: var(--ink-muted); font: 600 1rem var(--font-interface); letter-spacing: 0.09em; text-transform: uppercase; }
@@ -35,16 +33,22 @@ export const bookStyles = `
 .part-chapters a { font-size: 1.15em; font-weight: 620; }
 .piece .part-chapters p { margin-top: 0.2rem; }
 .piece > .chapter-facts { break-before: avoid; }
+.piece > .bridge { margin-top: 1.6rem; break-inside: avoid; }
+.piece > .lesson-notes { margin-block: 2rem 0; border: 0; border-top: 1px solid var(--line-strong); break-after: avoid; }
+.piece > .lesson-notes ~ :is(p:not(.chapter-facts), ul, ol) { font-size: 1rem; line-height: 1.4; }
+.piece > .lesson-notes ~ [data-depth], .piece > .lesson-notes ~ .sources > [data-depth] { margin-top: 1em; font-size: 1.125rem; font-weight: 640; }
 
 .figure-number { margin-right: 0.3em; color: var(--accent); font-family: var(--font-interface); font-weight: 640; }
 .piece > [data-figure] { margin-block: 1.4rem; break-inside: avoid; }
-.piece [data-figure] > .claim { margin: 0; }
-.piece .drawing > figcaption { margin-bottom: -0.25rem; font-size: 1.04rem; }
+/* Chromium rounds a card's position, which would also print its top rule at the end of the page before it. */
+.piece > .stage[data-figure] { padding-top: 2px; }
+.piece > .stage[data-figure] .stage-card { margin-top: 0; }
+.piece [data-figure] > .claim { margin: 0; padding-bottom: 0.5rem; border-bottom: 1px solid var(--line-strong); }
+.piece > .drawing > figcaption { margin-block: 0 -0.25rem; font-size: 1.04rem; text-align: start; }
 .piece .drawing:not(.sketch) > svg { max-width: 28rem; }
 .piece .claim-note { margin: 0.3rem 0 0; color: var(--ink-muted); font: 0.875rem / 1.35 var(--font-interface); break-before: avoid; }
 .piece .claim-note code { padding: 0; background: none; font-weight: 400; }
 .piece .claim-note > a { font-weight: 620; }
-.piece [data-figure] .claim-note { padding-bottom: 0.5rem; border-bottom: 1px solid var(--line-strong); }
 .piece .claim[data-form="sentence"] { margin-block: 0.7em 0; }
 .piece .claim[data-form="sentence"] > .claim-note { padding-left: 0.75rem; border-left: 2px solid var(--line); }
 .piece .claim[data-form="sentence"] > .claim-statement b { box-shadow: none; }

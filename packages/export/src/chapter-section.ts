@@ -4,6 +4,7 @@ import type { SiteBook } from "@fieldbook/site/static";
 import { numberSources } from "./endnotes.ts";
 import { numberFigures } from "./figure-numbers.ts";
 import { renderMarkdownFiles } from "./markdown-files.ts";
+import { dropProofs } from "./proofs.ts";
 import type { Proofs } from "./proofs.ts";
 import { formatRecipes } from "./recipes.ts";
 import { dropRepeatedResults } from "./scene-results.ts";
@@ -12,8 +13,8 @@ import type { NumberedChapter, Section } from "./section.ts";
 import { getChildren, element, toStaticTree } from "./tree.ts";
 import type { LinkRules } from "./tree.ts";
 
-/** Renders a chapter for print, and moves its claims' proofs to `proofs`. */
-export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules: LinkRules, proofs: Proofs): Section {
+/** Renders a chapter for print, and moves its claims' proofs to `proofs`. Without that, they're left out. */
+export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules: LinkRules, proofs?: Proofs): Section {
   const { chapter, number, isExcerpt = false } = item;
   // A test covers several blocks, and an excerpt may leave some of them out.
   const whole = book.parts.flatMap(({ chapters }) => chapters).find(({ id }) => id === chapter.id)!;
@@ -25,7 +26,8 @@ export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules
     renderRunbookNote: createRunbookNoteRenderer("paper"),
   });
   const tree = toStaticTree(html, rules);
-  proofs.extractFrom(tree, `${number}. ${chapter.title}`, (id) => rules.urlOf(chapter.id, id) ?? "");
+  if (proofs === undefined) dropProofs(tree);
+  else proofs.extractFrom(tree, `${number}. ${chapter.title}`, (id) => rules.urlOf(chapter.id, id) ?? "");
   dropRepeatedResults(tree);
   numberFigures(tree, number);
   formatRecipes(tree, item, rules.prefix);

@@ -30,9 +30,30 @@ interface ProofLink {
   readonly url: string;
 }
 
+/** Replaces a claim's header and details with a note, which also warns if the claim isn't verified. */
+function replaceDetails(claim: Element, link?: Element, caveats: readonly string[] = []): void {
+  const header = findByClass(claim, "claim-header");
+  const record = findByClass(claim, "claim-record");
+  const unverified = header && findByClass(header, "claim-unverified");
+  const note = [...[link, unverified].flatMap((part) => (part === undefined ? [] : [part, " "])), ...caveats];
+  claim.children = claim.children.filter((child) => child !== header && child !== record);
+  if (note.length > 0) claim.children.push(element("p", { className: ["claim-note"] }, note));
+  // A scene gives its own results, so it doesn't need the claim's sentence, which was in the details.
+  const sceneTitle = findByClass(claim, "scene-title");
+  if (sceneTitle !== undefined) sceneTitle.properties["id"] = String(claim.properties["ariaLabelledBy"]);
+}
+
+/** Leaves only the results of a chapter's claims, and a warning on each one that isn't verified. */
+export function dropProofs(chapter: Root): void {
+  visit(chapter, "element", (node) => {
+    if (!hasClass(node, "claim")) return undefined;
+    replaceDetails(node);
+    return SKIP;
+  });
+}
+
 /** Removes the proof from a claim and adds a link to it. */
 function extractProof(claim: Element, { label, url }: ProofLink): readonly ElementContent[] {
-  const header = findByClass(claim, "claim-header");
   const verified = findByClass(claim, "claim-verified");
   const record = findByClass(claim, "claim-record");
   const limits = record && findByClass(record, "claim-limits");
@@ -41,17 +62,8 @@ function extractProof(claim: Element, { label, url }: ProofLink): readonly Eleme
   const description = limits?.children.filter((child) => !staysWithClaim(child)) ?? [];
   const dl = parameters?.children.find((child): child is Element => child.type === "element" && child.tagName === "dl");
 
-  const unverified = header && findByClass(header, "claim-unverified");
-  const note = element("p", { className: ["claim-note"] }, [
-    element("a", { href: url }, ["Claim ", ...label, "."]),
-    " ",
-    ...(unverified === undefined ? [] : [unverified, " "]),
-    ...(limits?.children.filter(staysWithClaim).map(getText) ?? []),
-  ]);
-  claim.children = [...claim.children.filter((child) => child !== header && child !== record), note];
-  // A scene gives its own results, so it doesn't need the claim's sentence, which was in the details.
-  const sceneTitle = findByClass(claim, "scene-title");
-  if (sceneTitle !== undefined) sceneTitle.properties["id"] = String(claim.properties["ariaLabelledBy"]);
+  const link = element("a", { href: url }, ["Claim ", ...label, "."]);
+  replaceDetails(claim, link, limits?.children.filter(staysWithClaim).map(getText));
   const status = [verified, proof].flatMap((part) => (part ? [getText(part)] : [])).join(". ");
   return [
     ...description,

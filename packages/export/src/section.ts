@@ -21,9 +21,37 @@ export interface NumberedChapter {
 
 export const toSectionName = (id: string): string => id.replaceAll("/", "-");
 
+/** Shortens "Chapter 3" or "Lesson 3" to "3". Returns `undefined` for any other section. */
+export const getChapterNumber = ({ kind, label }: Section): string | undefined =>
+  kind === "chapter" ? label?.split(" ").at(-1) : undefined;
+
 /** Formats a section for a list: "3. Caching" or "Unit 2: Queues". */
-export const formatEntry = ({ label, title }: Section): string =>
-  label === undefined ? title : `${label}: ${title}`.replace(/^Chapter (\d+):/, "$1.");
+export function formatEntry(section: Section): string {
+  const { label, title } = section;
+  const number = getChapterNumber(section);
+  if (number !== undefined) return `${number}. ${title}`;
+  return label === undefined ? title : `${label}: ${title}`;
+}
+
+interface PartEntry {
+  readonly section: Section;
+  readonly url: string;
+  readonly summary: string;
+}
+
+/** Renders the page that introduces a unit or a part: its summary, and a list of its sections. */
+export function renderPartIntro(summary: string, entries: readonly PartEntry[]): readonly Element[] {
+  const items = entries.map((entry) =>
+    element("li", {}, [
+      element("a", { href: entry.url }, [formatEntry(entry.section)]),
+      element("p", {}, [entry.summary]),
+    ]),
+  );
+  return [
+    element("p", { className: ["chapter-subtitle"] }, [summary]),
+    element("ul", { className: ["part-chapters"] }, items),
+  ];
+}
 
 export const renderHeading = ({ label, title }: Section, tag: "h1" | "h2", id?: string): readonly Element[] => [
   ...(label === undefined ? [] : [element("p", { className: ["section-label"] }, [label])]),

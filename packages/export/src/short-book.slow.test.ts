@@ -14,16 +14,23 @@ const findAll = (text: string, pattern: RegExp): readonly string[] =>
   [...text.matchAll(pattern)].map(([, value]) => value!);
 const ids = findAll(html, /\sid="([^"]+)"/g);
 
-it("prints the opening, and then only the core's lessons and limits", () => {
+it("prints the opening, and then only each part's lessons and limits", () => {
   const names = book.course.steps
     .filter(({ kind, isCore }) => kind === "chapter" && isCore)
     .map(({ id }) => id.replace("/", "-"));
-  expect(findAll(html, /<section [^>]*data-piece="([^"]+)"/g)).toEqual(["opening", ...names]);
+  expect(findAll(html, /<section [^>]*data-piece="([^"]+)"/g)).toEqual([
+    "opening",
+    ...[0, 6, 12, 16, 19].flatMap((start, index, starts) => [
+      `part-${index + 1}`,
+      ...names.slice(start, starts[index + 1]),
+    ]),
+  ]);
+  expect(findAll(html, /class="section-label">Lesson (\d+)/g).map(Number)).toEqual(names.map((_, index) => index + 1));
   expect(
     ids.filter((id) => /--(?:summary|limits|in-production|try-it-yourself|more-simulations|for-manager)$/.test(id)),
   ).toEqual(names.flatMap((name) => [`${name}--summary`, `${name}--limits`]));
-  expect(html.match(/Read the \d+ chapters|no person has reviewed it|Appendix [AB]|\{time\}/g)).toEqual([
-    "Read the 20 chapters",
+  expect(html.match(/Read the \d+ lessons|no person has reviewed it|Appendix [AB]|\{time\}/g)).toEqual([
+    "Read the 20 lessons",
     "no person has reviewed it",
   ]);
 });
@@ -35,11 +42,33 @@ it("links to what it prints by chapter number, and to the site for everything el
   const online = [
     "/robust/overload/#every-layer-retries",
     "/operate/ducks-in-a-row/#hard-dependencies",
-    "/physics/consensus/#replacing-a-dead-member",
-    "/c/large-batches-fail/",
+    "/physics/consensus/#entries-from-earlier-terms",
     "/summary/",
   ];
   expect(online.filter((path) => !html.includes(`href="${site}${path}"`))).toEqual([]);
+});
+
+it("prints a bridge between each lesson's summary and its limits, and draws the company after each part", () => {
+  const order = findAll(html, /(?:id="[\w-]+--|class=")(summary(?=" data-depth)|bridge|limits)"/g).join(" ");
+  expect(order).toBe(`${"summary bridge limits ".repeat(19)}summary limits`);
+  const bridges = findAll(html, /<div class="bridge">(.*?)<\/div>/gs);
+  expect(bridges[0]).toContain("What should we tell them?");
+  expect(bridges.flatMap((bridge, index) => (bridge.includes("<svg") ? [index + 1] : []))).toEqual([6, 12, 16, 19]);
+});
+
+it("has one link to each lesson's evidence, instead of a note under every claim", () => {
+  expect(html.match(/class="claim-note"|Stops holding if|\(online\)/g)).toBeNull();
+  const lessons = book.course.steps.filter(({ kind, isCore }) => kind === "chapter" && isCore);
+  const links = findAll(html, /The evidence for this lesson[^<]*<a href="([^"]+)"/g);
+  expect(links).toEqual(lessons.map(({ id }) => `${site}/${id}/`));
+});
+
+it("still marks the claims that aren't verified", () => {
+  const missing = ["large-batches-fail", "a-key-must-outlast-the-outage"];
+  const evidence = new Map([...book.evidence].filter(([id]) => !missing.includes(id)));
+  const unverified = bookHtml(assembleShortBook({ ...book, evidence }, singleDocument));
+  expect(unverified.match(/class="claim-unverified"/g)).toHaveLength(2);
+  expect(html.match(/class="claim-unverified"/g)).toBeNull();
 });
 
 it("lists exactly the sources that it cites", () => {
@@ -59,12 +88,14 @@ it("is a valid EPUB that doesn't replace the whole book on an e-reader", async (
   const files = unzipSync(epub);
   expect(strFromU8(files["OEBPS/content.opf"]!)).not.toContain(computeIdentifier(book));
   expect(strFromU8(files["OEBPS/nav.xhtml"]!)).toContain('href="operate-fleet.xhtml">20. ');
+  expect(strFromU8(files["OEBPS/part-2.xhtml"]!)).toContain('href="operate-ducks-in-a-row.xhtml">7. ');
+  expect(strFromU8(files["OEBPS/operate-queues.xhtml"]!)).toContain("What if they all have the same bad day?");
   expect(strFromU8(files["OEBPS/opening.xhtml"]!)).toContain("fieldbook open");
 });
 
 it("has an edition's order, chapters, and wording", async () => {
   const edition = await readSiteBook(fileURLToPath(new URL("../../../editions/beacon-wireless", import.meta.url)));
-  const [, first, second] = assembleShortBook(edition, singleDocument).front!;
+  const [first, second] = assembleShortBook(edition, singleDocument).parts.flatMap(({ chapters }) => chapters);
   expect([first!.name, second!.name]).toEqual(["operate-fleet", "operate-two-regions"]);
   expect(JSON.stringify(first).includes("Each of our regions has")).toBe(true);
 });

@@ -1,14 +1,14 @@
-/** The short book: the opening, and the core chapters' lessons and limits. Everything else is a link to the site. */
+/** The short book: the opening, and each part's lessons, bridges, and limits. Everything else is a link to the site. */
 import { chapterUrl, selectLessonAndLimits } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { listCoreChapters, renderOpening } from "@fieldbook/site/internal";
+import { outlineShortBook, renderBridge, renderOpening } from "@fieldbook/site/internal";
+import type { Lesson } from "@fieldbook/site/internal";
 import type { SiteBook } from "@fieldbook/site/static";
-import type { Element } from "hast";
+import type { Element, ElementContent } from "hast";
 import { buildChapterSection } from "./chapter-section.ts";
-import { Proofs } from "./proofs.ts";
-import { toSectionName } from "./section.ts";
+import { renderPartIntro, toSectionName } from "./section.ts";
 import type { Section } from "./section.ts";
-import { element, getChildren, toStaticTree } from "./tree.ts";
+import { element, getChildren, hasClass, toStaticTree } from "./tree.ts";
 import type { LinkRules } from "./tree.ts";
 import { collectTitleFacts } from "./whole-book.ts";
 import type { LayoutOptions, WholeBook } from "./whole-book.ts";
@@ -18,27 +18,30 @@ const localSiteUrl = "http://127.0.0.1:4321";
 
 /** @param siteUrl The site's URL, without a trailing slash. */
 export function assembleShortBook(book: SiteBook, layout: LayoutOptions, siteUrl = localSiteUrl): WholeBook {
-  const lessons = listCoreChapters(book).map(selectLessonAndLimits);
-  const proofs = new Proofs("", (claim) => `${siteUrl}/c/${claim}/`, false);
+  const outline = outlineShortBook(book);
+  const lessons = outline.lessons.map(({ chapter }) => selectLessonAndLimits(chapter));
   const buildLinkRules = (page: string): LinkRules => ({
     prefix: layout.prefixOf(toSectionName(page)),
-    headingOffset: 0,
+    headingOffset: layout.headingOffset,
     urlOf: (target, fragment) =>
       isPrinted(lessons, target, fragment) ? layout.urlOf(toSectionName(target), fragment) : undefined,
     chapterNumberOf: (target) => (target === page ? undefined : lessons.findIndex(({ id }) => id === target) + 1),
     toSiteUrl: (href) => siteUrl + (href.startsWith("#") ? chapterUrl(page) : "") + href,
   });
-  const chapters = lessons.map((chapter, index): Section => {
-    const item = { chapter, number: index + 1, isExcerpt: true };
-    const section = buildChapterSection(item, book, buildLinkRules(chapter.id), proofs);
-    const more = renderNote(["Simulations, runbooks, and practice: ", renderUrl(siteUrl + chapterUrl(chapter.id))]);
-    return { ...section, content: [...section.content, more] };
+  const parts = outline.parts.map((part) => {
+    const entries = part.lessons.map((lesson) => {
+      const section = buildLessonSection(lesson, book, buildLinkRules(lesson.chapter.id), siteUrl);
+      return { section, url: layout.urlOf(section.name, undefined), summary: lesson.chapter.summary };
+    });
+    const { id: name, label, title, summary } = part;
+    const piece: Section = { name, label, title, kind: "part", content: renderPartIntro(summary, entries) };
+    return { piece, chapters: entries.map(({ section }) => section) };
   });
   return {
     ...collectTitleFacts(book, lessons),
     subtitle: "Distributed Systems: A Practitioner’s Guide, the\u00A0short\u00A0book",
-    front: [buildOpeningSection(book, buildLinkRules("short-book"), siteUrl), ...chapters],
-    parts: [],
+    front: [buildOpeningSection(book, { ...buildLinkRules("short-book"), headingOffset: 0 }, siteUrl)],
+    parts,
     back: [],
   };
 }
@@ -53,10 +56,31 @@ const renderUrl = (url: string): Element => element("a", { href: url }, [url]);
 const renderNote = (content: readonly (Element | string)[]): Element =>
   element("p", { className: ["chapter-facts"] }, content);
 
+/** Reports whether a block is one of the notes after a lesson: its Limits heading, its sources, or its review. */
+const isNote = (block: ElementContent, { prefix }: LinkRules): boolean =>
+  block.type === "element" &&
+  (block.properties["id"] === `${prefix}limits` || hasClass(block, "sources") || hasClass(block, "chapter-facts"));
+
+/** Builds a lesson in the site's order: its text, the bridge to the next lesson, and then its notes. */
+function buildLessonSection(lesson: Lesson, book: SiteBook, rules: LinkRules, siteUrl: string): Section {
+  const { chapter, number, bridge } = lesson;
+  const excerpt = { chapter: selectLessonAndLimits(chapter), number, isExcerpt: true };
+  const section = buildChapterSection(excerpt, book, rules);
+  const notesStart = section.content.findIndex((block) => isNote(block, rules));
+  const content = [
+    ...section.content.slice(0, notesStart),
+    ...(bridge === undefined ? [] : getChildren(toStaticTree(renderBridge(bridge), rules))),
+    element("hr", { className: ["lesson-notes"] }, []),
+    ...section.content.slice(notesStart),
+    renderNote(["The evidence for this lesson, and more practice: ", renderUrl(siteUrl + chapterUrl(chapter.id))]),
+  ];
+  return { ...section, label: `Lesson ${number}`, content };
+}
+
 function buildOpeningSection(book: SiteBook, rules: LinkRules, siteUrl: string): Section {
   const { title, html } = renderOpening(book);
   const note = renderNote([
-    "The evidence, the puzzles, and every link marked “online” are at ",
+    "Each simulation’s evidence and assumptions, the puzzles, and the chapters that aren’t printed here are at ",
     renderUrl(`${siteUrl}/`),
     ...(siteUrl === localSiteUrl ? [" while you run ", element("code", {}, ["fieldbook open"])] : []),
     ".",

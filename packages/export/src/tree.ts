@@ -97,7 +97,6 @@ function linkToSite(link: Element, href: string, { toSiteUrl }: LinkRules): void
     return;
   }
   link.properties["href"] = toSiteUrl(href);
-  link.properties["dataOnline"] = "";
 }
 
 /** Rewrites the links within a page whose targets are left out. */

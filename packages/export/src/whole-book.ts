@@ -7,7 +7,7 @@ import { buildAnswersSection, buildGlossarySection, buildProofsSection, buildSou
 import { buildChapterSection } from "./chapter-section.ts";
 import { Proofs } from "./proofs.ts";
 import { buildRecipesSection } from "./recipes.ts";
-import { formatEntry, toSectionName } from "./section.ts";
+import { renderPartIntro, toSectionName } from "./section.ts";
 import type { NumberedChapter, Section } from "./section.ts";
 import { getChildren, element, toStaticTree } from "./tree.ts";
 import type { LinkRules } from "./tree.ts";
@@ -20,7 +20,7 @@ export interface WholeBook {
   readonly engine: string;
   /** The number of claims with no evidence from the current engine. */
   readonly unproved: number;
-  /** The sections before the first unit. The short book has no units, so all of its sections are here. */
+  /** The sections before the first part. */
   readonly front?: readonly Section[];
   readonly parts: readonly { readonly piece: Section; readonly chapters: readonly Section[] }[];
   readonly back: readonly Section[];
@@ -145,18 +145,12 @@ function buildUnitSection(
   layout: LayoutOptions,
 ): Section {
   const { id, title, summary, chapters, unit } = group;
-  const items = sections.map((section) =>
-    element("li", {}, [
-      element("a", { href: layout.urlOf(section.name, undefined) }, [formatEntry(section)]),
-      element("p", {}, [
-        chapters.find((chapter) => toSectionName(chapter.id) === section.name)?.summary ?? drillSummary,
-      ]),
-    ]),
-  );
-  const content = [
-    element("p", { className: ["chapter-subtitle"] }, [summary]),
-    element("ul", { className: ["part-chapters"] }, items),
-  ];
+  const entries = sections.map((section) => ({
+    section,
+    url: layout.urlOf(section.name, undefined),
+    summary: chapters.find((chapter) => toSectionName(chapter.id) === section.name)?.summary ?? drillSummary,
+  }));
+  const content = renderPartIntro(summary, entries);
   return { name: id, title, kind: "part", label: unit && `Unit ${number}`, content };
 }
 
