@@ -419,8 +419,6 @@ robust/failure-domains:
   common-causes:
     - We had two of everything, and both failed together
     - How do I find single points of failure?
-    - We're split into isolated zones, so why did they all fail together?
-    - Something unrelated is down too
   why-recovery-took-17-hours:
     - We fixed the cause, but restarting the fleet takes hours
   a-limit-every-server-shares:
@@ -434,6 +432,9 @@ robust/failure-domains:
   bulkheads:
     - A minor feature hung and took the whole app with it
     - Should each dependency have its own pool?
+  what-else-spreads:
+    - We're split into isolated zones, so why did they all fail together?
+    - Something unrelated is down too
   when-you-don-t-need-cells:
     - Is a cell-based architecture worth it for a small team?
   when-several-cells-fail:

@@ -28,7 +28,7 @@ course:
       steps:
         - chapter: operate/fleet
         - chapter: operate/two-regions
-          needs: [ operate/fleet ]
+          needs: [operate/fleet]
         - chapter: operate/on-call-incidents
         - drill: access-points-are-offline
   remove:
@@ -98,8 +98,8 @@ ownClaims:
         violated: nearIdeal
         seeds: 30
         atLeast: 30
-    knobs: [ queueSeconds, connectionsPerSecond, devices ]
-    sources: [ beacon-2026 ]
+    knobs: [queueSeconds, connectionsPerSecond, devices]
+    sources: [beacon-2026]
     leavesOut: The region's own devices stay connected and add no load in this model.
     breaksWhen: The gateway doesn't reject connections when its queue is full.
 

@@ -16,12 +16,12 @@ export const addressPoolScene: ClaimScene<AddressesPicture> = {
   from: 0,
   until: 42,
   captions: {
-    start: "The link between servers A and B is down.",
+    start: "The link between East and West is down.",
     duplicate: "One server picks an address that looks free, but **the other has already assigned it**.",
     end: "Each server’s own records look fine, but **every red phone has a twin** on the other side.",
   },
   liveCaptions: {
-    start: "The link between servers A and B is down.",
+    start: "The link between East and West is down.",
     duplicate: "One server picks an address that **the other has already assigned**.",
   },
   liveSpan: { until: 62 },
@@ -70,7 +70,7 @@ export const addressPoolScene: ClaimScene<AddressesPicture> = {
       label: "Half the pool each",
       picture: { quota: 50 },
       title: "The servers split the pool in advance.",
-      text: "A assigns only even addresses and B only odd ones, so neither needs to know what the other did.",
+      text: "East assigns only even addresses and West only odd ones, so neither needs to know what the other did.",
       price: "A server runs out after {perSide} phones, even if the other half of the pool is unused.",
       captions: { end: "No address is in both servers’ records." },
     },

@@ -75,7 +75,7 @@ function drawSide(frame: Frame, side: number, addresses: readonly number[]): str
     expected.join("") +
     offer +
     ticks.join("") +
-    text(9, labelY, `Server ${side === 0 ? "A" : "B"}`, "bold halo") +
+    text(9, labelY, side === 0 ? "East" : "West", "bold halo") +
     text(width - 9, labelY, `thinks **${quota - addresses.length}** of its ${quota} are free`, "small end muted halo") +
     text(
       0,
