@@ -24,14 +24,14 @@ function renderEntry(chapter: Chapter, book: SiteBook): Element {
   ]);
 }
 
-const styles = `@page { size: A4; margin: 15mm; @bottom-center { content: counter(page) " of " counter(pages); font: 8pt sans-serif; } }
-body { font-size: 9pt; line-height: 1.3; }
+const styles = `@page { size: A4; margin: 12mm 12mm 15mm; @bottom-center { content: counter(page) " of " counter(pages); font: 8pt sans-serif; } }
+body { font-size: 9pt; line-height: 1.22; }
 main { columns: 2; column-gap: 6mm; }
 h1 { font-size: 16pt; margin: 0 0 2mm; }
 h2 { font-size: 11pt; margin: 3mm 0 1mm; column-span: none; }
 h3 { font-size: 9.5pt; margin: 2mm 0 0.5mm; }
 p { margin: 0 0 1mm; }
-ul { padding-left: 4mm; }
+ul { margin-block: 1mm; padding-left: 4mm; }
 mark { background: none; color: inherit; }
 .chapter-facts { font-size: 7pt; }
 .decision-table :is(th, td) { padding-block: 0.8mm; }
