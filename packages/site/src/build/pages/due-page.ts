@@ -27,11 +27,10 @@ function renderUnreviewedList(book: SiteBook): string {
   const unreviewed = chapters.filter(({ review, published }) => review === undefined && published === undefined);
   if (unreviewed.length === 0) return "";
   const items = unreviewed.map(
-    (chapter) =>
-      `<li value="${chapters.indexOf(chapter) + 1}"><a href="${chapterUrl(chapter.id)}">${escapeHtml(chapter.title)}</a></li>`,
+    (chapter) => `<li><a href="${chapterUrl(chapter.id)}">${escapeHtml(chapter.title)}</a></li>`,
   );
   return `<p>No human has reviewed these chapters yet, and their publication dates aren't known.</p>
-<ol>${items.join("\n")}</ol>`;
+<ul>${items.join("\n")}</ul>`;
 }
 
 const createRingRuleRenderer =

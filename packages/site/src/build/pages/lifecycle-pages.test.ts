@@ -32,8 +32,9 @@ describe("the text for leaders", () => {
 
 it("the radar shows each practice in both the chart and the table", () => {
   const { html } = buildRadarPage(book);
-  for (const { kind, number, url } of book.course.steps)
-    if (kind === "chapter") expect(html).toContain(`<span>${number}</span> <a href="${url}">`);
+  for (const { number, url } of book.course.steps)
+    if (number !== undefined) expect(html).toContain(`<span>${number}</span> <a href="${url}">`);
+  expect(new Set(html.match(/<span>\d+<\/span>/g)).size).toBe(chapters.length);
   const [chart = "", table = ""] = html.split("</figure>");
   for (const links of [chart, table].map(extractLinks)) {
     for (const { id } of chapters) expect(links).toContain(`/${id}/`);

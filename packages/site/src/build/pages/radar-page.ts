@@ -1,7 +1,7 @@
 import { chapterUrl, rings } from "@fieldbook/content";
 import { drawRadar } from "../../drawing/figures/radar.ts";
 import type { RadarData } from "../../drawing/figures/radar.ts";
-import { groupChaptersByUnit } from "../data/course.ts";
+import { groupChaptersByUnit, listChaptersInOrder, listCoreChapters } from "../data/course.ts";
 import { escapeHtml } from "../html.ts";
 import type { Page } from "./page.ts";
 import { getRingName } from "../data/site-book.ts";
@@ -9,13 +9,21 @@ import type { SiteBook } from "../data/site-book.ts";
 
 function buildRadarData(book: Pick<SiteBook, "parts" | "edition" | "course">): RadarData {
   const parts = groupChaptersByUnit(book).filter((part) => part.chapters.length > 0);
+  // Every dot needs a number. Lessons keep theirs, and the other chapters follow.
+  const numberedIds = [...new Set([...listCoreChapters(book), ...listChaptersInOrder(book)].map(({ id }) => id))];
   const practices = parts.flatMap(({ chapters }, part) =>
-    chapters.map(({ id, title, ring }) => ({ title, url: chapterUrl(id), ring: rings.indexOf(ring), part })),
+    chapters.map(({ id, title, ring }) => ({
+      number: numberedIds.indexOf(id) + 1,
+      title,
+      url: chapterUrl(id),
+      ring: rings.indexOf(ring),
+      part,
+    })),
   );
   return {
     rings: rings.map((ring) => getRingName(book, ring)),
     parts: parts.map(({ title, unit }) => (unit === undefined ? title : `${unit.number}. ${title}`)),
-    practices: practices.map((practice, index) => ({ number: index + 1, ...practice })),
+    practices,
   };
 }
 

@@ -128,7 +128,7 @@ export function buildVersionPages(book: SiteBook): readonly Page[] {
     id: "versions",
     title: "Versions",
     description: "Changes to the text of each chapter.",
-    html: `<p>Changes to the text of each chapter, from the repository's history.</p>\n<ol>${rows.join("\n")}</ol>`,
+    html: `<p>Changes to the text of each chapter, from the repository's history.</p>\n<ul>${rows.join("\n")}</ul>`,
     headings: [],
     hasToc: false,
   };
