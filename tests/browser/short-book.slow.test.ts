@@ -73,9 +73,10 @@ describe.skipIf(whyNoChromium !== undefined)("the short book", () => {
   });
 
   it("shows a score after the first guess, without moving the question", async () => {
-    await site.visit("/course/load/", {}, async (page) => {
+    // In a shorter window, the guess would scroll to show its answer.
+    await site.visit("/course/load/", { viewport: { ...wide, height: 1_400 } }, async (page) => {
       const guess = page.locator("fieldbook-guess").first();
-      await guess.scrollIntoViewIfNeeded();
+      await page.evaluate("document.fonts.ready");
       const { y } = (await guess.boundingBox())!;
       await guess.locator(".guess-check").click();
       await page.getByText("0 of 1 prediction right", { exact: true }).waitFor();
