@@ -70,6 +70,13 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
     });
   });
 
+  it("scores a unit's review without waiting for the questions on its optional chapters", async () => {
+    await site.visit("/course/load/", {}, async (page) => {
+      await page.locator(".guess-check:visible").click();
+      await expect.poll(() => page.locator(".review-score").textContent()).toBe("You got 0 of 1 right.");
+    });
+  });
+
   it("scores a unit's review, and challenges a colleague to beat the score", async () => {
     let message = "";
     await site.visit("/course/failure/", { permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {

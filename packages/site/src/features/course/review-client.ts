@@ -1,4 +1,4 @@
-/** Scores a unit's review once every guess is in, and offers the score as a challenge. */
+/** Scores a unit's review once its required guesses are in, and offers a complete score as a challenge. */
 import { makeChallengeButton } from "../../shared/challenge-button.ts";
 import { make } from "../../shared/dom.ts";
 
@@ -15,11 +15,14 @@ function showChallenge(): void {
 }
 
 function showScore(): void {
-  const results = guesses.map(({ dataset }) => dataset["answered"]);
-  if (results.includes(undefined)) return;
-  const right = results.filter((result) => result === "right").length;
-  const isPerfect = right === guesses.length;
-  panel.querySelector("p")!.textContent = `${isPerfect ? "✓ " : ""}You got ${formatScore(right)} right.`;
+  const unanswered = guesses.filter(({ dataset }) => dataset["answered"] === undefined);
+  if (unanswered.some((guess) => guess.closest(".optional-questions") === null)) return;
+  const answered = guesses.length - unanswered.length;
+  const right = guesses.filter(({ dataset }) => dataset["answered"] === "right").length;
+  const isPerfect = right === answered;
+  panel.querySelector("p")!.textContent = `${isPerfect ? "✓ " : ""}You got ${right} of ${answered} right.`;
+  // A challenge's link doesn't say which questions were answered, so it has to cover all of them.
+  if (unanswered.length > 0) return;
   panel.append(
     makeChallengeButton(() => ({
       text: `I got ${formatScore(right)} right on “${panel.dataset["review"]!}.” Can you ${isPerfect ? "match" : "beat"} that?`,
