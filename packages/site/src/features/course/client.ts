@@ -1,8 +1,8 @@
 /** Updates the Continue panel, and handles export, import, and reset. */
 import { hasAccount, storedEvent } from "../../shared/storage.ts";
 import { exportProgress, importProgress, maxFileBytes, resetProgress } from "./progress-file.ts";
-import { isDone, findNextStep, watchProgress } from "./progress.ts";
-import { buildMeter, listCountedSteps, listLessons } from "./resume-data.ts";
+import { isDone, findResumeStep, watchProgress } from "./progress.ts";
+import { buildMeter, listCountedSteps } from "./resume-data.ts";
 import type { ResumePage, ResumeStep } from "./resume-data.ts";
 
 const panel = document.querySelector<HTMLElement>(".resume")!;
@@ -10,17 +10,12 @@ const steps = JSON.parse(panel.dataset["resume"]!) as readonly ResumeStep[];
 /** An edition's start track, which comes before the course. */
 const track = JSON.parse(panel.dataset["track"] ?? "[]") as readonly ResumeStep[];
 const page = panel.dataset["resumePage"] as ResumePage;
-const coreUnits = new Set(steps.filter(({ isCore }) => isCore === true).map(({ unit }) => unit));
-/** Only the course page continues an optional unit. The other pages lead back to the book. */
-const path = steps.filter(({ unit }) => page === "course" || coreUnits.has(unit));
 const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
 const getField = (name: string): HTMLElement => panel.querySelector(`[data-field="${name}"]`)!;
 
 function render(): void {
   const isNew = ![...track, ...steps].some(({ key }) => isDone(key));
-  const isOpen = ({ key }: ResumeStep): boolean => !isDone(key);
-  // A unit that was finished in an earlier release can have unread lessons, which come last.
-  const next = track.find(isOpen) ?? findNextStep(path) ?? listLessons(steps).find(isOpen);
+  const next = track.find(({ key }) => !isDone(key)) ?? findResumeStep(steps, page);
   const unread = steps.find(({ key }) => key.startsWith("chapter:") && !isDone(key));
   const shown = next ?? unread;
   const finished = unread === undefined ? "Course complete" : "Book finished. Optional reading";

@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createMemoryStorage } from "../../shared/memory-storage.fixture.ts";
 import { exportProgress, importProgress, resetProgress } from "./progress-file.ts";
-import { markDoneIfAnswered, isDone, findNextStep, setDone } from "./progress.ts";
+import { markDoneIfAnswered, isDone, findNextStep, findResumeStep, setDone } from "./progress.ts";
 import { buildMeter, formatMinutes, listCountedSteps } from "./resume-data.ts";
 
 function useStorage(storage: Storage): Storage {
@@ -82,6 +82,25 @@ describe("the core path", () => {
     expect(findNextStep(path)?.key).toBe(next);
     const counted = listCountedSteps(path, 1, isDone);
     expect(`${counted.filter(({ key }) => isDone(key)).length} of ${counted.length}`).toBe(count);
+  });
+
+  it.each([
+    ["course", ["chapter:aside"], "lab:aside"],
+    ["front", ["chapter:aside"], "chapter:core"],
+    ["short-book", ["chapter:core", "exercise:code", "chapter:last"], "chapter:new"],
+  ] as const)("continues from the %s page after %j with %s", (page, done, next) => {
+    useStorage(createMemoryStorage());
+    for (const key of done) setDone(key, true);
+    expect(findResumeStep(path, page)?.key).toBe(next);
+  });
+
+  it("starts and continues a course that has no core, without a meter", () => {
+    useStorage(createMemoryStorage());
+    const withoutCore = path.filter(({ unit }) => unit === 2);
+    expect(findResumeStep(withoutCore, "front")?.key).toBe("chapter:aside");
+    setDone("chapter:aside", true);
+    expect(findResumeStep(withoutCore, "front")?.key).toBe("lab:aside");
+    expect(buildMeter(withoutCore, isDone).count).toBe("");
   });
 
   it("counts only lessons in the meter", () => {

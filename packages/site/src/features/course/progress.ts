@@ -3,8 +3,8 @@ import { getPlayedKey } from "../drill/drill-data.ts";
 import { getSolvedKey } from "../exercise/exercise-data.ts";
 import { getCardSolvedKey } from "../stage/card-link.ts";
 import { deleteItem, storeItem, loadItem, storedEvent } from "../../shared/storage.ts";
-import { getCurrentCoreKey, listCountedSteps } from "./resume-data.ts";
-import type { PathStep } from "./resume-data.ts";
+import { getCurrentCoreKey, listCountedSteps, listLessons } from "./resume-data.ts";
+import type { PathStep, ResumePage } from "./resume-data.ts";
 
 /** Holds "done" or "open". It overrides what the step's own records imply. */
 export const getMarkKey = (step: string): string => `fieldbook-step:${step}`;
@@ -67,6 +67,17 @@ export function findNextStep<Step extends PathStep>(steps: readonly Step[]): Ste
   return [...steps.slice(last === undefined ? 0 : steps.indexOf(last)), ...steps].find(
     (step) => counted.has(step) && !isDone(step.key) && (step.isCore === true || step.unit === last?.unit),
   );
+}
+
+/** Returns where Continue leads. Only the course page continues an optional unit. The others lead back to the book. */
+export function findResumeStep<Step extends PathStep>(steps: readonly Step[], page: ResumePage): Step | undefined {
+  const isUnfinished = ({ key }: Step): boolean => !isDone(key);
+  const coreUnits = new Set(steps.filter(({ isCore }) => isCore === true).map(({ unit }) => unit));
+  // An edition can remove the whole core, and then there's no book to lead back to.
+  if (coreUnits.size === 0) return findNextStep(steps) ?? steps.find((step) => !step.isOptional && isUnfinished(step));
+  const path = steps.filter(({ unit }) => page === "course" || coreUnits.has(unit));
+  // A unit that was finished in an earlier release can have unread lessons, which come last.
+  return findNextStep(path) ?? listLessons(steps).find(isUnfinished);
 }
 
 /** Calls `render` now and whenever progress may have changed, in this tab or another. */

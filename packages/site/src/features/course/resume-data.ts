@@ -67,6 +67,7 @@ export function buildMeter(
   isDone: (key: string) => boolean,
 ): { readonly bars: string; readonly count: string } {
   const lessons = listLessons(steps);
+  if (lessons.length === 0) return { bars: "", count: "" };
   const remaining = lessons.filter(({ key }) => !isDone(key));
   const minutes = remaining.reduce((sum, step) => sum + step.minutes, 0);
   const left = remaining.length === 0 ? "" : ` · ${formatMinutes(minutes)} to go`;
