@@ -136,7 +136,7 @@ describe("an edition's course", () => {
   });
 
   it("puts the steps that it lists in the core, unless they opt out", () => {
-    const steps = [{ lab: "raft" }, { drill: "outage", core: false }];
+    const steps = [{ lab: "raft" }, { drill: "outage", core: false }, { exercise: "pay", suggested: true }];
     const unit = buildUnits({ why: "A reason.", units: [{ id: "two", steps }] }).at(-1)!;
     expect(unit.steps.filter(({ isCore }) => isCore).map(({ id }) => id)).toEqual(["raft"]);
   });

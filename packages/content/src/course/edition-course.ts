@@ -153,7 +153,7 @@ function applyChanges(
       const original = originals.get(step.key);
       return {
         ...step,
-        isCore: step.isCore ?? true,
+        isCore: step.isCore ?? step.isSuggested !== true,
         isNew: step.isNew ?? original?.isNew,
         short: step.short ?? original?.short,
         blurb: step.blurb ?? original?.blurb,
