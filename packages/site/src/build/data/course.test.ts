@@ -36,6 +36,12 @@ it("leads through exactly the lessons with Next, and offers everything else on t
   expect(course.steps.filter(({ kind, isOptional }) => kind === "exercise" && isOptional !== true)).toEqual([]);
 });
 
+it("leads from a suggested drill back to the lessons on either side", () => {
+  const end = renderStepEnd(course, "drill", "a-zone-is-gone");
+  expect(end).toContain('href="/operate/fleet/" rel="next"');
+  expect(end).toContain('rel="prev" href="/secure/tenants-personal-data-audit/"');
+});
+
 it("never leads to a unit's review with Next or Previous", () => {
   const ends = course.steps.map(({ kind, id }) => renderStepEnd(course, kind, id)).join("");
   expect(ends).not.toMatch(/\/course\/[\w-]+\/" rel="next"|rel="prev" href="\/course\//);

@@ -29,7 +29,7 @@ export function findStepBefore(course: Course, from: Step): Step | undefined {
   return course.steps.slice(0, course.steps.indexOf(from)).findLast(({ isCore }) => isCore === true || !staysInCore);
 }
 
-/** Lists the steps that Next passes over. A skipped chapter stands for its own labs and exercises. */
+/** Lists the steps that Next passes over. A skipped chapter's labs and exercises are left out, since it links to them. */
 export function listSkippedSteps({ steps }: Course, from: Step, next: Step | undefined): Step[] {
   const skipped = steps.slice(steps.indexOf(from) + 1, next && steps.indexOf(next));
   const firstChapter = skipped.findIndex(({ kind }) => kind === "chapter");

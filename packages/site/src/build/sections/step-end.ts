@@ -11,7 +11,7 @@ import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderBridge } from "./bridge.ts";
 import { listRehearsalOffers } from "./rehearsal-note.ts";
-import { contentsUrl, formatStepPlace, renderCard, renderStepAttributes } from "./step-html.ts";
+import { formatStepPlace, renderCard, renderStepAttributes } from "./step-html.ts";
 import type { Destination } from "./step-html.ts";
 
 const allChapters: Destination = { url: "/course/", lead: labels.next, title: labels.backToCourse };
@@ -33,7 +33,7 @@ function renderLinkGroup(name: string, links: readonly Destination[]): string {
   return items.length === 0 ? "" : `<div class="step-detours"><b>${name}</b><ul>${items.join("")}</ul></div>`;
 }
 
-/** Lists what Next skips, including the unit's review if Next leaves the unit. */
+/** Lists the steps that Next skips, including the unit's review if Next leaves the unit. */
 function renderDetours(course: Course, step: Step, ownPractice: readonly Destination[]): string {
   const unit = findUnit(course, step);
   const next = findStepAfter(course, step);
@@ -110,7 +110,7 @@ export function renderStepEnd(course: Course, kind: StepKind, id: string): strin
 }
 
 const renderChapterLinks = ({ sources }: Chapter, step: Step): string =>
-  `<a href="${contentsUrl}">${isLesson(step) ? labels.contents : labels.shortBook}</a> <a href="#production">${labels.inProduction}</a> <a href="#for-leaders">${labels.forLeaders}</a>
+  `<a href="/short-book/#chapters">${isLesson(step) ? labels.contents : labels.shortBook}</a> <a href="#production">${labels.inProduction}</a> <a href="#for-leaders">${labels.forLeaders}</a>
 ${sources.length === 0 ? "" : `<a href="#sources">${labels.sources}</a>`}`;
 
 /** In an edition, a start track or a required drill can come between two lessons, and then their bridge doesn't fit. */

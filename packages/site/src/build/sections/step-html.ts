@@ -3,8 +3,6 @@ import { listCoreChapterSteps } from "../data/course.ts";
 import type { Course, Step } from "../data/course.ts";
 import { escapeHtml } from "../html.ts";
 
-export const contentsUrl = "/short-book/#chapters";
-
 export const sumMinutes = (steps: readonly Step[]): number => steps.reduce((sum, { minutes }) => sum + minutes, 0);
 
 /** "Lesson 3", or else the step's kind, such as "Chapter" or "Lab". */
