@@ -16,7 +16,6 @@ units:
     steps:
       - chapter: physics/why-more-than-one-machine
         core: true
-        short: Introduction
         blurb: "What a distributed system is, and what it costs."
       - chapter: physics/partial-failure
         core: true
@@ -353,14 +352,14 @@ shortBook:
         Of everything in this lesson, the retry budget is the easiest to skip. Retries are safe now, three of them
         sounds polite, and on an ordinary day you couldn't find the difference on a graph. So let's skip it. We'll take
         a healthy service with a fifth of its capacity to spare, slow it down for ten seconds, and then put everything
-        back exactly as it was. How long will it take to recover?
+        back exactly as it was.
     - from: robust/metastable-failure
       to: operate/queues
       text: >-
         "So it can serve 100, and it only gets 80," says someone from finance, who has been reading over your shoulder.
         "I'd like the rest back." We had better have an answer ready, because the access points are selling, every
         employee who joins the Wi-Fi goes through our login servers, and it's time to order more. At the busiest moment
-        of the day, there's enough work for twenty. How many would you buy?
+        of the day, there's enough work for twenty servers. How many would you buy?
     - from: operate/queues
       to: robust/failure-domains
       text: >-
@@ -372,7 +371,7 @@ shortBook:
       to: operate/ducks-in-a-row
       figure:
         file: physics/figures/company-staying-up.svg
-        caption: Any one part can fail, and the rest keeps going.
+        caption: A server or a whole cell can fail, and the rest keeps going.
         alt: >-
           Our first server has become a front door that only does a lookup, ten cells, 50 login servers in three zones,
           and a shop. One cell has failed, and nine carry on. The shop calls Orders with a timeout and a retry budget,
@@ -380,8 +379,7 @@ shortBook:
       text: >-
         That's the company we promised you: 300,000 access points, a front door, and ten cells. From here on, it mostly
         gets older. Suppose that we've done everything right, and a year goes by in which no machine dies, no customer
-        sends a poison pill, and the graphs are so flat that we stop looking at them. Nobody touches a thing. What
-        breaks first?
+        sends a poison pill, and the graphs are so flat that we stop looking at them. What breaks first?
     - from: operate/ducks-in-a-row
       to: operate/error-budgets
       text: >-
@@ -401,8 +399,7 @@ shortBook:
       text: >-
         You had every advantage this morning. It was a quarter past nine, nothing was actually failing, and a wrong
         guess cost three minutes. Now make it three in the morning, and make it logins, so that people are locked out
-        for as long as you're thinking. Add a helpful colleague, and a director who'd like an update. Is finding the
-        cause still the first thing to do?
+        for as long as you're thinking. Add a helpful colleague, and a director who'd like an update.
     - from: operate/on-call-incidents
       to: operate/delivery
       text: >-
@@ -413,10 +410,10 @@ shortBook:
     - from: operate/delivery
       to: operate/progressive-delivery
       text: >-
-        We slipped something past you. In the shop's last step, the pipeline took over watching the graphs, as if that
-        were as easy as copying a file. The three people who used to stay until ten could use their judgment. The
-        program that replaced them has only a sample of requests, some of which would have failed anyway, and one change
-        in fifty is still bad. How does it tell a bad release from bad luck?
+        In the shop's last step, the pipeline took over watching the graphs, as if that were as easy as copying a file.
+        The three people who used to stay until ten could use their judgment. The program that replaced them has only a
+        sample of requests, some of which would have failed anyway, and one change in fifty is still bad. How does it
+        tell a bad release from bad luck?
     - from: operate/progressive-delivery
       to: physics/replication
       figure:
@@ -443,14 +440,14 @@ shortBook:
         Halve a pool of addresses, and each wing of the hotel can carry on alone. The same trick works for kettles,
         licenses, and anything else you can count. Now try it on the question of which database is the primary. There's
         no half of that to give each side. Somewhere, a few machines will simply have to agree, even though any of them
-        may crash and any message may be lost. How do they ever know that they have?
+        may crash and any message may be lost.
     - from: physics/consensus
       to: physics/transactions-and-sagas
       text: >-
         It took terms, votes, and a witness with a good memory, but we've won back two things that our first server gave
         us for nothing: one version of the data, and one order of events. You might expect the trouble to end there. So
         take the most reliable database you can imagine, give Ann $100 of store credit, and put her in front of a slow
-        checkout page. She clicks _Buy_ twice. How much can she spend?
+        checkout page. She clicks _Buy_ twice.
     - from: physics/transactions-and-sagas
       to: secure/how-a-breach-spreads
       figure:
@@ -467,10 +464,10 @@ shortBook:
     - from: secure/how-a-breach-spreads
       to: secure/people-and-agents
       text: >-
-        One sentence in that lesson should still be bothering you. After all seven defenses, no server leads to Bastion,
-        "but every administrator's laptop does." We drew nine boxes and left out the people who log in to them, along
-        with their inboxes, their phones, and their reasonable wish to get through the morning's messages quickly.
-        Finding a flaw in a server can be hard work. Why wouldn't an intruder just ask someone for the key?
+        After all seven defenses, no server leads to Bastion, but every administrator's laptop does. We drew nine boxes
+        and left out the people who log in to them, along with their inboxes, their phones, and their reasonable wish to
+        get through the morning's messages quickly. Finding a flaw in a server can be hard work. Why wouldn't an
+        intruder just ask someone for the key?
     - from: secure/people-and-agents
       to: secure/tenants-personal-data-audit
       text: >-
