@@ -393,7 +393,7 @@ shortBook:
         An alert is a very short message. It says that customers are suffering, and how quickly, and then it has nothing
         to add. Back when we had one server, that was enough, because the rest of the story was in the one log. Today, a
         single report from an access point passes through four services, each with its own log, and all four may believe
-        that it went well. Where do you start looking?
+        that it went well.
     - from: operate/finding-the-cause
       to: operate/on-call-incidents
       text: >-
@@ -406,7 +406,7 @@ shortBook:
         Bob was luckier than he knew. When he went looking for the last change, there was just one. Down the hall, the
         team that runs our shop saves up its work and ships every other Thursday, a hundred changes at a time, because
         deployments are risky and it seems prudent to have fewer of them. If checkout is broken on Friday, they have a
-        hundred suspects. Could the careful team be the one that's taking the bigger risk?
+        hundred suspects.
     - from: operate/delivery
       to: operate/progressive-delivery
       text: >-
@@ -433,7 +433,7 @@ shortBook:
         Five designs, and every one has a bad day. One loses orders, another stalls them, and a third accepts two
         changes that can't both be true. Any engineer who reads such a list starts sketching a sixth, with a smarter
         timeout or one more message, in which both sides keep working while the link is down and no one is ever told
-        anything wrong. You may have started already. Before it takes your weekend, can such a design exist?
+        anything wrong. You may have started already. Before it takes your weekend, let's find out whether it can exist.
     - from: physics/cap-and-pacelc
       to: physics/consensus
       text: >-
@@ -488,7 +488,7 @@ shortBook:
         Until now, you've met problems one at a time, with a title at the top to tell you which one it was. No real
         outage is so considerate. For the finale, we've put a few of our old mistakes back, and added some that take a
         fleet of devices to make. It's Monday morning, all 300,000 access points are connected, and the dashboard is
-        green. How long would it take you to notice that something is wrong?
+        green.
 
 # The questions on /summary/. Editions replace them by ID: see docs/reference/leaders.md.
 meeting:
