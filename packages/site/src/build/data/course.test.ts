@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { listCountedSteps } from "../../features/course/resume-data.ts";
@@ -34,6 +35,18 @@ it("leads through exactly the lessons with Next, and offers everything else on t
   const everything = [...course.steps.map(({ url }) => url), ...course.units.map(getReviewUrl), "/course/"];
   expect(follow(/[^"]+(?=" rel="next")|(?<=<li><a href=")[^"]+/g).toSorted()).toEqual(everything.toSorted());
   expect(course.steps.filter(({ kind, isOptional }) => kind === "exercise" && isOptional !== true)).toEqual([]);
+});
+
+it("leads through any start track, and then through each remaining lesson once", () => {
+  fc.assert(
+    fc.property(fc.shuffledSubarray([...course.steps], { minLength: 1, maxLength: 6 }), (track) => {
+      const withTrack = { ...course, start: { title: "Day one", steps: track } };
+      const path = [...new Set([...track, ...listCoreChapterSteps(course)])];
+      const links = path.map(({ kind, id }) => /[^"]+(?=" rel="next")/.exec(renderStepEnd(withTrack, kind, id))?.[0]);
+      expect(links).toEqual([...path.slice(1).map(({ url }) => url), undefined]);
+    }),
+    { seed: 1, numRuns: 50 },
+  );
 });
 
 it("leads from a suggested drill back to the lessons on either side", () => {

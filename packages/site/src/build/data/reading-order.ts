@@ -24,6 +24,18 @@ export function findStepAfter(course: Course, from: Step): Step | undefined {
   return inUnit ?? findStepAfterUnit(course, unit);
 }
 
+/**
+ * Like `findStepAfter`, for a reader who has been through an edition's start track. The track leads to the beginning of
+ * the core. From there, Next passes over the track's steps, since each of them would lead back through the track.
+ */
+export function findStepOutsideTrack(course: Course, from: Step): Step | undefined {
+  const track = course.start.steps;
+  const firstInCore = track.includes(from) ? course.steps.find(({ isCore }) => isCore === true) : undefined;
+  let next = firstInCore ?? findStepAfter(course, from);
+  while (next !== undefined && track.includes(next)) next = findStepAfter(course, next);
+  return next;
+}
+
 export function findStepBefore(course: Course, from: Step): Step | undefined {
   const staysInCore = isOnCorePath(from, findUnit(course, from));
   return course.steps.slice(0, course.steps.indexOf(from)).findLast(({ isCore }) => isCore === true || !staysInCore);

@@ -71,6 +71,8 @@ it("drops a bridge when a start track or a required drill comes first", async ()
   expect(findUnbridged(book)).toStrictEqual({
     "robust/metastable-failure": "/on-call/you-lead/",
     "robust/failure-domains": "/physics/consensus/",
+    "physics/cap-and-pacelc": "/physics/transactions-and-sagas/",
+    "physics/consensus": "/physics/why-more-than-one-machine/",
     "operate/fleet": undefined,
   });
   expect(renderLessonEnd(book, outlineShortBook(book).lessons[5]!.chapter)).toContain('"/operate/ducks-in-a-row/"');

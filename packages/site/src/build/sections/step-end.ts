@@ -5,7 +5,14 @@ import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { rehearsalText } from "../../shared/i18n/rehearsal-text.ts";
 import { findStep, getReviewUrl, groupChaptersByUnit, isLesson, listRequiredSteps } from "../data/course.ts";
 import type { Course, Step, Unit } from "../data/course.ts";
-import { findStepAfter, findStepAfterUnit, findStepBefore, findUnit, listSkippedSteps } from "../data/reading-order.ts";
+import {
+  findStepAfter,
+  findStepAfterUnit,
+  findStepBefore,
+  findStepOutsideTrack,
+  findUnit,
+  listSkippedSteps,
+} from "../data/reading-order.ts";
 import { outlineShortBook } from "../data/short-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
@@ -39,7 +46,7 @@ function renderDetours(course: Course, step: Step, ownPractice: readonly Destina
   const next = findStepAfter(course, step);
   const skipped = listSkippedSteps(course, step, next);
   // A start track can lead somewhere else, and then the course's next step is optional too.
-  if (next !== undefined && (findNextInTrack(course.start, step.key) ?? next).url !== next.url) skipped.unshift(next);
+  if (next !== undefined && findDestination(course, step)?.url !== next.url) skipped.unshift(next);
   const review = { url: getReviewUrl(unit), title: labels.unitReview, lead: unit.title };
   const practice = [
     ...ownPractice,
@@ -77,7 +84,7 @@ export function renderTrackEnd({ start }: Course, page: string): string {
 }
 
 function findDestination(course: Course, step: Step): Destination | undefined {
-  const next = findStepAfter(course, step);
+  const next = findStepOutsideTrack(course, step);
   return findNextInTrack(course.start, step.key) ?? (next && toNext(next, course));
 }
 
