@@ -11,7 +11,7 @@ import { listManuals, repositoryRoot } from "./manuals.ts";
 import { book } from "./site-book.fixture.ts";
 import { readSiteBook } from "./site-book.ts";
 import { renderResumePanel } from "../sections/resume-panel.ts";
-import { renderStepEnd, renderUnitEnd } from "../sections/step-end.ts";
+import { renderStepEnd, renderTrackEnd, renderUnitEnd } from "../sections/step-end.ts";
 
 const { course } = book;
 const unitPages = buildUnitPages(book);
@@ -47,6 +47,15 @@ it("leads through any start track, and then through each remaining lesson once",
     }),
     { seed: 1, numRuns: 50 },
   );
+});
+
+it("leads from a track's last page to the first lesson, and from a review past the track's lessons", () => {
+  const lessons = listCoreChapterSteps(course);
+  const page = { ...lessons[0]!, kind: "page", id: "welcome", key: "page:welcome", url: "/pages/welcome/" } as const;
+  const withTrack = { ...course, start: { title: "Day one", steps: [lessons[4]!, page] } };
+  expect(renderStepEnd(withTrack, "chapter", "operate/queues")).toContain("Next · Day one · 2/2");
+  expect(renderTrackEnd(withTrack, "welcome")).toContain("Next · Lesson 1 of 20");
+  expect(renderUnitEnd(course.units[0]!, withTrack)).toContain("Next · Lesson 6 of 20");
 });
 
 it("leads from a suggested drill back to the lessons on either side", () => {

@@ -10,31 +10,40 @@ const isOnCorePath = ({ isCore, isSuggested, kind, chapter }: Step, { steps }: U
   isSuggested === true ||
   (kind === "exercise" && steps.some((step) => step.isCore === true && step.id === chapter));
 
-export function findStepAfterUnit(course: Course, unit: Unit): Step | undefined {
+function findStartOfNextUnit(course: Course, unit: Unit): Step | undefined {
   const next = findNextUnit(unit, course);
   return next && (listRequiredSteps(next)[0] ?? next.steps[0]);
 }
 
 /** Next stays in the core. For a reader who has left it, Next skips only exercises until the unit ends. */
-export function findStepAfter(course: Course, from: Step): Step | undefined {
+export function findStepInCourseOrder(course: Course, from: Step): Step | undefined {
   const unit = findUnit(course, from);
   const later = course.steps.slice(course.steps.indexOf(from) + 1);
   if (isOnCorePath(from, unit)) return later.find(({ isCore }) => isCore === true);
   const inUnit = later.find((step) => unit.steps.includes(step) && (step.isCore === true || step.kind !== "exercise"));
-  return inUnit ?? findStepAfterUnit(course, unit);
+  return inUnit ?? findStartOfNextUnit(course, unit);
+}
+
+/** Moves on until it reaches a step that isn't in the edition's start track. */
+function skipTrackSteps(course: Course, first: Step | undefined): Step | undefined {
+  let step = first;
+  while (step !== undefined && course.start.steps.includes(step)) step = findStepInCourseOrder(course, step);
+  return step;
 }
 
 /**
- * Like `findStepAfter`, for a reader who has been through an edition's start track. The track leads to the beginning of
- * the core. From there, Next passes over the track's steps, since each of them would lead back through the track.
+ * Returns where Next leads. An edition's start track comes first, and then the rest of the core. For example, with
+ * lessons 1 to 5 and a track of 4 and 2, the order is 4, 2, 1, 3, 5.
  */
-export function findStepOutsideTrack(course: Course, from: Step): Step | undefined {
+export function findStepAfter(course: Course, from: Step): Step | undefined {
   const track = course.start.steps;
-  const firstInCore = track.includes(from) ? course.steps.find(({ isCore }) => isCore === true) : undefined;
-  let next = firstInCore ?? findStepAfter(course, from);
-  while (next !== undefined && track.includes(next)) next = findStepAfter(course, next);
-  return next;
+  if (!track.includes(from)) return skipTrackSteps(course, findStepInCourseOrder(course, from));
+  const first = course.steps.find(({ isCore }) => isCore === true) ?? course.steps[0];
+  return track[track.indexOf(from) + 1] ?? skipTrackSteps(course, first);
 }
+
+export const findStepAfterUnit = (course: Course, unit: Unit): Step | undefined =>
+  skipTrackSteps(course, findStartOfNextUnit(course, unit));
 
 export function findStepBefore(course: Course, from: Step): Step | undefined {
   const staysInCore = isOnCorePath(from, findUnit(course, from));

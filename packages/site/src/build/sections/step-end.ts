@@ -9,7 +9,7 @@ import {
   findStepAfter,
   findStepAfterUnit,
   findStepBefore,
-  findStepOutsideTrack,
+  findStepInCourseOrder,
   findUnit,
   listSkippedSteps,
 } from "../data/reading-order.ts";
@@ -43,10 +43,10 @@ function renderLinkGroup(name: string, links: readonly Destination[]): string {
 /** Lists the steps that Next skips, including the unit's review if Next leaves the unit. */
 function renderDetours(course: Course, step: Step, ownPractice: readonly Destination[]): string {
   const unit = findUnit(course, step);
-  const next = findStepAfter(course, step);
+  const next = findStepInCourseOrder(course, step);
   const skipped = listSkippedSteps(course, step, next);
-  // A start track can lead somewhere else, and then the course's next step is optional too.
-  if (next !== undefined && findDestination(course, step)?.url !== next.url) skipped.unshift(next);
+  // A start track changes where Next leads, so also link to the step that follows in the contents.
+  if (next !== undefined && findStepAfter(course, step) !== next) skipped.unshift(next);
   const review = { url: getReviewUrl(unit), title: labels.unitReview, lead: unit.title };
   const practice = [
     ...ownPractice,
@@ -64,28 +64,28 @@ export function renderUnitEnd(unit: Unit, course: Course): string {
   return `\n<div class="step-end not-content">${card}<p>${renderPreviousLink(listRequiredSteps(unit).at(-1))}</p></div>`;
 }
 
-/** Returns the step after this one in an edition's start track. */
-function findNextInTrack({ title, steps }: Course["start"], key: string): Destination | undefined {
-  const position = steps.findIndex((step) => step.key === key) + 1;
-  const next = position === 0 ? undefined : steps[position];
-  return (
-    next && { url: next.url, title: next.title, lead: `${labels.next} · ${title} · ${position + 1}/${steps.length}` }
-  );
+/** Builds the Next card's link and label. Within a start track, the label gives the position in the track. */
+function findDestination(course: Course, step: Step): Destination | undefined {
+  const next = findStepAfter(course, step);
+  if (next === undefined) return undefined;
+  const { title, steps } = course.start;
+  if (!steps.includes(next)) return toNext(next, course);
+  return {
+    url: next.url,
+    title: next.title,
+    lead: `${labels.next} · ${title} · ${steps.indexOf(next) + 1}/${steps.length}`,
+  };
 }
 
 /** Next and Previous for an edition's ordinary page. Empty unless it's in the start track. */
-export function renderTrackEnd({ start }: Course, page: string): string {
+export function renderTrackEnd(course: Course, page: string): string {
+  const { start } = course;
   const step = start.steps.find(({ kind, id }) => kind === "page" && id === page);
   if (step === undefined) return "";
   const previous = start.steps[start.steps.indexOf(step) - 1];
-  const next = findNextInTrack(start, step.key) ?? allChapters;
+  const next = findDestination(course, step) ?? allChapters;
   const back = previous === undefined ? "" : `<p>${renderPreviousLink(previous)}</p>`;
   return `<div class="step-end not-content" ${renderStepAttributes(step)}>${renderCard(next, ' rel="next" data-completes')}${back}</div>`;
-}
-
-function findDestination(course: Course, step: Step): Destination | undefined {
-  const next = findStepOutsideTrack(course, step);
-  return findNextInTrack(course.start, step.key) ?? (next && toNext(next, course));
 }
 
 const closing = `<div class="book-end"><b>${labels.theEnd}</b><p>${labels.closing}</p>
