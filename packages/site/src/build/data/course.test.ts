@@ -55,7 +55,8 @@ it("leads from a track's last page to the first lesson, and from a review past t
   const withTrack = { ...course, start: { title: "Day one", steps: [lessons[4]!, page] } };
   expect(renderStepEnd(withTrack, "chapter", "operate/queues")).toContain("Next · Day one · 2/2");
   expect(renderTrackEnd(withTrack, "welcome")).toContain("Next · Lesson 1 of 20");
-  expect(renderUnitEnd(course.units[0]!, withTrack)).toContain("Next · Lesson 6 of 20");
+  const [review] = buildUnitPages({ ...book, course: withTrack });
+  expect(review!.html).toMatch(/Unit 3: .*Next · Lesson 6 of 20/s);
 });
 
 it("leads from a suggested drill back to the lessons on either side", () => {

@@ -15,7 +15,10 @@ function findStartOfNextUnit(course: Course, unit: Unit): Step | undefined {
   return next && (listRequiredSteps(next)[0] ?? next.steps[0]);
 }
 
-/** Next stays in the core. For a reader who has left it, Next skips only exercises until the unit ends. */
+/**
+ * Returns the next step, ignoring any start track. It stays in the core. For a reader who has left the core, it skips
+ * only exercises until the unit ends.
+ */
 export function findStepInCourseOrder(course: Course, from: Step): Step | undefined {
   const unit = findUnit(course, from);
   const later = course.steps.slice(course.steps.indexOf(from) + 1);
@@ -24,7 +27,7 @@ export function findStepInCourseOrder(course: Course, from: Step): Step | undefi
   return inUnit ?? findStartOfNextUnit(course, unit);
 }
 
-/** Moves on until it reaches a step that isn't in the edition's start track. */
+/** Returns `first`, or the next step outside the start track if `first` is in it. */
 function skipTrackSteps(course: Course, first: Step | undefined): Step | undefined {
   let step = first;
   while (step !== undefined && course.start.steps.includes(step)) step = findStepInCourseOrder(course, step);
@@ -38,8 +41,9 @@ function skipTrackSteps(course: Course, first: Step | undefined): Step | undefin
 export function findStepAfter(course: Course, from: Step): Step | undefined {
   const track = course.start.steps;
   if (!track.includes(from)) return skipTrackSteps(course, findStepInCourseOrder(course, from));
-  const first = course.steps.find(({ isCore }) => isCore === true) ?? course.steps[0];
-  return track[track.indexOf(from) + 1] ?? skipTrackSteps(course, first);
+  // An edition can remove the whole core.
+  const courseStart = course.steps.find(({ isCore }) => isCore === true) ?? course.steps[0];
+  return track[track.indexOf(from) + 1] ?? skipTrackSteps(course, courseStart);
 }
 
 export const findStepAfterUnit = (course: Course, unit: Unit): Step | undefined =>

@@ -2,8 +2,9 @@ import { chapterUrl, getChapterSubject, renderChapter } from "@fieldbook/content
 import type { Chapter } from "@fieldbook/content";
 import { formatMinutes } from "../../features/course/resume-data.ts";
 import { renderGuess } from "../../features/guess/static-guess.ts";
-import { findNextUnit, groupChaptersByUnit, listRequiredSteps } from "../data/course.ts";
+import { groupChaptersByUnit, listRequiredSteps } from "../data/course.ts";
 import type { Unit } from "../data/course.ts";
+import { findStepAfterUnit, findUnit } from "../data/reading-order.ts";
 import { reuseForChapter } from "../data/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
@@ -67,7 +68,8 @@ function renderFormerAnchor(unit: Unit, guesses: string): string {
 }
 
 function buildUnitPage(unit: Unit, chapters: readonly Chapter[], book: SiteBook): Page {
-  const next = findNextUnit(unit, book.course);
+  const nextStep = findStepAfterUnit(book.course, unit);
+  const next = nextStep && findUnit(book.course, nextStep);
   const guesses = renderQuestions(unit, chapters, book);
   const score = `<div class="review-score not-content" data-review="${escapeHtml(unit.title)}"><p role="status"></p></div>`;
   const sections = [

@@ -45,7 +45,7 @@ function renderDetours(course: Course, step: Step, ownPractice: readonly Destina
   const unit = findUnit(course, step);
   const next = findStepInCourseOrder(course, step);
   const skipped = listSkippedSteps(course, step, next);
-  // A start track changes where Next leads, so also link to the step that follows in the contents.
+  // A start track changes where Next leads, so also link to the step that it would lead to without the track.
   if (next !== undefined && findStepAfter(course, step) !== next) skipped.unshift(next);
   const review = { url: getReviewUrl(unit), title: labels.unitReview, lead: unit.title };
   const practice = [
