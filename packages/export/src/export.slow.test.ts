@@ -308,7 +308,7 @@ describe.skipIf(whyNoChromium !== undefined)(`the PDF ${whyNoChromium ?? ""}`.tr
     // Glossary terms must be in reading order, so that searching and copying work.
     const pages = await Promise.all(Array.from({ length: document.numPages }, (_, index) => readPageTexts(index + 1)));
     const fullText = pages.flat().join("").replaceAll(/\s+/g, "");
-    expect(fullText).toContain("whygraphsoflatencyanderrors");
+    expect(fullText).toContain("ourgraphsoflatencyanderrors");
   });
 
   it("prints the executive summary reproducibly, with six chapters per page", async () => {
