@@ -5,6 +5,7 @@ import { assemblePrintedBook, bookHtml, listSectionNames, singleDocument, textAr
 import type { PageNumbers } from "./book-html.ts";
 import { launchChromium } from "./chromium.ts";
 import { floatFigures } from "./float-figures.ts";
+import { renumberNodes } from "./renumber-nodes.ts";
 import { assembleShortBook } from "./short-book.ts";
 import { renderSummaryHtml } from "./summary-html.ts";
 import { findLatestDate } from "./whole-book.ts";
@@ -12,16 +13,6 @@ import type { WholeBook } from "./whole-book.ts";
 
 /** Matches the timestamps that the browser writes. Replacements must be the same length to preserve byte offsets. */
 const timestampPattern = /\((?<time>D:\d{14}[+-Z][\d'+-]*)\)/g;
-
-/** Matches the IDs of tagged elements. Chromium takes them from a counter that differs between runs. */
-const nodeIdPattern = /\(node\d{8}\)/g;
-
-/** Renumbers the element IDs from zero. It keeps their order, because the PDF's ID tree is sorted. */
-function renumberNodes(text: string): string {
-  const ids = [...new Set(text.match(nodeIdPattern))].toSorted();
-  const newIds = new Map(ids.map((id, index) => [id, `(node${String(index).padStart(8, "0")})`]));
-  return text.replaceAll(nodeIdPattern, (id) => newIds.get(id)!);
-}
 
 /** Replaces the print time with the book's date and renumbers the elements, so the output is reproducible. */
 function withBookDate(pdf: Uint8Array, date: string): Buffer {
