@@ -1,10 +1,10 @@
 /** Matches the IDs of tagged elements. Chromium's numbers differ between runs, and so can their order. */
-const nodeId = /\(node\d{8}\)/g;
+const nodeIdPattern = /\(node\d{8}\)/g;
 
-/** Matches the PDF's index of those IDs, which Chromium writes as one list with its first and last ID as limits. */
-const idIndex = /\/Limits \[\(node\d{8}\) \(node\d{8}\)\]\n\/Names \[([^\]]+)\]/;
+/** Matches the PDF's ID tree, which Chromium writes as one list with its first and last ID as limits. */
+const idTreePattern = /\/Limits \[\(node\d{8}\) \(node\d{8}\)\]\n\/Names \[([^\]]+)\]/;
 
-function sortIndex(names: string): string {
+function sortIdTree(names: string): string {
   const entries = names.split(/ (?=\(node)/).toSorted();
   const ids = entries.map((entry) => entry.split(" ")[0]!);
   return `/Limits [${ids[0]!} ${ids.at(-1)!}]\n/Names [${entries.join(" ")}]`;
@@ -12,8 +12,10 @@ function sortIndex(names: string): string {
 
 /** Renumbers a PDF's element IDs in order of appearance. The length stays the same, which preserves byte offsets. */
 export function renumberNodes(pdf: string): string {
-  const ids = [...new Set(pdf.match(nodeId))];
+  const ids = [...new Set(pdf.match(nodeIdPattern))];
   const newIds = new Map(ids.map((id, index) => [id, `(node${String(index).padStart(8, "0")})`]));
-  // The PDF format requires the index to be sorted.
-  return pdf.replaceAll(nodeId, (id) => newIds.get(id)!).replace(idIndex, (_, names: string) => sortIndex(names));
+  // The PDF format requires the ID tree to be sorted.
+  return pdf
+    .replaceAll(nodeIdPattern, (id) => newIds.get(id)!)
+    .replace(idTreePattern, (_, names: string) => sortIdTree(names));
 }
