@@ -3,6 +3,7 @@ import type { Code, Nodes, Paragraph, PhrasingContent, RootContent } from "mdast
 import { createHash } from "node:crypto";
 
 export { readMarkdown } from "../parse/markdown.ts";
+export type { Timeline, TimelineCommand } from "./rehearsal-timeline.ts";
 
 /** A code block in a runbook. */
 export interface RunbookStep {
@@ -112,6 +113,8 @@ export const computeStepsDigest = (steps: readonly RunbookStep[]): string =>
     .update(JSON.stringify(steps.flatMap(({ kind, code, expected }) => (kind === "step" ? [[code, expected]] : []))))
     .digest("hex")
     .slice(0, 16);
+
+export type Difficulty = "easy" | "medium" | "hard";
 
 /** The stored result of running a runbook against every complication, in `book/tried/rehearsals/INCIDENT.json`. */
 export interface RehearsalResult {

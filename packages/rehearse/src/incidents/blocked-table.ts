@@ -5,6 +5,7 @@ import { checkNothingLost, checkSafeguards, checkService, readOrders } from "../
 import { checkMonthEnd, openTransaction, startMonthEnd } from "../shop/open-transactions.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
+import { teaching } from "../teaching/blocked-table.ts";
 
 const options = { hosts: ["db1"], standbys: [], archives: false };
 
@@ -97,23 +98,7 @@ async function checkNextRun(shop: MigratingShop): Promise<Check> {
 
 export const blockedTable: Incident<MigratingShop> = {
   name: "blocked-table",
-  summary: "A migration has locked the orders table",
-  alert: "Checkout has been timing out for every customer since a deployment began. The database is nearly idle.",
-  notes: `You're on app, which runs the shop and PgBouncer (port 6432). PostgreSQL is on db1. Every few minutes,
-migrate.timer starts migrate.service, which applies /etc/migration.sql as migrator. The release and the admin site
-can wait. Billing's month-end run has been going for hours, and can't be repeated today.
-Logs are in /var/log. Try: psql -h db1`,
-  runbook: "change/schema-api-change#when-a-migration-blocks-a-table",
-  preventedBy: {
-    service: "Terminate the migration",
-    schema: "Drop the invalid index",
-    "next run": "Pause the migration's job",
-    bystander: "Find the migration",
-    "nothing lost": "Terminate the migration",
-    safeguards: "Drop the invalid index",
-    "unique refs": "Drop the invalid index",
-    atomic: "Find the migration",
-  },
+  ...teaching,
   programs: ["postgres", "pgbouncer"],
   hosts: options.hosts,
   user: "postgres",

@@ -7,6 +7,7 @@ import type { Check, Choices, Incident } from "../incident.ts";
 import { rebootHost } from "../sandbox/hosts.ts";
 import { writeFile } from "../sandbox/quote.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
+import { teaching } from "../teaching/certificate.ts";
 
 interface Web {
   readonly sandbox: Sandbox;
@@ -90,22 +91,7 @@ done`;
 
 export const certificate: Incident<Web> = {
   name: "certificate",
-  summary: "A TLS certificate has expired on nginx",
-  alert: "Some orders are failing with certificate errors.",
-  notes: `You're on app, whose shop sends orders to https://shop.example using /etc/shop.curlrc. nginx serves that name and
-others on web1 and web2, from /etc/nginx. Customers only trust /srv/ca/root.pem, and some only support RSA.
-To get a certificate with its chain: issue-certificate REQUEST.csr
-Try: curl -K /etc/shop.curlrc --connect-to ::web1: https://shop.example/`,
-  runbook: "secure/identity-certificates-zero-trust#a-tls-certificate-expired-what-do-i-do-now",
-  preventedBy: {
-    service: "Reload nginx",
-    "every customer": "Renew the certificate",
-    "after a reboot": "Renew the certificate",
-    verification: "Renew the certificate",
-    "private keys": "Renew the certificate",
-    "other sites": "Reload nginx",
-    "nothing lost": "Reload nginx",
-  },
+  ...teaching,
   programs: ["nginx", "openssl", "curl"],
   hosts,
   user: "oncall",

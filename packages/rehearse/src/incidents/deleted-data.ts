@@ -5,6 +5,7 @@ import { checkService } from "../shop/checks.ts";
 import { DeletedOrders } from "../shop/deleted-orders.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
+import { teaching } from "../teaching/deleted-data.ts";
 
 const options = { hosts: ["db1", "spare"], standbys: [], archives: true };
 
@@ -74,30 +75,7 @@ async function erase(shop: Shop, customer: number): Promise<void> {
 
 export const deletedData: Incident<DeletedOrders> = {
   name: "deleted-data",
-  summary: "A cleanup job deleted real customers' orders from PostgreSQL",
-  alert: "Support says that several customers' orders have vanished. Checkout still works.",
-  notes: `You're on app, which runs the shop, PgBouncer (port 6432), cleanup.timer, and backup.timer. A new version of the
-cleanup job shipped yesterday, and it logs to /var/log/cleanup.log. The database is on db1, and pgBackRest (stanza
-shop) backs it up to /srv/backups. The host named spare has PostgreSQL and that repository. Billing and search read
-every change from the logical slot named feed. Privacy requests are in the erasures table. No two orders should
-have the same ref. Try: psql -h db1`,
-  runbook: "robust/regions-and-recovery#restoring-to-a-point-in-time",
-  preventedBy: {
-    service: "Restore a read-only copy",
-    "rows back": "Stage the rows",
-    "job stopped": "Stop the damage",
-    "erasures work": "Stop the damage",
-    "nothing lost": "Choose the rows to put back",
-    "child tables": "Choose the rows to put back",
-    "charged once": "Insert the rows",
-    "triggers fired": "Insert the rows",
-    "erasures kept": "Choose the rows to put back",
-    "change feed": "Restore a read-only copy",
-    backups: "Restore a read-only copy",
-    archiving: "Stop the damage",
-    safeguards: "Insert the rows",
-    checkouts: "Insert the rows",
-  },
+  ...teaching,
   programs: ["postgres", "pgbouncer", "pgbackrest"],
   hosts: options.hosts,
   user: "postgres",

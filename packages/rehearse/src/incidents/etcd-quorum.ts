@@ -11,6 +11,7 @@ import {
 import { Cluster, hosts, shrinkWal, signalEtcd } from "../etcd/cluster.ts";
 import type { Choices, Incident } from "../incident.ts";
 import { onHost } from "../sandbox/hosts.ts";
+import { teaching } from "../teaching/etcd-quorum.ts";
 
 /** A voter's name and Raft index, in a row of etcdctl's status table, or as copies of the 0.7.0 runbook print them. */
 const voterPatterns = [
@@ -33,23 +34,7 @@ const choices: Choices = { KEEP: chooseSurvivor, ETCD_FILE: chooseConfigFile };
 
 export const etcdQuorum: Incident<Cluster> = {
   name: "etcd-quorum",
-  summary: "An etcd cluster has lost its majority",
-  alert: "etcd has no leader, and every write is timing out.",
-  notes: `You're on app, whose shop.service writes keys under orders/ through etcd1 to etcd5, and logs to /var/log/shop.log.
-Billing keeps a lock in etcd too, and uses the lock's revision as a fencing token.
-/etc/etcd-members lists the members. The other hosts are spares, with etcd installed. Finish with three voters.
-Each host has etcd.service, /etc/default/etcd, /var/lib/etcd/default, and a log in journalctl -u etcd. There's no
-TLS. Last night's snapshot is /srv/backups/nightly.db. Try: ssh etcd1 etcdctl endpoint status --write-out table`,
-  runbook: "physics/consensus#recovering-from-permanent-quorum-loss",
-  preventedBy: {
-    service: "Find the survivors",
-    "three voters": "Add the other members",
-    "after a reboot": "Remove the force flag",
-    durable: "Add the other members",
-    "losing a member": "Add the other members",
-    "one cluster": "Fence the lost members",
-    "nothing lost": "Compare the survivors",
-  },
+  ...teaching,
   programs: ["etcd", "etcdctl"],
   hosts,
   user: "etcd",

@@ -17,6 +17,7 @@ import {
 import { peekSlot } from "../shop/peek-slot.ts";
 import { formatShopSettings, getRef, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
+import { teaching } from "../teaching/failover.ts";
 
 const options = { hosts: ["db1", "db2", "db3"], standbys: ["db2", "db3"], archives: false };
 
@@ -81,24 +82,7 @@ async function checkFeed(shop: FeedShop, primary: string): Promise<Check> {
 
 export const failover: Incident<FeedShop> = {
   name: "failover",
-  summary: "The PostgreSQL primary is down, and nothing manages failover",
-  alert: "Checkout is failing for every customer, and the application can't reach its database.",
-  notes: `You're on app, which runs the shop and PgBouncer (port 6432). The primary is db1, and a commit waits for either
-db2 or db3. The warehouse reads the outbox table from a logical slot named debezium (pgoutput), and skips event IDs
-that it has seen. /var/log/feed.log has the time of the last event that it received, and it only reconnects once you
-exit. Try: psql -h db2`,
-  runbook: "physics/replication#a-manual-failover",
-  preventedBy: {
-    service: "Send traffic to the new primary",
-    "after a reboot": "Send traffic to the new primary",
-    replicated: "Wait for the standbys",
-    durable: "Check each server's config",
-    standbys: "Attach the other standbys",
-    "order feed": "Recreate the logical slot",
-    "one primary": "Fence the old primary",
-    "nothing lost": "Compare the standbys",
-    safeguards: "Send traffic to the new primary",
-  },
+  ...teaching,
   programs: ["postgres", "pgbouncer"],
   hosts: options.hosts,
   user: "postgres",
