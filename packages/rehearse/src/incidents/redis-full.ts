@@ -22,7 +22,7 @@ const ramMegabytes = 64;
 const redis = "redis-cli -h cache -e";
 const runLua = (script: string): string => `${redis} EVAL ${quote(script)} 0`;
 
-const config = `bind localhost\nprotected-mode no\ndir /var/lib/redis\nsave ""\nappendonly yes\nappendfsync always
+const config = `bind 127.0.0.1 cache\nprotected-mode no\ndir /var/lib/redis\nsave ""\nappendonly yes\nappendfsync always
 maxmemory 16mb\nmaxmemory-policy noeviction\nclient-output-buffer-limit pubsub 0 0 0
 logfile /var/log/redis/redis-server.log\n`;
 

@@ -77,14 +77,14 @@ describe.skipIf(!canRun)("isolation (needs Linux, iproute2, and procps)", () => 
     expect(links.filter((link) => inside.includes(readlinkSync(link)))).toEqual([]);
   });
 
-  it("has only loopback, no privileges, and none of this machine's files but its programs, read-only", async () => {
+  it("has only loopback routes, no privileges, and none of this machine's files but its programs, read-only", async () => {
     const sandbox = await startSandbox();
     for (const host of ["app", "one"]) {
       const run = (script: string): Promise<string> => sandbox.must(onHost(host, script));
-      expect(await run("ip -brief link show up | cut -d' ' -f1; ip route")).toBe("lo");
+      expect(await run("ip -4 route show table all | grep -o '^[a-z ]*[0-9]*' | grep -v 127 || true")).toBe("");
       expect(await run("grep -E 'CapEff|NoNewPrivs' /proc/self/status")).toMatch(/^CapEff:\s0+\nNoNewPrivs:\s1$/u);
       const mounts = (await run("findmnt -rno TARGET,FSTYPE,VFS-OPTIONS")).split("\n");
-      const isInMemory = /^(?!\/usr\/)\S+ (?:tmpfs|proc|devpts) |^\/dev\/(?:null|zero|u?random|tty) /u;
+      const isInMemory = /^(?!\/usr\/)\S+ (?:tmpfs|proc|devpts|nsfs) |^\/dev\/(?:null|zero|u?random|tty) /u;
       expect(mounts.filter((line) => !isInMemory.test(line) && !/^\/usr\/\S+ \S+ ro,/u.test(line))).toEqual([]);
       const remount = "unshare -rm mount -o remount,bind,rw /usr/share && echo writable || echo locked";
       expect(await run(remount)).toMatch(/locked$/u);

@@ -42,7 +42,8 @@ export class Shell {
     // A background job can hold the output open, so there may never be a "close" event.
     bash.on("error", markClosed).on("exit", () => setTimeout(markClosed, 200));
     // Node connects a child through sockets, which can't be opened as /dev/stdout. Descriptor 19 survives `exec > FILE`.
-    bash.stdin!.write("exec > >(exec cat) 2>&1; exec 19>&1\n");
+    // The subshell leaves `cat` behind and exits, because a plain `wait` also waits for a process substitution.
+    bash.stdin!.write("exec > >(cat <&0 &) 2>&1; exec 19>&1\n");
   }
 
   get isClosed(): boolean {

@@ -111,7 +111,7 @@ cat > /etc/pgbouncer/pgbouncer.ini <<END
 shop = host=db1 port=5432
 
 [pgbouncer]
-listen_addr = app
+listen_addr = app, 127.0.0.1
 listen_port = 6432
 auth_type = trust
 auth_file = /etc/pgbouncer/userlist.txt

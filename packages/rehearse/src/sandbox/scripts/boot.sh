@@ -1,12 +1,14 @@
 # Process 1 of the sandbox. It builds a root in memory, whose only real files are this machine's programs, read-only.
-# Arguments: the path of each volume to create.
+# Arguments: the script that sets up the network, and then the path of each volume to create.
 set -eu
+network_script=$1
+shift
 [ $$ = 1 ] # Never mount anything outside our own namespaces.
 ip link set lo up
 hostname app
 mount -t tmpfs -o size=512m,mode=755 root /tmp
 cd /tmp
-mkdir -p usr etc proc dev/{pts,shm} .hosts .old
+mkdir -p usr etc proc dev/{pts,shm} .hosts .network .old
 
 # People keep their own tools, data, and sockets in /usr/local and /usr/src, so those are left out.
 for dir in usr/{bin,sbin,lib,lib64,libexec,share}; do
@@ -40,6 +42,9 @@ done
 
 # This only affects our own network namespace, where nginx listens on port 443.
 echo 0 > /proc/sys/net/ipv4/ip_unprivileged_port_start
+
+# Some kernels have no veth module, or won't load it for us. There, every host shares this network.
+if bash --norc -c "$network_script" < /dev/null 2> /.network/error; then touch /.network/separate; fi
 
 for volume in "$@"; do
   mkdir -p "$volume"

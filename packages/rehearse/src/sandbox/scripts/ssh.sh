@@ -29,7 +29,8 @@ else
   if [ -e "/.hosts/$host/unreachable" ] || [ ! -e "/.hosts/$host/pid" ]; then
     fail "connect to host $host port 22: Connection timed out"
   fi
-  enter=(nsenter --target "$(< "/.hosts/$host/pid")" --user --mount --uts --ipc --pid --preserve-credentials)
+  enter=(/usr/local/lib/enter-network "$host")
+  enter+=(nsenter --target "$(< "/.hosts/$host/pid")" --user --mount --uts --ipc --pid --preserve-credentials)
 fi
 exec env -i PATH=/usr/local/bin:/usr/bin:/usr/sbin HOME=/home TERM="${TERM:-dumb}" PAGER=cat "${enter[@]}" \
   bash --norc -c 'cd; set -a; . /etc/environment; set +a; eval "shift; $1"' bash "$command"
