@@ -1,34 +1,60 @@
 // A person's attempt at an incident, in a terminal or one command at a time.
 import {
-  combineVerdicts,
+  assertPrograms,
+  buildDebrief,
   commandTimeoutSeconds,
   formatBriefing,
   formatGrade,
+  Game,
   getComplication,
   incidents,
-  Rehearsal,
   sendCommand,
   startDetached,
 } from "@fieldbook/rehearse";
-import type { GradedCheck, Incident, RehearsalOptions } from "@fieldbook/rehearse";
+import type { GameResult, Incident, PlayOptions } from "@fieldbook/rehearse";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import type { ExitCode } from "../../command-line.ts";
 import { UserError } from "../../terminal.ts";
 import type { Terminal } from "../../terminal.ts";
-import { exitCodes, print } from "./print.ts";
+import { saveDebrief } from "./debrief-file.ts";
+import { formatProgress } from "./incident-list.ts";
+import { exitCodes, getWidth, print } from "./print.ts";
 import type { Output } from "./print.ts";
+import type { Progress } from "./progress.ts";
 
-const startingMessage = "Starting the servers, and breaking them...\n";
+/** The person's terminal, and their record of passes. */
+export interface Player extends Output {
+  readonly progress: Progress;
+}
 
-function printGrade(incident: Incident, seed: number, checks: readonly GradedCheck[], output: Output): ExitCode {
-  const verdict = combineVerdicts(checks);
+/** Checks the programs first, so that a problem with them is the only line printed. */
+function announceStart({ programs }: Incident, terminal: Terminal): void {
+  assertPrograms(programs);
+  terminal.err("Starting the servers, and breaking them...\n");
+}
+
+/** Records a pass, prints the grade, and writes the debrief. */
+export async function reportGrade(
+  incident: Incident,
+  result: GameResult,
+  { debriefFile, isVerbose = false }: PlayOptions,
+  player: Player,
+): Promise<ExitCode> {
+  const { terminal, progress } = player;
+  const { seed, checks, timeline, changes } = result;
   const { name: complication, reveal } = getComplication(incident, seed);
+  const debrief = buildDebrief({ ...result, incident });
+  const { verdict } = debrief;
+  const warning = verdict === "passed" ? progress.recordPass(incident, complication) : undefined;
+  const grade = formatGrade(debrief, { width: getWidth(terminal), isVerbose });
   print(
-    output,
-    { incident: incident.name, verdict, seed, complication, reveal, checks },
-    formatGrade(incident, seed, checks),
+    player,
+    { incident: incident.name, verdict, seed, complication, reveal, checks, timeline, changes },
+    `${grade}\n${formatProgress(incident, progress)}`,
   );
+  if (warning !== undefined) terminal.err(`${warning}\n`);
+  if (debriefFile !== undefined) await saveDebrief(debriefFile, debrief, terminal);
   return exitCodes[verdict];
 }
 
@@ -45,22 +71,22 @@ async function waitToLeave(terminal: Terminal): Promise<void> {
 export async function playInTerminal(
   incident: Incident,
   seed: number,
-  options: RehearsalOptions,
-  output: Output,
+  options: PlayOptions,
+  player: Player,
 ): Promise<ExitCode> {
-  const { terminal, isJson } = output;
+  const { terminal, isJson } = player;
   if (!terminal.interactive || !process.stdin.isTTY) {
     throw new UserError("There's no terminal here. Add --detach to play one command at a time, or --runbook.");
   }
-  terminal.err(startingMessage);
-  const rehearsal = await Rehearsal.start(incident, seed, options);
+  announceStart(incident, terminal);
+  const game = await Game.start(incident, seed, { ...options, getWidth: () => getWidth(terminal) });
   try {
-    terminal.err(`\n${formatBriefing(incident)}\nType exit to be graded.\n\n`);
-    await rehearsal.openTerminal(isJson ? 2 : 1);
+    terminal.err(`\n${formatBriefing(incident, getWidth(terminal))}\n\n`);
+    await game.openTerminal(isJson ? process.stderr : process.stdout);
     terminal.err("Grading...\n\n");
-    return printGrade(incident, seed, await rehearsal.grade(), output);
+    return await reportGrade(incident, await game.grade(), options, player);
   } finally {
-    await rehearsal.stop();
+    await game.stop();
     await waitToLeave(terminal);
   }
 }
@@ -68,35 +94,41 @@ export async function playInTerminal(
 export async function detach(
   incident: Incident,
   seed: number,
-  options: RehearsalOptions,
-  output: Output,
+  options: PlayOptions,
+  player: Player,
 ): Promise<ExitCode> {
-  output.terminal.err(startingMessage);
+  announceStart(incident, player.terminal);
   const id = await startDetached(incident, seed, options);
-  const briefing = formatBriefing(incident);
+  const briefing = formatBriefing(incident, getWidth(player.terminal));
   const usage = `Run a command:  fieldbook rehearse --in ${id} 'COMMAND'\nGet the grade:  fieldbook rehearse --in ${id} exit`;
-  print(output, { incident: incident.name, id, briefing }, `\n${briefing}\n\n${usage}`);
+  print(player, { incident: incident.name, id, briefing }, `\n${briefing}\n\n${usage}`);
   return 0;
 }
 
 /** Runs a command in a detached rehearsal, or grades it. */
-export async function runCommand(id: string, argument: string | undefined, output: Output): Promise<ExitCode> {
+export async function runCommand(
+  id: string,
+  argument: string | undefined,
+  options: PlayOptions,
+  player: Player,
+): Promise<ExitCode> {
   const command = argument ?? (process.stdin.isTTY ? "" : await text(process.stdin));
   if (command.trim() === "")
     throw new UserError(`Pass a command, as in \`fieldbook rehearse --in ${id} 'cloud status'\`.`);
-  const reply = await sendCommand({ id, command: command.replaceAll("\r\n", "\n") });
-  if ("checks" in reply) {
-    return printGrade(
-      incidents.find(({ name }) => name === reply.incident)!,
-      reply.seed,
-      reply.checks,
-      output,
+  if (options.debriefFile !== undefined && command.trim() !== "exit") {
+    throw new UserError(
+      `The debrief comes with the grade, so use \`fieldbook rehearse --in ${id} exit --debrief FILE\`.`,
     );
   }
-  print(output, reply, reply.output);
+  const reply = await sendCommand({ id, command: command.replaceAll("\r\n", "\n") });
+  if ("checks" in reply) {
+    const incident = incidents.find(({ name }) => name === reply.incident)!;
+    return reportGrade(incident, reply, { ...reply.options, ...options }, player);
+  }
+  print(player, reply, reply.output);
   if (reply.ended !== undefined) {
     const reason = reply.ended === "exited" ? "exited" : `was stopped after ${commandTimeoutSeconds} seconds`;
-    output.terminal.err(`The shell ${reason}, so its variables are gone. The next command gets a new one.\n`);
+    player.terminal.err(`The shell ${reason}, so its variables are gone. The next command gets a new one.\n`);
   }
   return reply.ok ? 0 : 1;
 }

@@ -1,0 +1,78 @@
+import type { Incident } from "@fieldbook/rehearse";
+import { randomInt } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { isAbsolute, join } from "node:path";
+import type { Environment } from "../../command-line.ts";
+import { writePrivateFile } from "../docs/private-files.ts";
+
+/** The names of the variations passed, by incident. Another version may have written other entries, which are kept. */
+type Passes = Readonly<Record<string, unknown>>;
+
+function locateFile({ XDG_STATE_HOME: stateHome = "", HOME: home = "" }: Environment): string | undefined {
+  const dir = [stateHome, join(home, ".local", "state")].find((path) => isAbsolute(path));
+  return dir === undefined ? undefined : join(dir, "fieldbook", "rehearsals.json");
+}
+
+/** A missing or corrupt file has no passes. One that can't be read may have some, so that returns `undefined`. */
+function readPasses(file: string): Passes | undefined {
+  try {
+    const value: unknown = JSON.parse(readFileSync(file, "utf8"));
+    return typeof value === "object" && !Array.isArray(value) ? { ...value } : {};
+  } catch (error) {
+    return error instanceof SyntaxError || (error as NodeJS.ErrnoException).code === "ENOENT" ? {} : undefined;
+  }
+}
+
+function listPassed(passes: Passes | undefined, { name }: Incident): readonly unknown[] {
+  const entry = passes?.[name];
+  return Array.isArray(entry) ? entry : [];
+}
+
+/** The variations that a person has passed. No problem with its file is ever an error. */
+export class Progress {
+  readonly #file: string | undefined;
+  #passes: Passes | undefined;
+
+  constructor(environment: Environment) {
+    this.#file = locateFile(environment);
+    this.#passes = this.#read();
+  }
+
+  countPassed(incident: Incident): number {
+    return incident.complications.length - this.#listRemaining(incident).length;
+  }
+
+  /** Picks a variation that hasn't been passed, or any of them if they all have. */
+  chooseSeed(incident: Incident): number {
+    const remaining = this.#listRemaining(incident);
+    const { length } = incident.complications;
+    const index = remaining.length === 0 ? randomInt(length) : remaining[randomInt(remaining.length)]!;
+    // Each variation has many seeds, so that people don't learn to recognize one by its number.
+    return index + length * randomInt(100);
+  }
+
+  /** Records a pass, and returns a warning if it couldn't be saved. */
+  recordPass(incident: Incident, variation: string): string | undefined {
+    // A rehearsal in another terminal may have ended since this one began.
+    const saved = this.#read();
+    this.#passes = { ...saved, [incident.name]: [...new Set([...listPassed(saved, incident), variation])] };
+    const warning = "Warning: your progress wasn't saved.";
+    if (this.#file === undefined) return `${warning} Set HOME or XDG_STATE_HOME.`;
+    if (saved === undefined) return `${warning} Can't read ${this.#file}.`;
+    try {
+      writePrivateFile(this.#file, `${JSON.stringify(this.#passes, null, 2)}\n`);
+      return undefined;
+    } catch (error) {
+      return `${warning} ${(error as Error).message}`;
+    }
+  }
+
+  #read(): Passes | undefined {
+    return this.#file === undefined ? undefined : readPasses(this.#file);
+  }
+
+  #listRemaining(incident: Incident): readonly number[] {
+    const passed = listPassed(this.#passes, incident);
+    return incident.complications.flatMap(({ name }, index) => (passed.includes(name) ? [] : [index]));
+  }
+}

@@ -1,0 +1,131 @@
+import type { Timeline } from "@fieldbook/content/internal/runbook-steps";
+import { toSingleLine } from "@fieldbook/kernel/printable";
+import { once } from "node:events";
+import type { Writable } from "node:stream";
+import { combineVerdicts } from "../grade.ts";
+import type { GradedCheck } from "../grade.ts";
+import type { Incident } from "../incident.ts";
+import { getComplication, Rehearsal, settingsFile } from "../rehearsal.ts";
+import type { RehearsalOptions } from "../rehearsal.ts";
+import { writeFile } from "../sandbox/quote.ts";
+import { RehearsalError } from "../sandbox/sandbox.ts";
+import type { CommandResult } from "../sandbox/shell.ts";
+import { listHints } from "../screens/hints.ts";
+import { readClock } from "../timeline/requests.ts";
+import { installPlayerCommands } from "./player-commands.ts";
+import { readScript } from "./read-script.ts";
+import { formatPrompt, formatStatus } from "./status.ts";
+import type { Traffic } from "./status.ts";
+import { TerminalCommands } from "./terminal-commands.ts";
+
+export interface GameResult {
+  readonly seed: number;
+  readonly checks: readonly GradedCheck[];
+  readonly timeline: Timeline;
+  readonly changes: readonly string[];
+  /** Whether the debrief gives the cause. It doesn't if there's no sign of an attempt, so the seed can be replayed. */
+  readonly isRevealed: boolean;
+}
+
+interface GameOptions extends RehearsalOptions {
+  /** Returns the number of columns for `hint` and `status`. */
+  readonly getWidth: () => number;
+}
+
+/** Whether a grade differs from what doing nothing would get. Doing nothing never causes damage. */
+export const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "seed" | "isRevealed">): boolean =>
+  combineVerdicts(checks) === "passed" ||
+  checks.some(({ isDamage, verdict }) => isDamage && verdict === "failed") ||
+  timeline.recoveredAt !== undefined ||
+  changes.length > 0;
+
+/** A rehearsal that a person plays, with hints, `status`, and a prompt that shows whether customers are failing. */
+export class Game {
+  readonly #rehearsal: Rehearsal;
+  readonly #seed: number;
+  #fingerprint = "";
+  #hintsTaken = 0;
+  #hasSeenCause = false;
+
+  private constructor(rehearsal: Rehearsal, seed: number) {
+    this.#rehearsal = rehearsal;
+    this.#seed = seed;
+  }
+
+  /**
+   * Starts the servers, and breaks them. Call `stop` afterward.
+   *
+   * @throws UserError
+   */
+  static async start(incident: Incident, seed: number, { getWidth, ...options }: GameOptions): Promise<Game> {
+    const rehearsal = await Rehearsal.start(incident, seed, options);
+    const game = new Game(rehearsal, seed);
+    try {
+      await installPlayerCommands(rehearsal.sandbox, {
+        hint: () => game.#takeHint(listHints(incident, seed, getWidth()), getComplication(incident, seed).reveal),
+        status: () => formatStatus(game.#readTraffic(), getWidth()),
+        prompt: () => formatPrompt(game.#readTraffic()),
+      });
+      // The first prompt mustn't report a success from before the fault.
+      await rehearsal.client.waitForCurrentResult();
+      game.#fingerprint = await game.#readFingerprint();
+      rehearsal.restartTimeline();
+      return game;
+    } catch (error) {
+      await rehearsal.stop();
+      throw error;
+    }
+  }
+
+  type(commands: string): Promise<CommandResult> {
+    return this.#rehearsal.typeAndRecord(commands);
+  }
+
+  /**
+   * Connects this process's terminal to a shell until it exits. The shell gets its own pseudoterminal, so Ctrl-C only
+   * interrupts the player's command.
+   */
+  async openTerminal(screen: Writable): Promise<void> {
+    const { sandbox, recorder } = this.#rehearsal;
+    await sandbox.must(writeFile("/run/bashrc", `cd; . ${settingsFile}\n`));
+    // `script` has to log something, and a log of the output could fill the sandbox's disk.
+    const command = ["script", "--quiet", "--log-in", "/run/typescript", "--command", "bash --rcfile /run/bashrc"];
+    const script = sandbox.spawn(command, [0, "pipe", 2], true);
+    const commands = new TerminalCommands((typed) => recorder.addCommand(typed));
+    script.stdout!.on("data", (chunk: Buffer) => screen.write(commands.read(chunk, readClock())));
+    const [code] = (await once(script, "close")) as [number | null];
+    commands.finishCommand();
+    // `script` exits with 0 whatever the shell's status is, so this isn't the player's failure.
+    if (code !== 0) throw new RehearsalError("The rehearsal's terminal failed or was killed, so there's no verdict.");
+  }
+
+  /** Grades the attempt. It changes the servers, so it can't be repeated. */
+  async grade(): Promise<GameResult> {
+    const hasChangedHosts = (await this.#readFingerprint()) !== this.#fingerprint;
+    const checks = await this.#rehearsal.grade();
+    const result = { checks, timeline: this.#rehearsal.getTimeline(), changes: this.#rehearsal.changes };
+    return { seed: this.#seed, ...result, isRevealed: hasChangedHosts || this.#hasSeenCause || showsAttempt(result) };
+  }
+
+  stop(): Promise<void> {
+    return this.#rehearsal.stop();
+  }
+
+  /** Returns the next hint. After the last one, they start over, so that the briefing is never out of reach. */
+  #takeHint(hints: readonly string[], cause: string): string {
+    const hint = hints[this.#hintsTaken % hints.length]!;
+    this.#hintsTaken += 1;
+    this.#hasSeenCause ||= toSingleLine(hint).includes(toSingleLine(cause));
+    return hint;
+  }
+
+  #readTraffic(): Traffic {
+    const { recorder } = this.#rehearsal;
+    return { now: readClock(), requests: recorder.recentRequests, failingSince: recorder.failingSince };
+  }
+
+  /** An error is part of the fingerprint, since a new one also means that something changed. */
+  async #readFingerprint(): Promise<string> {
+    return (await this.#rehearsal.sandbox.run(readScript("fingerprint"))).output;
+  }
+}

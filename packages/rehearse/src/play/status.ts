@@ -1,0 +1,63 @@
+// Describes what customers are seeing. Orders can succeed while data is missing, so this never says that all is well.
+import { pluralize } from "@fieldbook/kernel/internal";
+import { wrap } from "../screens/wrap.ts";
+import { Buckets } from "../timeline/buckets.ts";
+import { drawRequests, formatClock, truncate } from "../timeline/format-timeline.ts";
+import { hasFailed, healthyStreak } from "../timeline/requests.ts";
+import type { ClientRequest } from "../timeline/requests.ts";
+
+export interface Traffic {
+  readonly now: number;
+  /** The latest requests, oldest first. */
+  readonly requests: readonly ClientRequest[];
+  readonly failingSince: number | undefined;
+}
+
+const windowSeconds = 180;
+/** How long a success counts as evidence. After that, the next request is hanging. */
+const freshSeconds = 1.5;
+/** Requests time out well before this, so a longer silence means that the client is gone. */
+const silentSeconds = 15;
+
+const headlines = {
+  "no data": "The application isn't sending requests",
+  "orders waiting": "The latest order is still waiting for a response",
+  "taking orders": "New orders are going through",
+  "some orders failing": "Some orders have been failing",
+  "orders failing": "Orders have been failing",
+};
+
+function findState({ now, requests, failingSince }: Traffic): readonly [keyof typeof headlines, duration?: string] {
+  const silence = now - (requests.at(-1)?.endedAt ?? -Infinity);
+  if (silence > silentSeconds) return ["no data"];
+  if (failingSince === undefined) return [silence > freshSeconds ? "orders waiting" : "taking orders"];
+  const latest = requests.slice(-healthyStreak).filter(({ startedAt }) => startedAt >= failingSince);
+  return [latest.every(hasFailed) ? "orders failing" : "some orders failing", formatClock(now - failingSince)];
+}
+
+/** Returns a few words for the prompt, such as "orders failing 0:42". */
+export const formatPrompt = (traffic: Traffic): string => findState(traffic).join(" ");
+
+export function formatStatus(traffic: Traffic, width: number): string {
+  const { now } = traffic;
+  const [state, duration] = findState(traffic);
+  const headline = wrap(`${headlines[state]}${duration === undefined ? "" : ` for ${duration}`}.`, width);
+  const requests = traffic.requests.filter(({ startedAt }) => startedAt >= now - windowSeconds);
+  if (requests.length === 0) return headline;
+
+  const start = requests[0]!.startedAt;
+  const buckets = new Buckets(start);
+  for (const request of requests) buckets.add(request);
+  buckets.extendTo(now);
+  const failures = requests.filter(hasFailed);
+  const latest = failures.at(-1);
+  const notes = [
+    `${failures.length} of ${pluralize(requests.length, "request")} failed.`,
+    ...(latest ? [`Latest error (${formatClock(now - latest.endedAt)} ago): ${truncate(latest.error!, 300)}`] : []),
+    ...(state === "taking orders"
+      ? ["This only shows new orders. The grade also checks the data and what happens next."]
+      : []),
+  ];
+  const chart = drawRequests(buckets.read().buckets, width, `${formatClock(now - start)} ago`, "now");
+  return [headline, "", ...chart, "", ...notes.map((note) => wrap(note, width))].join("\n");
+}

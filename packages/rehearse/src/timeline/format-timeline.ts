@@ -1,0 +1,85 @@
+// Draws a timeline in a terminal. Good and failed requests have separate rows, so it needs no color.
+import type { Timeline, TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
+import { pluralize } from "@fieldbook/kernel/internal";
+import { toSingleLine } from "@fieldbook/kernel/printable";
+
+const labelWidth = 10;
+const bars = "▁▂▃▄▅▆▇";
+/** The marks of the commands that are listed. */
+const letters = "abcdefghij";
+
+/** Formats a duration as minutes and seconds, such as "1:05". */
+export function formatClock(seconds: number): string {
+  const whole = Math.max(0, Math.round(seconds));
+  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
+}
+
+/** Puts text on one line, and cuts it to a number of characters. */
+export function truncate(text: string, length: number): string {
+  const chars = Array.from(toSingleLine(text));
+  return chars.length > length ? `${chars.slice(0, length - 1).join("")}…` : chars.join("");
+}
+
+const countColumns = (width: number): number => Math.max(20, Math.min(width, 120) - labelWidth - 1);
+
+const formatRow = (label: string, cells: string): string => `${label.padEnd(labelWidth)}${cells}`.trimEnd();
+
+function drawBar(count: number, total: number): string {
+  if (total === 0) return " ";
+  if (count === 0) return "·";
+  return count === total ? "█" : bars[Math.floor((count / total) * bars.length)]!;
+}
+
+/** Draws the fraction of requests that succeeded and failed, above an axis with a label at each end. */
+export function drawRequests(buckets: Timeline["buckets"], width: number, left: string, right: string): string[] {
+  const length = countColumns(width);
+  const columns = Array.from({ length }, (_, column) => {
+    const first = Math.floor((column * buckets.length) / length);
+    const next = Math.floor(((column + 1) * buckets.length) / length);
+    return buckets
+      .slice(first, Math.max(next, first + 1))
+      .reduce((sums, [succeeded, failed]) => [sums[0] + succeeded, sums[1] + failed], [0, 0]);
+  });
+  const hasRoom = left.length + right.length < length;
+  return [
+    formatRow("succeeded", columns.map(([succeeded, failed]) => drawBar(succeeded, succeeded + failed)).join("")),
+    formatRow("failed", columns.map(([succeeded, failed]) => drawBar(failed, succeeded + failed)).join("")),
+    formatRow("", hasRoom ? left.padEnd(length - right.length) + right : left),
+  ];
+}
+
+/** Returns the index of the first command to list. The ones around the recovery matter most, or else the last ones. */
+function findFirstListed({ commands, recoveredAt = Infinity }: Timeline): number {
+  const beforeRecovery = commands.filter(({ at }) => at <= recoveredAt).length;
+  return Math.max(0, Math.min(commands.length, beforeRecovery + 3) - letters.length);
+}
+
+function listCommands(commands: readonly TimelineCommand[], first: number, width: number): string[] {
+  const listed = commands.slice(first, first + letters.length).map(({ at, text }, index) => {
+    const prefix = `${letters[index]} ${formatClock(at).padStart(6)}  `;
+    return prefix + truncate(text.trim().replaceAll("\n", " ↵ "), width - prefix.length - 1);
+  });
+  const others = commands.length - listed.length;
+  return others === 0 ? listed : [...listed, formatRow("'", pluralize(others, "other command"))];
+}
+
+export function formatTimeline(timeline: Timeline, width: number): string {
+  const { start, bucketSeconds, buckets, commands } = timeline;
+  const length = countColumns(width);
+  const seconds = Math.max(1, buckets.length) * bucketSeconds;
+  const findColumn = (time: number): number =>
+    Math.max(0, Math.min(length - 1, Math.floor(((time - start) / seconds) * length)));
+  const page = findColumn(0);
+  const pageLabel = page > length / 2 ? "paged ^".padStart(page + 1) : `${" ".repeat(page)}^ paged`;
+  const chart = drawRequests(buckets, width, pageLabel, formatClock(start + seconds));
+  if (commands.length === 0) return chart.join("\n");
+
+  // Where commands share a column, it shows the first one that's listed.
+  const first = findFirstListed(timeline);
+  const marks = Array.from({ length }, () => " ");
+  for (const [index, { at }] of commands.entries()) {
+    if (!letters.includes(marks[findColumn(at)]!)) marks[findColumn(at)] = letters[index - first] ?? "'";
+  }
+  const marked = chart.toSpliced(-1, 0, formatRow("commands", marks.join("")));
+  return [...marked, "", ...listCommands(commands, first, width)].join("\n");
+}

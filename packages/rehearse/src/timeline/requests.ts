@@ -1,0 +1,18 @@
+/** One of the application's requests. Its times come from `readClock`. */
+export interface ClientRequest {
+  readonly startedAt: number;
+  readonly endedAt: number;
+  /** The reason that it failed. It's absent if it succeeded. */
+  readonly error?: string;
+}
+
+/** Returns a monotonic time in seconds. */
+export const readClock = (): number => performance.now() / 1000;
+
+export const hasFailed = ({ error }: ClientRequest): boolean => error !== undefined;
+
+/** The successes in a row that end an outage. With one bad certificate, three of every four requests succeed. */
+export const healthyStreak = 4;
+
+export const endsHealthy = (requests: readonly ClientRequest[]): boolean =>
+  requests.length >= healthyStreak && !requests.slice(-healthyStreak).some(hasFailed);
