@@ -137,7 +137,8 @@ issue() { issue-certificate "$1"; }`,
     },
     {
       name: "wrong-key",
-      reveal: "A renewal had installed web1's new certificate, but not its key, so a restart took every site down.",
+      reveal:
+        "A renewal had installed web1's new certificate, but not its key, so a restart would have taken every site down.",
       mayStop: true,
       async cause(web) {
         await serveBadChain(web, ["web1"], "shop-ecdsa", () => issue("shop-ecdsa", "1 hour ago"));

@@ -112,6 +112,7 @@ export const redisFull: Incident<Store> = {
   programs: ["redis-server"],
   hosts: ["cache"],
   user: "oncall",
+  ramMegabytes,
   settings: `REDIS='redis-cli -h cache' RAM_MB=${ramMegabytes}
 pause_jobs() { sudo systemctl disable --now warm-cache.timer; }
 overrides() { ssh -n cache systemctl cat redis-server; }`,
@@ -119,7 +120,9 @@ overrides() { ssh -n cache systemctl cat redis-server; }`,
   async start(sandbox) {
     const install = `mkdir /etc/redis /var/{lib,log}/redis; ${writeFile("/etc/redis/redis.conf", config)}
       cd /etc/systemd/system; ln -s redis-server.service redis.service
-      echo 'ExecStart=/usr/bin/redis-server /etc/redis/redis.conf' > redis-server.service; systemctl enable --now redis-server`;
+      echo 'Description=Advanced key-value store' > redis-server.service
+      echo 'ExecStart=/usr/bin/redis-server /etc/redis/redis.conf' >> redis-server.service
+      systemctl enable --now redis-server`;
     await sandbox.must(`${onHost("cache", install)}
       ${addJob("warm-cache", "Caches popular pages", addPages(1, 1))}`);
     const client = await Client.start(
@@ -164,7 +167,8 @@ overrides() { ssh -n cache systemctl cat redis-server; }`,
     },
     {
       name: "volatile-lru",
-      reveal: "The queue had a backlog, and Redis was set to evict keys with a TTL, so it kept deleting sessions.",
+      reveal:
+        "The queue had a backlog, and Redis was set to evict keys with a TTL, so it had deleted the sessions before you were paged.",
       mayStop: true,
       async cause(store) {
         const enableEviction = `${redis} CONFIG SET maxmemory-policy volatile-lru; ${redis} CONFIG REWRITE`;
@@ -214,7 +218,7 @@ overrides() { ssh -n cache systemctl cat redis-server; }`,
         name: "nothing lost",
         ok: ok ? wrong === 0 : undefined,
         saw: ok
-          ? `${wrong} of ${expected.length} jobs, sessions, and counters are missing, changed, duplicated, or set to expire`
+          ? `of the ${expected.length} jobs, sessions, and counters that Redis had when you were paged or accepted since, ${wrong} are missing, changed, duplicated, or set to expire`
           : "Redis couldn't be queried",
         consequence: "Orders never ship, and customers are signed out.",
       },

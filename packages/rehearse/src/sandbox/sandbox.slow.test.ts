@@ -1,6 +1,15 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { connect, createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -93,9 +102,53 @@ describe.skipIf(!canRun)("isolation (needs Linux, iproute2, and procps)", () => 
   });
 });
 
+/** Returns a command that installs a service on port 80 that responds with its host's name. Debian always has Perl. */
+function serveHostname(host: string, address: string): string {
+  const server = `use IO::Socket::INET;
+    $server = IO::Socket::INET->new(LocalAddr => "${address}:80", Listen => 5, ReuseAddr => 1) or die;
+    while ($client = $server->accept) { print $client "${host} saw ", $client->peerhost; close $client }`;
+  return onHost(
+    host,
+    `${writeFile("/etc/server.pl", server)}
+    echo 'ExecStart=perl /etc/server.pl' > /etc/systemd/system/server.service; systemctl enable --now server`,
+  );
+}
+
+const waitForServer = (host: string): string => `until cat < /dev/tcp/${host}/80; do sleep 0.05; done`;
+
+describe.skipIf(!canRun)("the network (needs Linux, iproute2, and procps)", () => {
+  it("gives each host its own 127.0.0.1, even after a reboot, and refuses connections to a lost host", async () => {
+    const sandbox = await startSandbox();
+    const ask = async (from: string, to: string): Promise<string> =>
+      (await sandbox.run(onHost(from, `cat < /dev/tcp/${to}/80`))).output;
+    expect(await sandbox.must("cat /.network/error")).toBe("");
+    await sandbox.must(`${serveHostname("one", "0.0.0.0")}; ${serveHostname("two", "0.0.0.0")}
+      cloud reboot two; ${waitForServer("one")}; ${waitForServer("two")}`);
+    for (const host of layout.hosts) {
+      expect(await ask(host, "127.0.0.1")).toBe(`${host} saw 127.0.0.1`);
+      expect(await ask(host, "localhost")).toBe(`${host} saw 127.0.0.1`);
+    }
+    expect(await ask("app", "127.0.1.2")).toBe("one saw 127.0.0.1");
+    expect(await ask("one", "two")).toBe("two saw 127.0.1.2");
+    expect(await ask("app", "127.0.0.1")).toContain("Connection refused");
+    await sandbox.must(loseHost("two"));
+    for (const host of ["app", "one"]) expect(await ask(host, "two")).toContain("Connection refused");
+  });
+
+  it("is shared if its setup fails partway, and ssh says so", async () => {
+    // The second host's directory clashes with the file /.network/error.
+    const sandbox = await Sandbox.start({ ...layout, hosts: ["one", "error"] });
+    onTestFinished(() => sandbox.stop());
+    expect(await sandbox.must(`${serveHostname("one", "localhost")}; ${waitForServer("one")}`, 30)).toContain(
+      "one saw",
+    );
+    expect(await sandbox.must("ssh -n one true 127.0.0.1")).toContain("the hosts share 127.0.0.1");
+  });
+});
+
 describe.skipIf(!canRun)("the stand-ins (needs Linux, iproute2, and procps)", () => {
   let sandbox: Sandbox;
-  beforeAll(async () => void (sandbox = await Sandbox.start(layout)));
+  beforeAll(async () => void (sandbox = await Sandbox.start({ ...layout, ramMegabytes: 64 })));
   afterAll(() => sandbox.stop());
 
   it("give each host its own files and processes", async () => {
@@ -109,6 +162,7 @@ describe.skipIf(!canRun)("the stand-ins (needs Linux, iproute2, and procps)", ()
     "ssh -qn -oBatchMode=yes -l admin -c aes128-ctr one hostname",
     "ssh admin@one -t -o ConnectTimeout=5 -- hostname -s",
     `ssh one "sudo -v && sudo su - postgres -c 'hostname'"`,
+    "ssh -p 22 127.0.1.2 su postgres -s /bin/sh --command=hostname",
     "ssh one sudo -p Password: -iu postgres hostname",
   ])("run `%s`", async (command) => {
     expect(await sandbox.must(command)).toBe("one");
@@ -119,8 +173,75 @@ describe.skipIf(!canRun)("the stand-ins (needs Linux, iproute2, and procps)", ()
       systemctl try-restart letters; service letters start
       systemctl reload-or-restart letters.timer; systemctl is-active --quiet letters.timer
       systemctl status -n 5 letters.timer > /tmp/status
-      journalctl -u letters --since -10min; journalctl -u letters -n1`);
+      journalctl -u letters --no-pager; journalctl -u letters -n1`);
     expect(output).toBe("a\nb\nc\nc");
+  });
+
+  it.for([
+    ["ssh -L 80:two:80 one exit 7", "-L 80:two:80", 7],
+    ["ssh -qoProxyJump=two one true", "-o ProxyJump=two", 0],
+    ["scp -l 100 /etc/hostname one:/tmp", "-l 100", 0],
+    ["sudo -nA false", "-A", 1],
+    ["su --pty -c true", "--pty", 0],
+    ["service --verbose --status-all", "--verbose", 0],
+    ["systemctl --output=json", "--output json", 0],
+    ["journalctl --since -10min", "--since -10min", 0],
+    ["journalctl -fu none", "-f without a terminal", 0],
+    ["cloud status one --json", "--json", 0],
+    ["cloud status one two", "two", 0],
+  ] as const)("warn about what `%s` ignores, and keep its exit code", async ([command, ignored, code]) => {
+    const { output } = await sandbox.run(`${command} > /tmp/out; echo $?`);
+    expect(output).toBe(`${command.split(" ")[0]}: the rehearsal ignores ${ignored}\n${code}`);
+  });
+
+  it("tell failed units from running and finished ones", async () => {
+    const run = (script: string): Promise<string> => sandbox.must(onHost("two", script));
+    const list = (flags: string): Promise<string> => run(`systemctl ${flags} | cut -d' ' -f1 | xargs`);
+    await run(`${addJob("job", "Fails", "echo First; echo second; false")}
+      cd /etc/systemd/system
+      for name in up killed; do echo 'ExecStart=sleep 555' > $name.service; done
+      echo ExecStart=true > done.service
+      systemctl start up killed done; systemctl start --no-block job; systemctl kill -s KILL killed
+      until systemctl is-failed killed job && ! systemctl is-active done; do sleep 0.05; done`);
+    expect(await list("--failed")).toBe("job.service killed.service");
+    expect(await list("--type=service --state running")).toBe("up.service");
+    expect(await list("list-units 'j*'")).toBe("job.service job.timer");
+    expect(await list("list-unit-files --state=enabled")).toBe("job.timer");
+    expect(await run("systemctl show -p MainPID --value up")).toBe(await run("pgrep -f 'sleep 55[5]'"));
+    expect(await run("systemctl status job -n1 || echo $?")).toMatch(/Active: failed\n\n[^\n]+\n3$/u);
+    expect(await run("journalctl -xeru job -u up -g 'first|second'")).toBe("second\nFirst");
+    expect(await run("echo Restart=always >> /etc/systemd/system/up.service; systemctl daemon-reload")).toBe(
+      "systemctl: the rehearsal ignores Restart= in up.service",
+    );
+    await run("systemctl reset-failed job; systemctl restart killed; systemctl stop up");
+    expect(await list("--failed")).toBe("");
+  });
+
+  it("report the layout's memory, and how much of it the host's processes use", async () => {
+    const script = `used() { free -m | awk '/Mem/ { print $3 }'; }
+      [ $(used) -lt 20 ]; printf -v ballast %25000000s
+      until [ $(used) -gt 20 ]; do sleep 0.1; done; free -m`;
+    expect(await sandbox.must(onHost("one", script), 30)).toMatch(/^Mem: +64 /mu);
+  });
+
+  it("have the manual pages that this machine has", async () => {
+    const hasPage = ["/etc/manpath.config", "/usr/share/man/man1/ls.1.gz"].every((path) => existsSync(path));
+    expect((await sandbox.run("ssh -n one man ls")).output.startsWith("LS(1)")).toBe(hasPage);
+  });
+
+  it("wait only for the operator's own jobs", async () => {
+    const shell = new Shell(sandbox.spawn(["bash", "--norc", "--noediting", "-i"], "pipe"));
+    expect(await shell.type("wait", 30)).toMatchObject({ ok: true });
+    const job = "(sleep 0.1; touch /tmp/finished) & wait; test -e /tmp/finished";
+    expect(await shell.type(job, 30)).toMatchObject({ ok: true });
+    shell.close();
+  });
+
+  it("copy directories, modes, and every match of a pattern, and leave other files alone", async () => {
+    await sandbox.must(`mkdir /tmp/keys; cd /tmp/keys; echo 1 > 'a b'; echo 2 > c; chmod 600 c
+      ssh -n two 'mkdir /tmp/keys; echo 3 > /tmp/keys/other'
+      scp -rpq /tmp/keys one:/tmp/copy; scp 'one:/tmp/copy/*' two:/tmp/keys`);
+    expect(await sandbox.must(onHost("two", "cd /tmp/keys; cat *; stat -c %a c"))).toBe("1\n2\n3\n600");
   });
 
   it("empty /tmp when a host boots, and leave its other files and the other hosts alone", async () => {

@@ -16,6 +16,7 @@ ExecStart=/usr/bin/pg_ctlcluster $VERSION-main start
 ExecStop=/usr/bin/pg_ctlcluster -m fast $VERSION-main stop
 ExecReload=/usr/bin/pg_ctlcluster $VERSION-main reload
 PIDFile=$DATA/postmaster.pid
+X-HasCrashed=$BIN/pg_controldata $DATA | grep -Eq 'cluster state: +(in |shutting)'
 UNIT
 ln -s postgresql@$VERSION-main.service postgresql.service
 [ -z "$STANZA" ] || cat > /etc/pgbackrest.conf <<CONF

@@ -18,6 +18,10 @@ for dir in usr/{bin,sbin,lib,lib64,libexec,share}; do
 done
 ln -s usr/{bin,sbin,lib,lib64} .
 cp -RP /etc/alternatives /etc/ld.so.cache etc/
+# `man` needs the first two, and `ss` gets the names of ports from the others.
+for path in /etc/{manpath.config,groff,protocols,services}; do
+  if [ -r "$path" ]; then cp -RP "$path" etc/; fi
+done
 
 for device in dev/{null,zero,random,urandom,tty}; do
   touch "$device"

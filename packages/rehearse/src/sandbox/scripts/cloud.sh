@@ -3,6 +3,20 @@
 #   unreachable  ssh times out, but the provider still lists the host as running. Stopping the host clears it.
 #   broken       The host can be stopped, but not started.
 #   quota        Its volumes can't grow.
+. /usr/local/lib/options
+usage='usage: cloud status|stop|start|reboot HOST, or cloud grow HOST [MOUNT_POINT]'
+
+# Every command already waits, and stopping a host cuts its power.
+on_option() {
+  case $1 in
+  --wait | --force) ;;
+  -h | --help) echo "$usage" && exit ;;
+  *) ignore "$@" ;;
+  esac
+}
+
+read_options '' "$@"
+set -- "${operands[@]}"
 verb=$1 host=$2 dir=/.hosts/$2
 
 fail() {
@@ -68,9 +82,14 @@ if [ "$*" = status ]; then
   for dir in /.hosts/*/; do host=$(basename "$dir") && print_status; done
   exit
 fi
-usage='usage: cloud status|stop|start|reboot HOST, or cloud grow HOST [MOUNT_POINT]'
 [ "$host" != app ] || fail "a rehearsal can't stop or change app"
 [[ -n $host && $host != */* && -d $dir/etc ]] || fail "$usage"
+case $verb in
+grow) extra=${*:4} ;;
+resize) extra=${*:6} ;;
+*) extra=${*:3} ;;
+esac
+[ -z "$extra" ] || ignore "$extra"
 case $verb in
 status) print_status ;;
 stop) power_off && print_status ;;

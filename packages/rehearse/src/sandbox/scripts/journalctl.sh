@@ -1,15 +1,41 @@
 #!/bin/bash
-# A stand-in for journalctl. It supports -u and -n, and ignores other options.
-unit='*' lines=+1
-while [ $# -gt 0 ]; do
-  case $1 in
-  -n[0-9]* | --lines=[0-9]*) lines=${1//[^0-9]/} ;;
-  --lines | -n | -[a-z]n | -[a-z][a-z]n) if [[ $2 = [0-9]* ]]; then lines=$2; else lines=10; fi ;;
-  --unit | -u | -[a-z]u | -[a-z][a-z]u) unit=${2%.service} ;;
-  --unit=*) unit=${1#*=} ;;
-  esac
-  shift
-done
+# A stand-in for journalctl. A unit's log is only its output, so there are no times, priorities, or boots to filter by.
+. /usr/local/lib/options
 shopt -s nullglob
-logs=(/var/log/journal/$unit*.log)
-if [ ${#logs[@]} = 0 ]; then echo '-- No entries --'; else tail -qn "$lines" "${logs[@]}"; fi
+units=() lines=all pattern= order=cat is_following=false is_quiet=false
+
+on_option() {
+  case $1 in
+  -u | --unit) units+=("${2%.service}") ;;
+  -n | --lines) lines=${2:-10} ;;
+  -g | --grep) pattern=$2 ;;
+  -r | --reverse) order=tac ;;
+  -q | --quiet) is_quiet=true ;;
+  # Without a terminal, nobody could press Ctrl-C.
+  -f | --follow) if [ -t 0 ]; then is_following=true; else ignore "$1" 'without a terminal'; fi ;;
+  -o | --output) [ "$2" = cat ] || ignore "$@" ;;
+  -[aelx] | --all | --pager-end | --full | --catalog | --no-pager | --no-hostname | --system) ;;
+  *) ignore "$@" ;;
+  esac
+}
+
+# Like the real one, it only matches case if the pattern has a capital letter.
+filter() {
+  local flags=-ahP
+  [[ $pattern = *[[:upper:]]* ]] || flags+=i
+  grep "$flags" --line-buffered -e "$pattern" "$@"
+}
+
+read_options '-u --unit -n# --lines# -g --grep -o --output -S --since -U --until -p --priority -t --identifier -b#' "$@"
+for match in "${operands[@]}"; do ignore "$match"; done
+logs=()
+for unit in "${units[@]:-}"; do logs+=(/var/log/journal/$unit*.log); done
+
+if [ ${#logs[@]} = 0 ]; then
+  $is_quiet || echo '-- No entries --'
+elif $is_following; then
+  tail -fqn "${lines/all/10}" "${logs[@]}" | filter
+else
+  # The logs can't be merged by time, so -n applies to each one.
+  for log in "${logs[@]}"; do filter "$log" | tail -n "${lines/all/+1}"; done | "$order"
+fi

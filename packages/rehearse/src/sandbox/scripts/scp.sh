@@ -1,27 +1,36 @@
 #!/bin/bash
-# A stand-in for scp, for plain files.
-set -o pipefail
-while [[ $1 = -* ]]; do
-  if [[ $1 = -[FJioP] ]]; then shift; fi
-  shift
-done
+# A stand-in for scp. Each source travels as an archive, and `cp` decides what the paths at both ends mean.
+. /usr/local/lib/options
+cp_flags=-L
+
+on_option() {
+  case $1 in
+  -r | -p) cp_flags+=${1#-} ;;
+  -[3BO]) ;;
+  *) on_login_option "$@" ;;
+  esac
+}
+
+read_leading_options '-c -D -F -i -J -l -o -P -S -X' "$@"
+set -- "${rest[@]}"
 if [ $# -lt 2 ]; then
   echo 'usage: scp [HOST:]FILE... [HOST:]DESTINATION' >&2
   exit 1
 fi
 
-# Runs a script wherever a [HOST:]PATH is, with the path and a file name as its arguments.
+# Runs a script wherever a [HOST:]PATH is, with an empty directory in $stage. Its arguments are what the path expands to.
 run_at() {
+  local script="set -e; shopt -s dotglob; flags=$cp_flags; "'stage=$(mktemp -d); trap "rm -rf $stage" EXIT; '$2
   if [[ $1 =~ ^([^/:]+):(.*) ]]; then
-    ssh "${BASH_REMATCH[1]}" "bash -c ${2@Q} scp ${BASH_REMATCH[2]:-.} ${3@Q}"
+    ssh "${BASH_REMATCH[1]}" "bash -c ${script@Q} scp ${BASH_REMATCH[2]:-.}"
   else
-    bash -c "$2" scp "$1" "$3"
+    bash -c "$script" scp "$1"
   fi
 }
 
-copy=$(mktemp)
-trap 'rm -f "$copy"' EXIT
+archive=$(mktemp)
+trap 'rm -f "$archive"' EXIT
 for source in "${@:1:$#-1}"; do
-  run_at "$source" 'cat -- "$1"' < /dev/null > "$copy" || exit
-  run_at "${!#}" 'if [ -d "$1" ]; then cat > "$1/$2"; else cat > "$1"; fi' "${source##*[:/]}" < "$copy" || exit
+  run_at "$source" 'cp $flags -- "$@" "$stage"; tar -cC "$stage" .' < /dev/null > "$archive" || exit
+  run_at "${!#}" 'tar -xpC "$stage"; cp $flags -- "$stage"/* "$1"' < "$archive" || exit
 done

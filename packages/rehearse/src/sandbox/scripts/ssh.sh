@@ -1,25 +1,35 @@
 #!/bin/bash
 # A stand-in for ssh. Like the real one, it passes on no variables.
+. /usr/local/lib/options
+
 fail() {
   echo "ssh: $*" >&2
   exit 255
 }
 
-read_options() {
-  OPTIND=1
-  while getopts :B:b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:R:S:W:w:n option; do
-    if [ "$option" = n ]; then exec < /dev/null; fi
-  done
+on_option() {
+  case $1 in
+  -n) exec < /dev/null ;;
+  -[Talxt]) ;;
+  *) on_login_option "$@" ;;
+  esac
 }
 
 # Options can come before or after the host.
-read_options "$@"
-shift $((OPTIND - 1))
-host=${1#*@}
-shift
-read_options "$@"
-shift $((OPTIND - 1))
-command=${*:-exec bash}
+with_value='-B -b -c -D -E -e -F -I -i -J -L -l -m -O -o -p -R -S -W -w'
+read_leading_options "$with_value" "$@"
+host=${rest[0]#*@}
+read_leading_options "$with_value" "${rest[@]:1}"
+command=${rest[*]:-exec bash}
+
+case $host in
+'') fail 'usage: ssh HOST [COMMAND]' ;;
+localhost | 127.0.0.1) host=app ;;
+127.0.1.*) if read -r _ name _ < <(getent hosts "$host"); then host=$name; fi ;;
+esac
+if [[ ! -e /.network/separate && (${#rest[@]} = 0 || $command = *127.0.0.1*) ]]; then
+  echo "ssh: on this machine, the hosts share 127.0.0.1, so use localhost. /.network/error says why." >&2
+fi
 
 [ -p /.hosts/resize ] || fail "in a rehearsal, only app can log in to other hosts"
 if [ "$host" = app ]; then

@@ -1,8 +1,19 @@
 #!/bin/bash
-# A stand-in for su. A rehearsal has one user, so only the command matters.
-while [ $# -gt 0 ]; do
-  if [[ $1 =~ ^-[a-z]*c$ || $1 = --command ]]; then exec bash -c "$2"; fi
-  if [[ $1 = --command=* ]]; then exec bash -c "${1#*=}"; fi
-  shift
-done
-exec bash
+# A stand-in for su. A rehearsal has one user, so the name doesn't matter.
+. /usr/local/lib/options
+shell=bash command=()
+
+on_option() {
+  case $1 in
+  -c | --command) command=(-c "$2") ;;
+  -s | --shell) shell=$2 ;;
+  -l | --login) cd || exit ;;
+  -[gmp] | --group | --preserve-environment) ;;
+  *) ignore "$@" ;;
+  esac
+}
+
+read_options '-c --command -s --shell -g --group -G --supp-group -w --whitelist-environment' "$@"
+set -- "${operands[@]}"
+if [ "$1" = - ]; then on_option --login && shift; fi
+exec "$shell" "${command[@]}" "${@:2}"

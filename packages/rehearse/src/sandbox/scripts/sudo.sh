@@ -1,8 +1,20 @@
 #!/bin/bash
 # A stand-in for sudo. A rehearsal has one user, who owns everything and has no privileges.
-while [[ $1 = -* ]]; do
-  if [[ $1 = -v || $1 = --validate ]]; then exit; fi
-  if [[ $1 =~ ^-[EHSin]*[gpu]$ || $1 = --user || $1 = --group ]]; then shift; fi
-  shift
-done
-exec env "${@:-bash}"
+. /usr/local/lib/options
+launcher=()
+
+on_option() {
+  case $1 in
+  -v | --validate) exit ;;
+  -l | --list) echo '(ALL : ALL) NOPASSWD: ALL' && exit ;;
+  -i | --login) cd || exit ;;
+  -D | --chdir) cd "$2" || exit ;;
+  -b | --background) launcher=(setsid --fork) ;;
+  -[EHSgknpsu] | --preserve-env | --set-home | --stdin | --group | --non-interactive | --prompt | --shell | --user) ;;
+  *) ignore "$@" ;;
+  esac
+}
+
+read_leading_options '-u --user -g --group -p --prompt -D --chdir -C --close-from -T --command-timeout' "$@"
+[ ${#rest[@]} -gt 0 ] || rest=(bash)
+exec "${launcher[@]}" env "${rest[@]}"

@@ -1,104 +1,95 @@
 #!/bin/bash
-# A stand-in for systemctl. It reads Type, ExecStart, ExecStop, ExecReload, PIDFile, Environment, and EnvironmentFile from
-# unit files and their drop-ins. A unit with no ExecStart, such as a timer, only has a state. Timers never fire by
-# themselves: an incident runs their jobs.
-shopt -s nullglob
-units=/etc/systemd/system
+# A stand-in for systemctl.
+. /usr/local/lib/options
+. /usr/local/lib/units
+is_now=false is_blocking=true is_quiet=false is_value_only=false lines=10 signal=TERM
+# Comma-separated lists, where an empty one means all.
+states= types= properties=
 
-fail() {
-  echo "$*" >&2
-  exit 1
+on_option() {
+  case $1 in
+  --now) is_now=true ;;
+  --no-block) is_blocking=false ;;
+  -q | --quiet) is_quiet=true ;;
+  --failed) states+=,failed ;;
+  --state) states+=,$2 ;;
+  -t | --type) types+=,$2 ;;
+  -n | --lines) lines=$2 ;;
+  -s | --signal) signal=$2 ;;
+  -p | --property) properties+=,$2 ;;
+  -P) properties+=,$2 is_value_only=true ;;
+  --value) is_value_only=true ;;
+  # Ignoring this one would change the wrong host.
+  -H | --host) fail "The rehearsal's systemctl doesn't support $1. Use: ssh $2 systemctl" ;;
+  -[al] | --all | --full | --no-pager | --no-legend | --plain | --no-ask-password | --system) ;;
+  *) ignore "$@" ;;
+  esac
 }
 
-# Sets unit, pid_file, and the setting array.
-load() {
-  unit=$1
-  [[ $unit = *.service || $unit = *.timer ]] || unit+=.service
-  [ -e "$units/$unit" ] || fail "Unit $unit not found."
-  if [ -L "$units/$unit" ]; then unit=$(readlink "$units/$unit"); fi
-  setting=()
-  variables=
-  for file in "$units/$unit" "$units/$unit.d"/*.conf; do
-    while IFS== read -r key value || [ -n "$key" ]; do
-      case $key in
-      Environment) variables+="export $value"$'\n' ;;
-      EnvironmentFile) variables+="[ ! -e ${value#-} ] || . ${value#-}"$'\n' ;;
-      [A-Z]*) setting[$key]=$value ;;
-      esac
-    done < "$file"
+start_in_background() { setsid --fork systemctl start "$unit" < /dev/null &>> "/var/log/journal/$unit.log"; }
+
+print_substate() {
+  case $(print_state) in
+  active) if [[ $unit = *.timer ]]; then echo waiting; else echo running; fi ;;
+  failed) echo failed ;;
+  inactive) echo dead ;;
+  esac
+}
+
+print_row() {
+  local state=$(print_state) enabled=$(print_enabled)
+  [[ -z $types || $types, = *,"${unit##*.}",* ]] || return 0
+  [[ -z $states || $states, =~ ,(loaded|$state|$enabled|$(print_substate)), ]] || return 0
+  printf '%-30s %-9s %-9s %s\n' "$unit" "$state" "$enabled" "${setting[Description]}"
+}
+
+print_status() {
+  printf '%s - %s\n  Loaded: %s\n  Active: %s\n' "$unit" "${setting[Description]}" "$(print_enabled)" "$(print_state)"
+  if is_active && [ -n "$pid" ]; then echo "Main PID: $pid"; fi
+  local log=$(journalctl --quiet --unit "$unit" --lines="$lines")
+  [ -z "$log" ] || printf '\n%s\n' "$log"
+  is_active || return 3
+}
+
+print_properties() {
+  is_active || pid=
+  setting+=([Id]=$unit [MainPID]=${pid:-0} [FragmentPath]=$units/$unit)
+  setting+=([ActiveState]=$(print_state) [SubState]=$(print_substate) [UnitFileState]=$(print_enabled))
+  local keys=${properties:-${!setting[*]}}
+  for key in ${keys//,/ }; do
+    if [ -z "${setting[$key]+set}" ]; then
+      ignore --property "$key"
+    elif $is_value_only; then
+      echo "${setting[$key]}"
+    else
+      echo "$key=${setting[$key]}"
+    fi
   done
-  pid_file=${setting[PIDFile]:-/run/units/$unit}
 }
 
-is_active() {
-  pid=
-  if [ -z "${setting[ExecStart]}" ]; then
-    [ -e "/run/units/$unit" ]
-  else
-    # A PID file on disk outlives a power failure, and by now its number may be another process's.
-    [ -e "$pid_file" ] && [ ! "$pid_file" -ot /run/booted ] && read -r pid < "$pid_file" && [ -e "/proc/$pid" ]
-  fi
+send_signal() {
+  is_active && [ -n "$pid" ] || fail "Failed to kill unit $unit: No main process to kill"
+  kill -s "$signal" "$pid"
 }
 
-# Replaces this subshell with one of the unit's commands, such as ExecStart.
-exec_setting() {
-  cd /
-  exec env -i PATH=/usr/local/bin:/usr/bin:/usr/sbin HOME=/home MAINPID="$pid" \
-    setsid bash --norc -ac "${variables}exec ${setting[$1]}" < /dev/null >> "/var/log/journal/$unit.log" 2>&1
-}
-
-report_failure() { fail "Job for $unit failed. See \"journalctl -u $unit\" for details."; }
-
-start() {
-  [ ! -e "$units/masked/$unit" ] || fail "Failed to start $unit: Unit $unit is masked."
-  if is_active; then return; fi
-  if [ -z "${setting[ExecStart]}" ]; then
-    touch "/run/units/$unit"
-  elif [[ ${setting[Type]} =~ forking|oneshot ]]; then
-    (exec_setting ExecStart) || report_failure
-  else
-    exec_setting ExecStart &
-    echo $! > "$pid_file"
-  fi
-}
-
-stop() {
-  is_active || return 0
-  if [ -n "${setting[ExecStop]}" ]; then
-    (exec_setting ExecStop) || report_failure
-  elif [ -n "$pid" ]; then
-    kill "$pid"
-  fi
-  if [ -n "$pid" ] && ! timeout 20 tail -s 0.05 --pid "$pid" -f /dev/null; then kill -9 "$pid"; fi
-  rm -f "/run/units/$unit"
-}
-
-reload() {
-  [ -n "${setting[ExecReload]}" ] || fail "Job type reload is not applicable for unit $unit."
-  is_active || fail "$unit is not active, cannot reload."
-  (exec_setting ExecReload) || report_failure
-}
-
-print_state() { if is_active; then echo active; else echo inactive && return 3; fi; }
-
-print_enabled() {
-  if [ -e "$units/masked/$unit" ]; then
-    echo masked && return 1
-  elif [ -e "$units/enabled/$unit" ]; then
-    echo enabled
-  else
-    echo disabled && return 1
-  fi
+warn_about_settings() {
+  for key in "${!setting[@]}"; do
+    case $key in
+    Type | ExecStart | ExecStop | ExecReload | PIDFile | Description | Documentation | User | Group | WantedBy | X-*) ;;
+    *) ignore "$key=" "in $unit" ;;
+    esac
+  done
 }
 
 apply() {
   case $verb in
-  start | default) start ;;
+  # Only a job takes long enough for --no-block to matter.
+  start | default) if ! $is_blocking && [ "${setting[Type]}" = oneshot ]; then start_in_background; else start; fi ;;
   stop) stop ;;
   restart) stop && start ;;
   try-restart) if is_active; then stop && start; fi ;;
   reload) reload ;;
-  reload-or-restart) if is_active && [ -n "${setting[ExecReload]}" ]; then reload; else stop && start; fi ;;
+  reload-or-restart | force-reload) if is_active && [ -n "${setting[ExecReload]}" ]; then reload; else stop && start; fi ;;
   enable) touch "$units/enabled/$unit" && if $is_now; then start; fi ;;
   disable) rm -f "$units/enabled/$unit" && if $is_now; then stop; fi ;;
   mask) touch "$units/masked/$unit" && if $is_now; then stop; fi ;;
@@ -106,33 +97,46 @@ apply() {
   is-active) print_state ;;
   is-enabled) print_enabled ;;
   cat) tail -vn +1 "$units/$unit" "$units/$unit.d"/*.conf ;;
-  list-units | list-timers) printf '%-30s %-9s %-9s %s\n' "$unit" "$(print_state)" "$(print_enabled)" "${setting[Description]}" ;;
-  status) printf '%s - %s\n  Loaded: %s\n  Active: ' "$unit" "${setting[Description]}" "$(print_enabled)" && print_state ;;
+  is-failed) print_state; has_failed ;;
+  reset-failed) if has_failed; then rm "$state_file"; fi ;;
+  kill) send_signal ;;
+  daemon-reload) warn_about_settings ;;
+  list-units | list-unit-files | list-timers) print_row ;;
+  status) print_status ;;
+  show) print_properties ;;
   *) fail "The rehearsal's systemctl doesn't support $verb." ;;
   esac
 }
 
-declare -A setting
-is_now=false
-words=()
-while [ $# -gt 0 ]; do
-  case $1 in
-  --now) is_now=true ;;
-  -q | --quiet) exec > /dev/null ;;
-  -[not] | --lines | --output | --state | --type) shift ;;
-  -*) ;;
-  *) words+=("$1") ;;
-  esac
-  shift
-done
-verb=${words[0]:-list-units}
-names=("${words[@]:1}")
+# Adds the units that match a pattern to the names array, once each.
+add_matches() {
+  for path in "$units"/*; do
+    name=${path##*/}
+    [[ -f $path && $name =~ \.(service|timer)$ && ($name = $1 || $name = $1.service) ]] || continue
+    if [ -L "$path" ]; then name=$(readlink "$path"); fi
+    [[ " ${names[*]} " = *" $name "* ]] || names+=("$name")
+  done
+}
+
+read_options '--state -t --type -n --lines -s --signal -p -P --property -H --host -o --output --kill-whom --job-mode' "$@"
+verb=${operands[0]:-list-units}
+set -- "${operands[@]:1}"
+if $is_quiet && [[ $verb = is-* ]]; then exec > /dev/null; fi
+if [[ $verb = status && $# = 0 ]]; then verb=list-units; fi
+if [ "$verb" = list-timers ]; then types=,timer; fi
+if [[ -n $states$types && $verb != list-* ]]; then ignore '--failed, --state, and --type' "for $verb"; fi
+
+names=()
 case $verb in
-daemon-reload | reset-failed) exit ;;
 default) names=("$units"/enabled/*) ;;
-list-timers) names=("$units"/*.timer) ;;
-list-units) mapfile -t names < <(find "$units" -maxdepth 1 -type f | sort) ;;
-*) [ ${#names[@]} -gt 0 ] || fail "Too few arguments." ;;
+list-* | daemon-reload | reset-failed) for pattern in "${@:-*}"; do add_matches "$pattern"; done ;;
+*)
+  [ $# -gt 0 ] || fail "Too few arguments."
+  for pattern in "$@"; do
+    if [[ $pattern = *[*?]* ]]; then add_matches "$pattern"; else names+=("$pattern"); fi
+  done
+  [ ${#names[@]} -gt 0 ] || fail "Unit $1 not found."
+  ;;
 esac
 
 status=0

@@ -1,0 +1,48 @@
+// How a sandbox's namespaces are created, and what to say on a machine that doesn't allow them.
+import { namespaceFixes, tryNamespaces } from "@fieldbook/harness/internal";
+import { UserError } from "@fieldbook/kernel";
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { containerAdvice } from "./programs.ts";
+
+export const namespaces = ["--user", "--mount", "--net", "--pid", "--ipc", "--uts"];
+export const unshareFlags = [
+  ...namespaces,
+  "--map-user=1000",
+  "--map-group=1000",
+  "--keep-caps",
+  "--fork",
+  "--kill-child",
+];
+
+const appArmorSetting = "/proc/sys/kernel/apparmor_restrict_unprivileged_userns";
+
+/** Nothing but the terminal's type is inherited from the environment, and root becomes nobody. */
+export const getSpawnOptions = () => ({
+  cwd: "/",
+  env: { PATH: "/usr/bin:/usr/sbin", TERM: process.env["TERM"] ?? "dumb" },
+  ...(process.getuid!() === 0 && { uid: 65_534, gid: 65_534 }),
+});
+
+/** Returns one line with the reason that the namespaces failed, and what to do. */
+export function explainNamespaceError(reason: string, isRestrictedByAppArmor: boolean): string {
+  const advice = isRestrictedByAppArmor
+    ? `AppArmor restricts user namespaces here. \`${namespaceFixes.ubuntu}\` lifts that for the whole machine until it reboots.`
+    : containerAdvice;
+  return `A rehearsal can't create its sandbox (${reason.split("\n")[0]}). ${advice}`;
+}
+
+/** @throws UserError with one line that says what to do */
+export function assertNamespaces(): void {
+  const options = getSpawnOptions();
+  const reason = tryNamespaces([...unshareFlags, "--mount-proc"], options);
+  if (reason === undefined) return;
+  const { error } = spawnSync("true", options);
+  if (error !== undefined && options.uid !== undefined) {
+    throw new UserError(
+      `A rehearsal can't switch from root to the user nobody (${error.message}). Run it as an ordinary user.`,
+    );
+  }
+  const isRestricted = existsSync(appArmorSetting) && readFileSync(appArmorSetting, "utf8").trim() === "1";
+  throw new UserError(explainNamespaceError(reason, isRestricted));
+}

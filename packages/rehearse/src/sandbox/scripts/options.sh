@@ -1,0 +1,56 @@
+# The stand-ins' option parser. Each one defines `on_option NAME VALUE`, and passes what it doesn't implement to `ignore`.
+
+ignore() { echo "${0##*/}: the rehearsal ignores $1${2:+ $2}" >&2; }
+
+# Calls on_option for each option before the first operand, and leaves the remaining arguments in the `rest` array.
+# The first argument lists the options that take a value. One that ends in # takes an optional number.
+read_leading_options() {
+  local with_value=" $1 " name value
+  shift
+  while [[ $1 = -?* ]]; do
+    case $1 in
+    --) shift && break ;;
+    --*=*) name=${1%%=*} value=${1#*=} ;;
+    --*) name=$1 value= ;;
+    *) name=${1:0:2} value=${1:2} ;;
+    esac
+    if [[ -n $value && $name != --* && $with_value != *" $name"[\ \#]* ]]; then
+      # In -xe, the e is another option.
+      set -- "$name" "-$value" "${@:2}"
+      continue
+    fi
+    if [[ $1 = "$name" && ($with_value = *" $name "* || ($with_value = *" $name# "* && $2 =~ ^([0-9]+|all)$)) ]]; then
+      value=$2
+      shift
+    fi
+    shift
+    on_option "$name" "$value"
+  done
+  rest=("$@")
+}
+
+# Like read_leading_options, but options can be anywhere. It leaves the other arguments in the `operands` array.
+read_options() {
+  operands=()
+  read_leading_options "$@"
+  while [ ${#rest[@]} -gt 0 ]; do
+    operands+=("${rest[0]}")
+    read_leading_options "$1" "${rest[@]:1}"
+  done
+}
+
+# Handles the options that ssh and scp share. A login never prompts, hangs, or needs a key, so most already hold.
+on_login_option() {
+  case $1 in
+  -[4Cciq]) ;;
+  -[Pp]) [ "$2" = 22 ] || ignore "$@" ;;
+  -o)
+    case ${2,,} in
+    batchmode* | connecttimeout* | connectionattempts* | serveralive* | loglevel*) ;;
+    stricthostkeychecking* | user* | identit* | passwordauthentication*) ;;
+    *) ignore "$@" ;;
+    esac
+    ;;
+  *) ignore "$@" ;;
+  esac
+}

@@ -1,0 +1,121 @@
+# The services behind the systemctl stand-in. It reads Type, ExecStart, ExecStop, ExecReload, PIDFile, Environment, and
+# EnvironmentFile from unit files and their drop-ins. A unit with no ExecStart, such as a timer, only has a state. Timers
+# never fire by themselves: an incident runs their jobs.
+shopt -s nullglob
+units=/etc/systemd/system
+declare -A setting
+
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+
+# Sets unit, pid_file, state_file, and the setting array.
+load() {
+  unit=$1
+  [[ $unit = *.service || $unit = *.timer ]] || unit+=.service
+  [ -e "$units/$unit" ] || fail "Unit $unit not found."
+  if [ -L "$units/$unit" ]; then unit=$(readlink "$units/$unit"); fi
+  setting=()
+  variables=
+  for file in "$units/$unit" "$units/$unit.d"/*.conf; do
+    while IFS== read -r key value || [ -n "$key" ]; do
+      case $key in
+      Environment) variables+="export $value"$'\n' ;;
+      EnvironmentFile) variables+="[ ! -e ${value#-} ] || . ${value#-}"$'\n' ;;
+      [A-Z]*) setting[$key]=$value ;;
+      esac
+    done < "$file"
+  done
+  pid_file=${setting[PIDFile]:-/run/units/$unit}
+  state_file=/run/unit-state/$unit
+}
+
+is_active() {
+  pid=
+  if [ -z "${setting[ExecStart]}" ]; then
+    [ -e "/run/units/$unit" ]
+  else
+    # A PID file on disk outlives a power failure, and by now its number may be another process's.
+    [ -e "$pid_file" ] && [ ! "$pid_file" -ot /run/booted ] && read -r pid < "$pid_file" && [ -e "/proc/$pid" ]
+  fi
+}
+
+# The state file says "started" or "failed", until someone stops the unit.
+has_failed() {
+  if is_active || [ ! -e "$state_file" ]; then return 1; fi
+  if [ "$(< "$state_file")" = failed ]; then return; fi
+  if [ "${setting[Type]}" = forking ]; then
+    # We can't see a daemon's exit code. It crashed if it left its PID file behind, or if its unit's own test says so.
+    [ -n "$pid" ] || bash --norc -c "${setting[X-HasCrashed]:-false}" 2>&-
+  else
+    [ -e "/run/unit-state/$pid.crashed" ]
+  fi
+}
+
+environment=(env -i PATH=/usr/local/bin:/usr/bin:/usr/sbin HOME=/home)
+
+# Replaces this subshell with one of the unit's commands, such as ExecStart.
+exec_setting() {
+  cd /
+  exec "${environment[@]}" MAINPID="$pid" \
+    setsid bash --norc -ac "${variables}exec ${setting[$1]}" < /dev/null >> "/var/log/journal/$unit.log" 2>&1
+}
+
+report_failure() { fail "Job for $unit failed. See \"journalctl -u $unit\" for details."; }
+
+start() {
+  [ ! -e "$units/masked/$unit" ] || fail "Failed to start $unit: Unit $unit is masked."
+  if is_active; then return; fi
+  if [ -z "${setting[ExecStart]}" ]; then
+    touch "/run/units/$unit"
+  elif [[ ${setting[Type]} =~ forking|oneshot ]]; then
+    if ! (exec_setting ExecStart); then
+      echo failed > "$state_file"
+      report_failure
+    fi
+  else
+    read -r pid < <(cd / && exec "${environment[@]}" SERVICE_COMMAND="${variables}exec ${setting[ExecStart]}" \
+      setsid /usr/local/lib/supervise < /dev/null 2>> "/var/log/journal/$unit.log") || report_failure
+    echo "$pid" > "$pid_file"
+  fi
+  echo started > "$state_file"
+}
+
+stop() {
+  rm -f "$state_file"
+  is_active || return 0
+  if [ -n "${setting[ExecStop]}" ]; then
+    (exec_setting ExecStop) || report_failure
+  elif [ -n "$pid" ]; then
+    kill "$pid"
+  fi
+  if [ -n "$pid" ] && ! timeout 20 tail -s 0.05 --pid "$pid" -f /dev/null; then kill -9 "$pid"; fi
+  rm -f "/run/units/$unit"
+}
+
+reload() {
+  [ -n "${setting[ExecReload]}" ] || fail "Job type reload is not applicable for unit $unit."
+  is_active || fail "$unit is not active, cannot reload."
+  (exec_setting ExecReload) || report_failure
+}
+
+print_state() {
+  if is_active; then
+    echo active
+  elif has_failed; then
+    echo failed && return 3
+  else
+    echo inactive && return 3
+  fi
+}
+
+print_enabled() {
+  if [ -e "$units/masked/$unit" ]; then
+    echo masked && return 1
+  elif [ -e "$units/enabled/$unit" ]; then
+    echo enabled
+  else
+    echo disabled && return 1
+  fi
+}
