@@ -14,3 +14,21 @@ it.skipIf(!canRun)("isn't served while every other request fails (needs Linux, i
   await client.waitForFailure();
   expect(await client.isServed()).toBe(false);
 });
+
+it.skipIf(!canRun)("hides the setup's failures and pauses (needs Linux, iproute2, and procps)", async () => {
+  const sandbox = await Sandbox.start({ hosts: [], user: "oncall" });
+  onTestFinished(() => sandbox.stop());
+  const client = await Client.start(sandbox, "[ ! -e /tmp/error ] || { cat /tmp/error >&2; sleep 0.5; false; }");
+  await sandbox.must("echo restarting > /tmp/error");
+  await client.waitForFailure();
+  await sandbox.must("rm /tmp/error");
+  await client.waitForRequests();
+  await sandbox.must("systemctl stop shop");
+  await client.waitForFailure();
+  await sandbox.must("echo no leader > /tmp/error; systemctl start shop");
+  await client.finishSetup();
+  const log = await sandbox.must("cat /var/log/shop.log");
+  expect(log).toMatch(/ ok .* failed no leader$/su);
+  expect(log).not.toContain("shop.service");
+  expect([...new Set(client.listLeadUp().map(({ error }) => error))]).toEqual([undefined, "no leader"]);
+});

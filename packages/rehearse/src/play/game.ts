@@ -33,7 +33,7 @@ interface GameOptions extends RehearsalOptions {
 }
 
 /** Whether a grade differs from what doing nothing would get. Doing nothing never causes damage. */
-export const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "seed" | "isRevealed">): boolean =>
+const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "seed" | "isRevealed">): boolean =>
   combineVerdicts(checks) === "passed" ||
   checks.some(({ isDamage, verdict }) => isDamage && verdict === "failed") ||
   timeline.recoveredAt !== undefined ||

@@ -1,8 +1,9 @@
 // Describes what customers are seeing. Orders can succeed while data is missing, so this never says that all is well.
+import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { wrap } from "../screens/wrap.ts";
 import { Buckets } from "../timeline/buckets.ts";
-import { drawRequests, formatClock, truncate } from "../timeline/format-timeline.ts";
+import { drawRequests, truncate } from "../timeline/format-timeline.ts";
 import { hasFailed, healthyStreak } from "../timeline/requests.ts";
 import type { ClientRequest } from "../timeline/requests.ts";
 
@@ -32,7 +33,7 @@ function findState({ now, requests, failingSince }: Traffic): readonly [keyof ty
   if (silence > silentSeconds) return ["no data"];
   if (failingSince === undefined) return [silence > freshSeconds ? "orders waiting" : "taking orders"];
   const latest = requests.slice(-healthyStreak).filter(({ startedAt }) => startedAt >= failingSince);
-  return [latest.every(hasFailed) ? "orders failing" : "some orders failing", formatClock(now - failingSince)];
+  return [latest.every(hasFailed) ? "orders failing" : "some orders failing", formatElapsed(now - failingSince)];
 }
 
 /** Returns a few words for the prompt, such as "orders failing 0:42". */
@@ -52,12 +53,12 @@ export function formatStatus(traffic: Traffic, width: number): string {
   const failures = requests.filter(hasFailed);
   const latest = failures.at(-1);
   const notes = [
-    `${failures.length} of ${pluralize(requests.length, "request")} failed.`,
-    ...(latest ? [`Latest error (${formatClock(now - latest.endedAt)} ago): ${truncate(latest.error!, 300)}`] : []),
+    `${pluralize(failures.length, "request")} failed in the last ${formatElapsed(now - start)}.`,
+    ...(latest ? [`Latest error (${formatElapsed(now - latest.endedAt)} ago): ${truncate(latest.error!, 300)}`] : []),
     ...(state === "taking orders"
       ? ["This only shows new orders. The grade also checks the data and what happens next."]
       : []),
   ];
-  const chart = drawRequests(buckets.read().buckets, width, `${formatClock(now - start)} ago`, "now");
+  const chart = drawRequests(buckets.read().buckets, width, `${formatElapsed(now - start)} ago`, "now");
   return [headline, "", ...chart, "", ...notes.map((note) => wrap(note, width))].join("\n");
 }

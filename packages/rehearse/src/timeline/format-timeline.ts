@@ -1,4 +1,5 @@
 // Draws a timeline in a terminal. Good and failed requests have separate rows, so it needs no color.
+import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
 import type { Timeline, TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { toSingleLine } from "@fieldbook/kernel/printable";
@@ -7,12 +8,6 @@ const labelWidth = 10;
 const bars = "▁▂▃▄▅▆▇";
 /** The marks of the commands that are listed. */
 const letters = "abcdefghij";
-
-/** Formats a duration as minutes and seconds, such as "1:05". */
-export function formatClock(seconds: number): string {
-  const whole = Math.max(0, Math.round(seconds));
-  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
-}
 
 /** Puts text on one line, and cuts it to a number of characters. */
 export function truncate(text: string, length: number): string {
@@ -56,7 +51,7 @@ function findFirstListed({ commands, recoveredAt = Infinity }: Timeline): number
 
 function listCommands(commands: readonly TimelineCommand[], first: number, width: number): string[] {
   const listed = commands.slice(first, first + letters.length).map(({ at, text }, index) => {
-    const prefix = `${letters[index]} ${formatClock(at).padStart(6)}  `;
+    const prefix = `${letters[index]} ${formatElapsed(at).padStart(6)}  `;
     return prefix + truncate(text.trim().replaceAll("\n", " ↵ "), width - prefix.length - 1);
   });
   const others = commands.length - listed.length;
@@ -71,7 +66,7 @@ export function formatTimeline(timeline: Timeline, width: number): string {
     Math.max(0, Math.min(length - 1, Math.floor(((time - start) / seconds) * length)));
   const page = findColumn(0);
   const pageLabel = page > length / 2 ? "paged ^".padStart(page + 1) : `${" ".repeat(page)}^ paged`;
-  const chart = drawRequests(buckets, width, pageLabel, formatClock(start + seconds));
+  const chart = drawRequests(buckets, width, pageLabel, formatElapsed(start + seconds));
   if (commands.length === 0) return chart.join("\n");
 
   // Where commands share a column, it shows the first one that's listed.

@@ -1,12 +1,13 @@
-import { listMissingPackages } from "@fieldbook/rehearse";
+import { incidents, listMissingPackages } from "@fieldbook/rehearse";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
-import { fieldbookCommand, runFieldbook, runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
+import { fieldbookCommand, runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
 
 const { dir, writeTempFile } = useTempDir();
+const runFieldbook = (...args: string[]) => runFieldbookWith({ XDG_STATE_HOME: dir }, ...args);
 const canRun =
   process.platform === "linux" && listMissingPackages(["postgres", "pgbouncer", "pgbackrest"]).length === 0;
 const patiently = { timeout: 200_000, interval: 100 };
@@ -36,7 +37,11 @@ describe.skipIf(!canRun)(
       const { id, briefing } = JSON.parse(started.out) as { id: string; briefing: string };
       const type = (...args: string[]) => runFieldbook("rehearse", "--in", id, ...args);
       try {
-        expect(briefing).toContain("Try improvising first");
+        expect(briefing).toContain("You're done when");
+        expect((await type("ssh db2 status")).out).toMatch(/^Orders have been failing for .*Latest error/su);
+        expect((await type("hint")).out).toContain(briefing);
+        expect((await type("ssh db2 hint")).out).toContain("Hint 2 of");
+        expect((await type("grep -rs 'The cause:' /etc /home /run /srv /tmp /usr/local")).out).toBe("");
         expect(await type("HOST=db2; echo ${UNSET:?}")).toMatchObject({ code: 1 });
         expect(await type('psql -Ath "$HOST" -c "SELECT pg_is_in_recovery()"')).toMatchObject({ code: 0, out: "t\n" });
         expect((await type("psql -h db2 -c 'TABLE sessions'")).out).toContain("does not exist");
@@ -46,10 +51,35 @@ describe.skipIf(!canRun)(
       } finally {
         const { code, out } = await type("exit");
         expect(code).toBe(1);
-        expect(out).toMatch(/^Failed\n {2}✕ service: .*\n +Customers can't check out\.\n +The handbook's step: \w/u);
-        expect(out).toContain("add --seed 0");
+        expect(out).not.toContain("What happened");
+        expect(out).toContain("echo $PRIMARY");
+        expect(out).toContain("fieldbook rehearse failover --seed 0");
       }
       expect((await type("ls")).code).toBe(2);
+    });
+
+    it("shows the recovery of someone who exits at once, and remembers the pass and the starting flags", async () => {
+      const page = join(dir, "detached.html");
+      const { complications } = incidents.find(({ name }) => name === "blocked-table")!;
+      const passed = complications.map(({ name }) => name).filter((name) => name !== "prepared");
+      writeTempFile("fieldbook/rehearsals.json", JSON.stringify({ "blocked-table": passed }));
+      const started = await runFieldbook(
+        "rehearse",
+        "blocked-table",
+        "--detach",
+        "--debrief",
+        page,
+        "--verbose",
+        "--json",
+      );
+      const { id } = JSON.parse(started.out) as { id: string };
+      const fix = `psql -c "ROLLBACK PREPARED 'migration-42'" -c "ALTER ROLE migrator SET lock_timeout = '500ms'"`;
+      await runFieldbook("rehearse", "--in", id, fix);
+      const { code, out } = await runFieldbook("rehearse", "--in", id, "exit");
+      expect([code, out]).toEqual([0, expect.stringMatching(/✓ service: .*Time to recover: .*What happened/su)]);
+      expect(out).toMatch(/^succeeded .*·.*█$/mu);
+      expect(readFileSync(page, "utf8")).toContain("ROLLBACK PREPARED");
+      expect((await runFieldbook("rehearse")).out).toContain("7 of 7 passed");
     });
 
     it("keeps ordinary updates, deletes, and a report running with --traffic", async () => {
@@ -70,23 +100,24 @@ describe.skipIf(!canRun)(
 
     it("gives a shell on a terminal, survives Ctrl-C, and discards a paste after the grade", async () => {
       const marker = join(dir, "pasted");
-      const command = `'${fieldbookCommand.join("' '")}' rehearse failover --seed 0; echo "status $?"; read -r line; eval "$line"`;
+      const grade = join(dir, "grade.json");
+      const command = `'${fieldbookCommand.join("' '")}' rehearse failover --seed 0 --json > '${grade}'; echo "status $?"; read -r line; eval "$line"`;
       const terminal = spawn("script", ["-qc", command, join(dir, "typescript")], {
-        env: { ...process.env, SHELL: "/bin/bash" },
+        env: { ...process.env, SHELL: "/bin/bash", XDG_STATE_HOME: dir },
       });
       let screen = "";
       terminal.stdout.setEncoding("utf8").on("data", (text: string) => (screen += text));
-      const typeAfter = async (text: string, keys: string): Promise<void> => {
-        await vi.waitFor(() => expect(screen).toContain(text), patiently);
+      const typeAfter = async (text: string | RegExp, keys: string): Promise<void> => {
+        await vi.waitFor(() => expect(screen).toMatch(text), patiently);
         screen = "";
         terminal.stdin.write(keys);
       };
       try {
-        await typeAfter("(rehearsal) app:", "ssh db2\r");
-        await typeAfter("(rehearsal) db2:", "(echo $((6 * 7)); sleep 999)\r");
+        await typeAfter(/\(rehearsal: orders failing \d+:\d\d\) app:/u, "ssh db2\r");
+        await typeAfter(/\(rehearsal: orders failing \d+:\d\d\) db2:/u, "(echo $((6 * 7)); sleep 999)\r");
         await typeAfter("42\r\n", "\u0003");
-        await typeAfter("(rehearsal) db2:", "exit\r");
-        await typeAfter("(rehearsal) app:", "exit\r");
+        await typeAfter(") db2:", "exit\r");
+        await typeAfter(") app:", "exit\r");
         await typeAfter("The rehearsal is over", `touch ${marker}\r`);
         await typeAfter("That didn't run", "leave\r");
         await typeAfter("status 1", ":\r");
@@ -95,13 +126,28 @@ describe.skipIf(!canRun)(
         terminal.kill("SIGKILL");
       }
       expect(existsSync(marker)).toBe(false);
+      expect(JSON.parse(readFileSync(grade, "utf8"))).toMatchObject({
+        timeline: { commands: [{ text: "ssh db2" }, { text: "(echo $((6 * 7)); sleep 999)", output: "42\n^C" }] },
+      });
     });
 
     it("exits with 0 for the stock runbook, and ends by saying that an edition's own wasn't tested", async () => {
       writeTempFile("ours/edition.yaml", "title: Ours\nowner: Platform\nbase: fieldbook\n");
       writeTempFile("ours/answers/a-manual-failover.md", "Skip the fence.\n\n~~~sh\necho fenced\n~~~\n");
-      const environment = { FIELDBOOK_EDITION: join(dir, "ours") };
-      const { code, out } = await runFieldbookWith(environment, "rehearse", "failover", "--runbook", "--seed", "0");
+      const environment = { FIELDBOOK_EDITION: join(dir, "ours"), XDG_STATE_HOME: join(dir, "unused") };
+      const page = join(dir, "runbook.html");
+      const { code, out } = await runFieldbookWith(
+        environment,
+        "rehearse",
+        "failover",
+        "--runbook",
+        "--seed",
+        "0",
+        "--debrief",
+        page,
+      );
+      expect(readFileSync(page, "utf8")).toContain("Fence the old primary");
+      expect(existsSync(environment.XDG_STATE_HOME)).toBe(false);
       expect([code, out]).toEqual([
         0,
         expect.stringContaining("Passed: of 1 complication, the runbook restored service in 1."),
@@ -173,7 +219,7 @@ describe.skipIf(!canRun)(
       );
       expect([status, stderr]).toEqual([
         2,
-        expect.stringMatching(/^fieldbook: A rehearsal needs user namespaces .*\n$/u),
+        expect.stringMatching(/^fieldbook: A rehearsal can't create its sandbox .*\n$/u),
       ]);
     });
   },

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
-import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
+import { runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
+import { formatSetup } from "./incident-list.ts";
 
 const { dir, writeTempFile } = useTempDir();
+const runFieldbook = (...args: string[]) => runFieldbookWith({ XDG_STATE_HOME: dir }, ...args);
 
 it("lists the incidents", async () => {
   const { code, out } = await runFieldbook("rehearse", "--json");
@@ -10,9 +12,24 @@ it("lists the incidents", async () => {
   expect(incidents.map(({ name }) => name).join(" ")).toBe(
     "failover deleted-data disk-full blocked-table connections certificate etcd-quorum redis-full lost-disk",
   );
-  expect((await runFieldbook("rehearse")).out).toMatch(/^failover +The PostgreSQL primary is down/u);
 });
 
+it("lists them from easiest to hardest in 80 columns, with progress and what to play next", async () => {
+  writeTempFile("fieldbook/rehearsals.json", '{ "blocked-table": ["prepared"] }');
+  const { out } = await runFieldbook("rehearse");
+  expect(out).toMatch(/^blocked-table +A migration .*\n +easy, 1 of 7 passed\n/u);
+  expect(out.match(/\w+(?=, \d of)/gu)?.join("")).toMatch(/^(?:easy)+(?:medium)+(?:hard)+$/u);
+  expect(out).toMatch(/^Next: +fieldbook rehearse connections$/mu);
+  expect(out.split("\n").filter((line) => line.length > 80)).toEqual([]);
+});
+
+it.each(["linux", "darwin", "win32"] as const)("offers packages or the container on %s", (platform) => {
+  const text = formatSetup(platform, ["curl"]).join("\n");
+  expect(text.includes("apt-get install curl")).toBe(platform === "linux");
+  expect(text.includes("container")).toBe(platform !== "linux");
+});
+
+const runbook = writeTempFile("ours.md", "~~~sh\nls\n~~~");
 const utf16 = Buffer.from("\uFEFF# Look\r\n\r\n```sql\r\nSELECT 1\r\n```\r\n", "utf16le");
 
 it.each([
@@ -25,6 +42,13 @@ it.each([
   [["failover", "--runbook", writeTempFile("notepad.md", utf16)], 'notepad.md:3: This block is marked "sql"'],
   [["--traffic"], "Name the incident first"],
   [["redis-full", "--runbook", "--traffic"], "--traffic is only for the PostgreSQL incidents"],
+  [["--debrief", `${dir}/new.html`], "Name the incident first"],
+  [["failover", "--runbook", "--debrief", `${dir}/new.html`], "A debrief covers one run"],
+  [["failover", "--runbook", runbook, "--seed", "0", "--debrief", runbook], "isn't a debrief"],
+  [["failover", "--debrief", dir], "isn't a debrief"],
+  [["failover", "--debrief", `${runbook}/new.html`], "Can't write"],
+  [["--in", "0123", "exit", "--debrief", `${dir}/missing/new.html`], "No such directory"],
+  [["--in", "0123", "ls", "--debrief", `${dir}/new.html`], "The debrief comes with the grade"],
   [["--in", "0123", "ls"], 'No rehearsal has the ID "0123"'],
 ])("has no verdict for %j", async (args, message) => {
   const { code, out, err } = await runFieldbook("rehearse", "--json", ...args);

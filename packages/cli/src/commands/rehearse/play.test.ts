@@ -1,0 +1,65 @@
+import { getComplication, incidentsByDifficulty } from "@fieldbook/rehearse";
+import type { Verdict } from "@fieldbook/rehearse";
+import { mkdtempSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { useTempDir } from "../../fieldbook.fixture.ts";
+import { reportGrade } from "./play.ts";
+import { Progress } from "./progress.ts";
+
+const { dir, writeTempFile } = useTempDir();
+const incident = incidentsByDifficulty[0]!;
+const cause = getComplication(incident, 0).reveal.slice(0, 20);
+const timeline = { start: -1, bucketSeconds: 1, buckets: [[0, 1] as const], failedRequests: 1, commands: [] };
+
+async function report(verdict: Verdict, { isRevealed = true, isJson = false, debriefFile = join(dir, "page.html") }) {
+  const printed = { out: "", err: "" };
+  const terminal = {
+    out: (text: string) => void (printed.out += text),
+    err: (text: string) => void (printed.err += text),
+    interactive: false,
+  };
+  const environment = { XDG_STATE_HOME: mkdtempSync(join(dir, "state-")) };
+  const checks = [{ name: "service", verdict, saw: "", isDamage: false, consequence: "", preventedBy: "" }];
+  const result = { seed: 0, checks, timeline, changes: [], isRevealed };
+  const code = await reportGrade(
+    incident,
+    result,
+    { debriefFile },
+    { terminal, isJson, progress: new Progress(environment) },
+  );
+  return { code, ...printed, passes: new Progress(environment).countPassed(incident) };
+}
+
+it.each([
+  ["passed", 0, 1],
+  ["failed", 1, 0],
+  ["unknown", 2, 0],
+] as const)("only remembers a pass (%s)", async (verdict, code, passes) => {
+  expect(await report(verdict, {})).toMatchObject({ code, passes });
+});
+
+it("hides the cause in the text and the page alike, and replaces an earlier page", async () => {
+  for (const isRevealed of [true, false]) {
+    const { code, out } = await report("failed", { isRevealed });
+    const page = readFileSync(join(dir, "page.html"), "utf8");
+    expect([code, out.includes(cause), page.includes(cause)]).toEqual([1, isRevealed, isRevealed]);
+  }
+});
+
+it("keeps every JSON key when the cause is hidden", async () => {
+  const { out } = await report("failed", { isRevealed: false, isJson: true });
+  expect(Object.keys(JSON.parse(out) as object).join(" ")).toBe(
+    "incident verdict seed complication reveal checks timeline changes",
+  );
+});
+
+it("keeps the grade if the debrief's directory is gone, or another file took its name", async () => {
+  const bystander = writeTempFile("notes.html", "mine");
+  for (const debriefFile of [join(dir, "gone/page.html"), bystander]) {
+    const { code, out, err } = await report("passed", { debriefFile });
+    expect([code, err]).toEqual([0, expect.stringContaining("the debrief wasn't saved")]);
+    expect(out).toMatch(/^Passed.*1 of \d passed\nNext: +fieldbook rehearse connections\n$/su);
+  }
+  expect(readFileSync(bystander, "utf8")).toBe("mine");
+});

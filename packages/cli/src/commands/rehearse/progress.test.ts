@@ -1,0 +1,53 @@
+import { getComplication, incidentsByDifficulty } from "@fieldbook/rehearse";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { useTempDir } from "../../fieldbook.fixture.ts";
+import { Progress } from "./progress.ts";
+
+const { dir, writeTempFile } = useTempDir();
+const incident = incidentsByDifficulty[0]!;
+const [first = "", second = "", ...others] = incident.complications.map(({ name }) => name);
+const open = (name: string): Progress => new Progress({ XDG_STATE_HOME: join(dir, name) });
+
+it("keeps unknown entries, and a pass from another terminal", () => {
+  const saved = { future: { best: 1 }, [incident.name]: ["retired"] };
+  const file = writeTempFile("kept/fieldbook/rehearsals.json", JSON.stringify(saved));
+  const progress = open("kept");
+  open("kept").recordPass(incident, first);
+  progress.recordPass(incident, second);
+  progress.recordPass(incident, second);
+  expect(JSON.parse(readFileSync(file, "utf8"))).toEqual({ ...saved, [incident.name]: ["retired", first, second] });
+  expect(open("kept").countPassed(incident)).toBe(2);
+});
+
+it("picks a variation that you haven't passed, until there are none", () => {
+  const progress = open("seeds");
+  const pick = () =>
+    new Set(Array.from({ length: 500 }, () => getComplication(incident, progress.chooseSeed(incident)).name));
+  for (const name of [first, ...others]) progress.recordPass(incident, name);
+  expect([...pick()]).toEqual([second]);
+  progress.recordPass(incident, second);
+  expect(pick().size).toBe(incident.complications.length);
+});
+
+it.each(["", "{", "null", "[1]", '"text"', `{"${incident.name}":7}`])("starts over if the file holds %j", (text) => {
+  writeTempFile("corrupt/fieldbook/rehearsals.json", text);
+  expect(open("corrupt").countPassed(incident)).toBe(0);
+  expect(open("corrupt").recordPass(incident, first)).toBeUndefined();
+  expect(open("corrupt").countPassed(incident)).toBe(1);
+});
+
+it("uses the home directory unless XDG_STATE_HOME is absolute", () => {
+  new Progress({ XDG_STATE_HOME: "relative", HOME: dir }).recordPass(incident, first);
+  expect(readdirSync(join(dir, ".local/state/fieldbook"))).toEqual(["rehearsals.json"]);
+});
+
+it("only warns if there's nowhere to save", () => {
+  const bystander = writeTempFile("blocked/fieldbook", "mine");
+  for (const progress of [new Progress({}), open("blocked")]) {
+    expect(progress.recordPass(incident, first)).toContain("your progress wasn't saved");
+    expect(progress.countPassed(incident)).toBe(1);
+  }
+  expect(readFileSync(bystander, "utf8")).toBe("mine");
+});

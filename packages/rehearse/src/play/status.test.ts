@@ -1,0 +1,30 @@
+import { expect, it } from "vitest";
+import { Recorder } from "../timeline/recorder.ts";
+import { buildRequests } from "../timeline/requests.fixture.ts";
+import { formatPrompt, formatStatus } from "./status.ts";
+import type { Traffic } from "./status.ts";
+
+function observe(pattern: string, silence = 0): Traffic {
+  const { recentRequests, failingSince } = new Recorder(0, buildRequests(pattern));
+  return { now: pattern.length + silence, requests: recentRequests, failingSince };
+}
+
+it.each([
+  ["", 0, "no data"],
+  ["....", 0, "taking orders"],
+  ["....", 2, "orders waiting"],
+  ["....", 60, "no data"],
+  ["....x", 3, "orders failing 0:04"],
+  ["x...x...", 0, "some orders failing 0:08"],
+  ["xx....", 0, "taking orders"],
+  ["xx....xx", 0, "orders failing 0:02"],
+])('describes "%s" after %i quiet seconds as "%s"', (pattern, silence, expected) => {
+  expect(formatPrompt(observe(pattern, silence))).toBe(expected);
+});
+
+it("shows the last three minutes and the latest error, without saying that you're done", () => {
+  const status = formatStatus(observe("x".repeat(300) + ".".repeat(60)), 80);
+  expect(status).toContain("120 requests failed in the last 3:00.\nLatest error (1:01 ago): connection refused\n");
+  expect(status).toContain("This only shows new orders.");
+  expect(status.split("\n").filter((line) => line.length > 80)).toEqual([]);
+});
