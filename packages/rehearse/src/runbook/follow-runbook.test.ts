@@ -12,13 +12,30 @@ function follow(steps: readonly (readonly [string, string?])[], choices: Choices
   const shell = new Shell(spawn("bash", ["--norc"], { detached: true }));
   onTestFinished(() => shell.close());
   const markdown = steps.map(([code, expected = ""], index) => `# Step ${index + 1}\n~~~sh\n${code}\n~~~\n${expected}`);
-  const operator = { choices, type: (commands: string) => shell.type(commands, timeoutSeconds) };
+  const type = (commands: string) => shell.type(commands, timeoutSeconds);
+  const operator = { choices, type, typeAndRecord: type };
   return followRunbook(operator, parseRunbook(failover, markdown.join("\n"), "ours.md"));
 }
 
 it("carries variables from step to step, and goes on after a failed command, as a paste does", async () => {
   const { steps, stop } = await follow([['x="it\'s"; f() { echo $x; }; false'], ["false\nf >&2", "Expect `it's`."]]);
   expect([steps.map(({ output }) => output), stop]).toEqual([["", "it's"], undefined]);
+});
+
+it("records a failed command anywhere in a block, unless the block tests it", async () => {
+  const { steps, stop } = await follow([
+    ["set -u; sh -c 'exit 3'; echo $?"],
+    ["false || true; if false; then :; fi"],
+    ["for n in 1 2; do false; done"],
+    ["sh <<END\nexit 4\nEND\necho done"],
+  ]);
+  expect(stop).toBeUndefined();
+  expect(steps.map(({ output, failedCommands }) => [output, failedCommands])).toEqual([
+    ["3", [{ command: "sh -c 'exit 3'", exitCode: 3 }]],
+    ["", undefined],
+    ["", [{ command: "false", exitCode: 1 }]],
+    ["done", [{ command: "sh <<END", exitCode: 4 }]],
+  ]);
 });
 
 it("doesn't let a command read the steps after it", async () => {

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import type { Incident } from "../incident.ts";
 
 /** Lists the variables and functions that a settings block defines. Function bodies are skipped. */
-function listNames(settings: string): readonly string[] {
+export function listNames(settings: string): readonly string[] {
   const functions = /^ *([\w-]+) *\(\) *\{(?:[^\n]*\} *(?:#[^\n]*)?$|.*?^ *\})/gmsu;
   const rest = settings.replaceAll(functions, "").replaceAll(/"[^"]*"|'[^']*'|(?<=^|\s)#[^\n]*/gmu, "");
   return [...rest.matchAll(/(?<=^|[\s;])(\w+)=/gu), ...settings.matchAll(functions)].map((match) => match[1]!);
@@ -24,7 +24,7 @@ function selectSteps(incident: Incident, blocks: readonly RunbookStep[], path: s
     const unknown = kind === "settings" ? listNames(code).filter((name) => !supplied.includes(name)) : [];
     if (unknown.length > 0) {
       throw new UserError(
-        `${path}:${line}: The rehearsal replaces this block, but has no value for ${unknown.join(", ")}. Use its settings (${supplied.join(", ")}), or define yours in a plain sh block.`,
+        `${path}:${line}: The rehearsal replaces this block, but has no value for ${unknown.join(", ")}. Use its settings (${supplied.join(", ")}), or define yours in a plain sh block, using its hosts (${["app", ...incident.hosts].join(", ")}).`,
       );
     }
   }
@@ -48,3 +48,6 @@ export function readHandbookRunbook(incident: Incident): readonly RunbookStep[] 
   const file = getAnswerFile(incident.runbook.split("#")[1]!);
   return parseRunbook(incident, parseAnswerFile(readFileSync(join(bookDir, file), "utf8"), file).section, file);
 }
+
+/** Returns the command that prints the handbook's runbook. */
+export const formatDocsCommand = ({ runbook }: Incident): string => `fieldbook docs '${runbook}'`;

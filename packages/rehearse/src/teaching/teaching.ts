@@ -1,16 +1,53 @@
 import type { Difficulty } from "@fieldbook/content/internal/runbook-steps";
 
-/** The text that a player reads before, during, and after an incident. */
+/** A paragraph, and the commands that go with it. Commands run on app, and are never wrapped, so they can be copied. */
+export interface Advice {
+  readonly text: string;
+  readonly commands?: readonly string[];
+}
+
+/** The explanation of a failed check. We don't know what the player did, so it has to be true whatever that was. */
+export interface Lesson {
+  /** Something that the player could have seen before making the mistake. */
+  readonly clue: string;
+  readonly fix: string;
+  readonly commands?: readonly string[];
+  /** The title of the runbook's step that covers it, if one does. */
+  readonly step?: string;
+}
+
+/** The hints and the lesson for one complication. */
+export interface Variation extends Lesson {
+  /** Read-only commands that show the clue, and a question that doesn't give away the answer. */
+  readonly look: Required<Advice>;
+  /** The checks that get this lesson instead of the incident's general one. */
+  readonly explains: readonly string[];
+}
+
+/** The text that a player reads before, during, and after an incident. Paragraphs are wrapped when they're printed. */
 export interface Teaching {
   readonly difficulty: Difficulty;
   /** One line for the list of incidents. */
   readonly summary: string;
   /** The text of the page that wakes you up. */
   readonly alert: string;
-  /** A description of the servers, and the commands for looking around. */
+  /** Each host's role, by its name. The player starts on app. */
+  readonly roles: Readonly<Record<string, string>>;
+  /** The other facts that a player needs. */
   readonly notes: string;
+  /** The rest of the sentence "You're done when", which has to announce everything that's graded. */
+  readonly goal: string;
+  readonly firstCommand: string;
+  /** The thing that's down, such as "Checkout". Without one, successful requests say nothing about the recovery. */
+  readonly outage?: string;
+  /** The part of the fix that's the same in every complication. */
+  readonly plan: Advice;
   /** The handbook's runbook, as `CHAPTER#HEADING`. */
   readonly runbook: string;
-  /** The title of the runbook's step that prevents each failed check, by the check's name. */
+  /** The title of the runbook's step that prevents each failed check, by the check's name. It's only printed as JSON. */
   readonly preventedBy: Readonly<Record<string, string>>;
+  /** The lessons that hold in every complication, by the check's name. */
+  readonly lessons: Readonly<Record<string, Lesson>>;
+  /** Keyed by the complication's name. */
+  readonly variations: Readonly<Record<string, Variation>>;
 }

@@ -1,0 +1,53 @@
+import { expect, it } from "vitest";
+import { formatRun, formatRunbookHelp } from "./format.ts";
+import { gradeCheck } from "./grade.ts";
+import { blockedTable } from "./incidents/blocked-table.ts";
+import type { StepResult } from "./runbook/follow-runbook.ts";
+import type { RunbookRun } from "./runbook/run-runbook.ts";
+
+const buildRun = (...steps: readonly Partial<StepResult>[]): RunbookRun => ({
+  complication: "waiting",
+  seed: 0,
+  reveal: "It was waiting.",
+  outcome: "unfixed",
+  verdict: "failed",
+  checks: [gradeCheck(blockedTable, { name: "service", ok: false, saw: "down", consequence: "No orders." }, false)],
+  steps: steps.map((step, index) => ({ title: "Unblock", line: index + 1, typed: [], ...step })),
+  versions: [],
+  changes: [],
+  timeline: { start: 0, bucketSeconds: 1, buckets: [], failedRequests: 0, commands: [] },
+});
+
+it("leads with the steps' errors, and suggests no step", () => {
+  const run = buildRun(
+    { output: "paused" },
+    { output: "who is pg1?", failedCommands: [{ command: "unblock pg1", exitCode: 2 }] },
+  );
+  expect(formatRun(run, false)).toBe(`✕ waiting (--seed 0): finished without fixing it
+    Unblock (line 2)
+      | who is pg1?
+      Exit code 2: unblock pg1
+    ✕ service: down
+      No orders.
+    The scenario: It was waiting.`);
+});
+
+it("finds an error that had no exit code in long output, and stays short", () => {
+  const rows = "row\n".repeat(500);
+  const report = formatRun(buildRun({ output: `${rows}ERROR: no table\n${rows}${"x".repeat(9000)}` }), false);
+  expect(report).toContain("996 more lines with --verbose\n      | ERROR: no table");
+  expect(report.length).toBeLessThan(1000);
+});
+
+it("shows the end of each step's output if there's no sign of an error", () => {
+  expect(formatRun(buildRun({ output: "(0 rows)" }, { output: "done" }), false)).toMatch(/\(0 rows\).*done/su);
+});
+
+it("leaves out the errors of a run that passed", () => {
+  const run = { ...buildRun({ output: "error" }), outcome: "restored", verdict: "passed", checks: [] } as const;
+  expect(formatRun(run, false)).toBe("✓ waiting (--seed 0): restored service");
+});
+
+it("gives a runbook's author the names of the hosts, jobs, and settings", () => {
+  expect(formatRunbookHelp(blockedTable)).toMatch(/db1.*migrate\.timer.*migrator.*PRIMARY.*pause_jobs/su);
+});

@@ -1,0 +1,27 @@
+import type { Incident } from "../incident.ts";
+import { fillLines, maxWidth, wrap } from "./wrap.ts";
+
+/** Draws the hosts, with the facts about them underneath. */
+export function formatHosts({ roles, notes }: Incident, width: number): string {
+  const nameWidth = Math.max(...Object.keys(roles).map((host) => host.length));
+  const rows = Object.entries(roles).map(([host, role]) => {
+    const words = [...role.split(" "), ...(host === "app" ? ["  <- you are here"] : [])];
+    return fillLines(words, " ", width, `  ${host.padEnd(nameWidth)}  `);
+  });
+  return [...rows, wrap(notes, width, "  ")].join("\n");
+}
+
+/** It's the same for every complication, so that it gives none of them away. */
+export function formatBriefing(incident: Incident, width = maxWidth): string {
+  const commands = [
+    [incident.firstCommand, "tail /var/log/shop.log"],
+    ["ssh HOST", "cloud status|stop|start|reboot|grow HOST", "systemctl list-units"],
+    ["hint", "status", "exit (for your grade)"],
+  ];
+  return [
+    wrap(incident.alert, width, "PAGE  "),
+    formatHosts(incident, width),
+    wrap(`You're done when ${incident.goal}`, width),
+    commands.map((row) => fillLines(row, "    ", width, "  ")).join("\n"),
+  ].join("\n\n");
+}

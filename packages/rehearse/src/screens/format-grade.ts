@@ -1,0 +1,55 @@
+import { pluralize } from "@fieldbook/kernel/internal";
+import type { GradedCheck, Verdict } from "../grade.ts";
+import { formatTimeline } from "../timeline/format-timeline.ts";
+import type { Debrief, Failure } from "./debrief.ts";
+import { indent, maxWidth, wrap } from "./wrap.ts";
+
+export const marks: Readonly<Record<Verdict, string>> = { passed: "✓", failed: "✕", unknown: "?" };
+
+export function formatCheck({ name, verdict, saw, consequence }: GradedCheck, width: number, margin = "  "): string {
+  const evidence = wrap(`${name}: ${saw}`, width, `${margin}${marks[verdict]} `);
+  return verdict === "failed" ? `${evidence}\n${wrap(consequence, width, `${margin}  `)}` : evidence;
+}
+
+function formatFailure({ checks, clue, fix, commands, step }: Failure, width: number): string {
+  return [
+    ...checks.map((check) => formatCheck(check, width)),
+    wrap(clue, width, "    Clue:  "),
+    ...(fix === undefined ? [] : [wrap(fix, width, "    Fix:   ")]),
+    ...commands.map((command) => indent(command, 6)),
+    ...(step === undefined ? [] : [wrap(`step ${step.number} of the runbook, "${step.title}"`, width, "    See:   ")]),
+  ].join("\n");
+}
+
+function formatOtherChecks({ failures, unknown, passed }: Debrief, width: number, isVerbose: boolean): string {
+  const lines = [...unknown, ...(isVerbose ? passed : [])].map((check) => formatCheck(check, width));
+  if (!isVerbose && passed.length > 0) {
+    const count = pluralize(passed.length, failures.length + unknown.length > 0 ? "other check" : "check");
+    lines.push(wrap(`${count} passed (--verbose lists ${passed.length === 1 ? "it" : "them"})`, width, "  ✓ "));
+  }
+  if (failures.length > 0) lines.push(wrap("A fix may uncover more, since some checks depend on others.", width, "  "));
+  return lines.join("\n");
+}
+
+export function formatChanges(changes: readonly string[], width: number): string {
+  if (changes.length === 0) return "";
+  const heading = wrap("These changes didn't count against you:", width);
+  return [heading, ...changes.map((change) => wrap(change, width, "  - "))].join("\n");
+}
+
+/** Lays out a debrief for a terminal. Its last line is the command that replays the incident. */
+export function formatGrade(debrief: Debrief, { width = maxWidth, isVerbose = false } = {}): string {
+  const { headline, failures, changes, timeline, recovery, whatHappened, replayCommand, runbookCommand } = debrief;
+  const runbook = runbookCommand === undefined ? "" : `Runbook:  ${runbookCommand}\n`;
+  const sections = [
+    wrap(headline, width),
+    ...failures.map((failure) => formatFailure(failure, width)),
+    formatOtherChecks(debrief, width, isVerbose),
+    formatChanges(changes, width),
+    formatTimeline(timeline, Math.min(width, maxWidth)),
+    wrap(recovery, width),
+    whatHappened === undefined ? "" : wrap(`What happened: ${whatHappened}`, width),
+    `${runbook}Again:    ${replayCommand}`,
+  ];
+  return sections.filter((section) => section !== "").join("\n\n");
+}

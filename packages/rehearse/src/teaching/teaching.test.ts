@@ -1,0 +1,70 @@
+import { bookDir } from "@fieldbook/book/folder";
+import { getAnswerFile } from "@fieldbook/content/internal/answer-file";
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { incidents, incidentsByDifficulty } from "../incidents/index.ts";
+import { readHandbookRunbook } from "../runbook/read-runbook.ts";
+import { formatBriefing } from "../screens/briefing.ts";
+import { listHints } from "../screens/hints.ts";
+
+const unwrap = (text: string): string => text.replaceAll(/\s+/gu, " ");
+
+it("orders every incident from easiest to hardest", () => {
+  expect(new Set(incidentsByDifficulty)).toEqual(new Set(incidents));
+  expect(incidentsByDifficulty[0]!.name).toBe("blocked-table");
+  expect(incidentsByDifficulty.map(({ difficulty }) => difficulty).join("")).toMatch(/^(easy)+(medium)+(hard)+$/u);
+});
+
+describe.each(incidents)("$name", (incident) => {
+  const variations = Object.values(incident.variations);
+  const lessons = [...Object.values(incident.lessons), ...variations];
+
+  it("has a briefing that fits an 80 by 24 screen, with a hint's footer and the prompt", () => {
+    const lines = listHints(incident, 0, 80)[0]!.split("\n");
+    expect(lines.length).toBeLessThan(24);
+    expect(lines.filter((line) => line.length > 80)).toEqual([]);
+  });
+
+  it("wraps its briefing to a narrow terminal without losing a word or splitting a command", () => {
+    const narrow = formatBriefing(incident, 50);
+    expect(unwrap(narrow)).toBe(unwrap(formatBriefing(incident, 80)));
+    expect(narrow).toContain(incident.firstCommand);
+    expect(narrow.split("\n").filter((line) => line.length > 50 && line.trim() !== incident.firstCommand)).toEqual([]);
+  });
+
+  it("has hints for every complication, which only give away the cause and the fix after a warning", () => {
+    expect(Object.keys(incident.variations)).toEqual(incident.complications.map(({ name }) => name));
+    for (const [seed, { name, reveal }] of incident.complications.entries()) {
+      const { look, clue, fix } = incident.variations[name]!;
+      const hints = listHints(incident, seed, 80).map(unwrap);
+      const findHint = (text: string): number => hints.findIndex((hint) => hint.includes(unwrap(text)));
+      expect([incident.goal, look.text, reveal, clue, fix, incident.runbook].map(findHint)).toEqual([0, 1, 2, 2, 3, 4]);
+      expect(["gives away the cause", "gives away the fix"].map(findHint)).toEqual([1, 2]);
+      expect(look.commands).not.toEqual([]);
+    }
+  });
+
+  it("has a lesson for every check in every complication", () => {
+    const checks = Object.keys(incident.preventedBy);
+    for (const { explains } of variations) {
+      expect([...explains, ...Object.keys(incident.lessons)]).toEqual(expect.arrayContaining(checks));
+      expect(checks).toEqual(expect.arrayContaining([...explains]));
+    }
+  });
+
+  it("only refers to steps whose number on the page is their position in the runbook", () => {
+    const page = readFileSync(join(bookDir, getAnswerFile(incident.runbook.split("#")[1]!)), "utf8");
+    const titles = readHandbookRunbook(incident).map(({ title }) => title);
+    const steps = lessons.flatMap(({ step }) => step ?? []);
+    expect(steps.filter((step) => !page.includes(`**${titles.indexOf(step) + 1}. ${step}`))).toEqual([]);
+  });
+
+  it("only suggests commands that parse, and that a terminal won't change in a paste", () => {
+    const advice = [...lessons, ...variations.map(({ look }) => look)];
+    const input = advice.flatMap(({ commands = [] }) => commands).join("\n");
+    expect(spawnSync("bash", ["-n"], { input, encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
+    expect(input).not.toMatch(/\t|![^\s=]/u);
+  });
+});
