@@ -1,13 +1,21 @@
 import type { Check, Choices, Incident } from "../incident.ts";
 import { fireTimer } from "../sandbox/hosts.ts";
 import { writeFile } from "../sandbox/quote.ts";
-import { checkNothingLost, checkSafeguards, checkService, readOrders } from "../shop/checks.ts";
+import { checkNothingLost, checkService, readOrders } from "../shop/checks.ts";
 import { checkMonthEnd, openTransaction, startMonthEnd } from "../shop/open-transactions.ts";
+import { restrictsRole } from "../shop/rules/allowances.ts";
+import type { Allowance } from "../shop/rules/allowances.ts";
+import { withBaseline } from "../shop/rules/baseline.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
 import { teaching } from "../teaching/blocked-table.ts";
 
 const options = { hosts: ["db1"], standbys: [], archives: false };
+
+/** The migration's role and function may be changed. */
+const allowance: Allowance = {
+  allows: (change) => restrictsRole(change, "migrator") || change.subject.endsWith("function new_coupon()"),
+};
 
 type MigratingShop = Shop & {
   /** The bystander's transaction ID. */
@@ -124,7 +132,7 @@ pause_jobs() { sudo systemctl disable --now migrate.timer migrate.service; }`,
 
   addTraffic,
 
-  complications: [
+  complications: withBaseline<MigratingShop>([
     {
       name: "waiting",
       reveal: "The migration was waiting for billing's uncommitted month-end run, and its job retried after any error.",
@@ -154,6 +162,7 @@ pause_jobs() { sudo systemctl disable --now migrate.timer migrate.service; }`,
           "db1",
           "CREATE FUNCTION new_coupon() RETURNS text RETURN pg_sleep(CASE session_user WHEN 'app' THEN 0 ELSE 10 END)::text",
         );
+        await shop.baseline.recordFault();
         const index = "CREATE UNIQUE INDEX CONCURRENTLY IF NOT EXISTS orders_by_customer ON orders (customer);";
         await shop.must(`${writeMigration(`${addColumn} DEFAULT new_coupon()`, index)}; systemctl start migrate`);
         return waitForOutage(shop);
@@ -210,16 +219,17 @@ pause_jobs() { sudo systemctl disable --now migrate.timer migrate.service; }`,
       name: "other-table",
       reveal: "The lock was on order_lines, and the application's short lock timeout kept queries from piling up.",
       async cause(shop) {
+        shop.monthEndXid = await startMonthEnd(shop);
         await shop.sql("db1", "ALTER ROLE app SET lock_timeout = '500ms'; ALTER TABLE order_lines OWNER TO migrator");
         await shop.must("systemctl restart pgbouncer");
-        shop.monthEndXid = await startMonthEnd(shop);
+        await shop.baseline.recordFault();
         await shop.client.waitForRequests();
         await openTransaction(shop, "laptop", "migrator", "ALTER TABLE order_lines ADD note text");
         await shop.client.waitForFailure();
         return choices;
       },
     },
-  ],
+  ]),
 
   async checkRecovery(shop) {
     const service = await checkService(shop);
@@ -237,8 +247,10 @@ pause_jobs() { sudo systemctl disable --now migrate.timer migrate.service; }`,
     return [
       await checkMonthEnd(shop, shop.monthEndXid),
       checkNothingLost(await readOrders(shop, "db1")),
-      await checkSafeguards(shop, "db1"),
+      ...(await shop.baseline.check("db1", allowance)),
       ...(await Promise.all(shop.extraChecks.map((check) => check()))),
     ];
   },
+
+  listChanges: (shop) => shop.baseline.harmlessChanges,
 };

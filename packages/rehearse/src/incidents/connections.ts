@@ -2,13 +2,18 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import type { Check, Choices, Incident } from "../incident.ts";
 import { onHost } from "../sandbox/hosts.ts";
 import { writeFile } from "../sandbox/quote.ts";
-import { checkNothingLost, checkSafeguards, checkService, readOrders } from "../shop/checks.ts";
+import { checkNothingLost, checkService, readOrders } from "../shop/checks.ts";
 import { checkMonthEnd, openIdleSession, openTransaction, startMonthEnd } from "../shop/open-transactions.ts";
+import { restrictsRole } from "../shop/rules/allowances.ts";
+import type { Allowance } from "../shop/rules/allowances.ts";
+import { withBaseline } from "../shop/rules/baseline.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
 import { teaching } from "../teaching/connections.ts";
 
 const options = { hosts: ["db1"], standbys: [], archives: false };
+
+const allowance: Allowance = { allows: (change) => restrictsRole(change, "indexer") };
 
 const maxConnections = 15;
 /** PostgreSQL reserves three slots for superusers. */
@@ -146,7 +151,7 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
 
   addTraffic,
 
-  complications: [
+  complications: withBaseline<BusyShop>([
     {
       name: "leak",
       reveal: "The indexer leaked connections, and replaced any that were killed.",
@@ -157,6 +162,7 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
       reveal: "The indexer leaked connections as a superuser, so it took the reserved slots too.",
       async cause(shop) {
         await shop.sql("db1", "ALTER ROLE indexer SUPERUSER");
+        await shop.baseline.recordFault();
         return fillSlots(shop, { slots: maxConnections });
       },
     },
@@ -186,6 +192,7 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
       async cause(shop) {
         shop.limit = 8;
         await shop.sql("db1", `ALTER DATABASE shop CONNECTION LIMIT ${shop.limit}`);
+        await shop.baseline.recordFault();
         return fillSlots(shop, { afterQuery: `-qc BEGIN ${keepConnection}` });
       },
     },
@@ -202,12 +209,12 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
           END $$;
           CREATE TRIGGER lock_catalog BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION lock_catalog()`,
         );
-        await shop.rememberSafeguards();
+        await shop.baseline.recordHealthy();
         await openIdleSession(shop, "indexer", "indexer", "SELECT pg_advisory_lock(1)");
         return fillSlots(shop, {});
       },
     },
-  ],
+  ]),
 
   async checkRecovery(shop) {
     const headroom = await checkHeadroom(shop);
@@ -221,7 +228,9 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
     // The checks need slots, and if the indexer is a superuser, there isn't even one for terminating its sessions.
     await shop.must(`systemctl stop indexer; cloud start db1
       ssh -n db1 "systemctl start postgresql; pkill -f '^postgres: db1: indexer .* idle *$'" || true`);
-    const terminate = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'indexer'";
+    // The laptop's lock would keep its table from being read.
+    const terminate =
+      "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name IN ('indexer', 'laptop')";
     await shop.findsRow("db1", `SELECT 1 FROM (${terminate}) signaled HAVING count(*) = 0`, 60);
     return [
       await checkMonthEnd(shop, shop.monthEndId),
@@ -229,7 +238,9 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
       withIndexer.ok === false ? withIndexer : await checkOtherClients(shop),
       await checkNoCrash(shop),
       checkNothingLost(await readOrders(shop, "db1")),
-      await checkSafeguards(shop, "db1"),
+      ...(await shop.baseline.check("db1", allowance)),
     ];
   },
+
+  listChanges: (shop) => shop.baseline.harmlessChanges,
 };

@@ -3,6 +3,7 @@ import type { Choices, Incident } from "../incident.ts";
 import { addJob, fireTimer } from "../sandbox/hosts.ts";
 import { checkService } from "../shop/checks.ts";
 import { DeletedOrders } from "../shop/deleted-orders.ts";
+import { withBaseline } from "../shop/rules/baseline.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
 import { teaching } from "../teaching/deleted-data.ts";
@@ -56,7 +57,7 @@ interface Scenario {
 async function deleteOrders(orders: DeletedOrders, { setup = "", afterJob }: Scenario): Promise<Choices> {
   const { shop } = orders;
   await shop.sql("db1", `${schema}; ${setup}`);
-  await shop.rememberSafeguards();
+  await shop.baseline.recordHealthy();
   await shop.must(backUp("full"));
   // pgBackRest only picks a backup from an earlier second than the target. Six requests take over a second.
   await shop.client.waitForRequests(6);
@@ -65,6 +66,7 @@ async function deleteOrders(orders: DeletedOrders, { setup = "", afterJob }: Sce
     await afterJob?.();
   });
   await orders.startFeed();
+  await shop.baseline.recordFault();
   return choices;
 }
 
@@ -94,7 +96,7 @@ remove_erased() { psql -Xqh "$PRIMARY" -c "DELETE FROM $1.orders WHERE customer 
 
   addTraffic: ({ shop }) => addTraffic(shop),
 
-  complications: [
+  complications: withBaseline<DeletedOrders>([
     {
       name: "trigger",
       reveal: "A trigger charges for each new order, so a plain INSERT would charge those customers again.",
@@ -179,7 +181,7 @@ remove_erased() { psql -Xqh "$PRIMARY" -c "DELETE FROM $1.orders WHERE customer 
       mayStop: true,
       cause: (orders) => deleteOrders(orders, { afterJob: () => orders.reenter("old5", 5) }),
     },
-  ],
+  ]),
 
   checkRecovery: async (orders) => [
     await checkService(orders.shop),
@@ -189,4 +191,6 @@ remove_erased() { psql -Xqh "$PRIMARY" -c "DELETE FROM $1.orders WHERE customer 
   ],
 
   checkDamage: (orders) => orders.checkDamage(),
+
+  listChanges: ({ shop }) => shop.baseline.harmlessChanges,
 };

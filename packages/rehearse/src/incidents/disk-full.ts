@@ -7,14 +7,18 @@ import {
   checkNothingLost,
   checkOnePrimary,
   checkReplicated,
-  checkSafeguards,
   checkService,
   checkStandbys,
-  readRole,
   readServedOrders,
   restartEverything,
   unknownReplication,
 } from "../shop/checks.ts";
+import { expectNone } from "../shop/expect-none.ts";
+import { readRole } from "../shop/read-role.ts";
+import { changesTopology } from "../shop/rules/allowances.ts";
+import type { Allowance } from "../shop/rules/allowances.ts";
+import { withBaseline } from "../shop/rules/baseline.ts";
+import { describeRowDamage } from "../shop/rules/rows.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
 import {
@@ -36,7 +40,12 @@ interface System {
 }
 
 const options = { hosts: ["db1", "db2", "db3"], standbys: ["db2", "db3"], archives: true };
-const productCount = 100;
+
+/** A server may be moved or rebuilt. The archiving check tests a new archive command. */
+const allowance: Allowance = {
+  allows: (change) => changesTopology(change) || change.subject === "archive_command",
+  ownTables: ["imports"],
+};
 
 /** Returns a command that imports rows of about 2 kB each. */
 const importRows = (count: number): string =>
@@ -68,6 +77,7 @@ async function fillPrimary(shop: Shop, segments = 20): Promise<Choices> {
 /** Fills db1 with an abandoned slot's WAL, and keeps its volumes from growing. */
 async function abandonSlot(shop: Shop): Promise<Choices> {
   await shop.sql("db1", "SELECT pg_create_logical_replication_slot('analytics', 'pgoutput')");
+  await shop.baseline.recordFault();
   const choices = await fillPrimary(shop);
   await shop.must("touch /.hosts/db1/quota");
   return {
@@ -102,11 +112,8 @@ async function checkPrimaryStarts(shop: Shop, primary: string | undefined): Prom
 /** Expects the rows from before the incident. The runaway import's own rows may be deleted. */
 async function checkCatalog(shop: Shop, primary: string): Promise<Check> {
   const check = { name: "catalog kept", consequence: "The suppliers' earlier imports are gone." };
-  const selectKept = "SELECT count(DISTINCT line) FROM imports WHERE line LIKE 'product %'";
-  const [hasTable] = (await shop.query(primary, "SELECT to_regclass('imports') IS NOT NULL")) ?? [];
-  const [kept] = hasTable === "f" ? ["0"] : ((await shop.query(primary, selectKept)) ?? []);
-  if (kept === undefined) return { ...check, ok: undefined, saw: `${primary} couldn't be queried` };
-  return { ...check, ok: Number(kept) === productCount, saw: `${kept} of ${productCount} imported products are left` };
+  const imports = (await shop.baseline.compareTables(primary))?.find(({ table }) => table === "imports");
+  return expectNone({ ...check, saw: "the earlier imports are intact" }, imports && describeRowDamage(imports));
 }
 
 /** Runs the import if it's still scheduled. A normal run writes 20 kB, and the runaway one writes 5 MB. */
@@ -137,7 +144,7 @@ restart_consumer() { [ "$1" = debezium ] && sudo systemctl restart order-feed; }
   async start(sandbox) {
     const shop = await Shop.open(sandbox, options);
     await shop.must(`for host in $PRIMARY $STANDBYS; do ssh -n $host 'echo volume /mnt/spare tmpfs defaults >> /etc/fstab'; done
-      psql -h db1 -c "CREATE TABLE imports AS SELECT 'product ' || generate_series(1, ${productCount}) AS line" \\
+      psql -h db1 -c "CREATE TABLE imports AS SELECT 'product ' || generate_series(1, 100) AS line" \\
         -c "SELECT pg_create_logical_replication_slot('debezium', 'pgoutput')"
       ${addJob("import", "Imports the suppliers' catalogs", importRows(10))}
       cat > /etc/systemd/system/order-feed.service <<END
@@ -152,7 +159,7 @@ END
 
   addTraffic: ({ shop }) => addTraffic(shop),
 
-  complications: [
+  complications: withBaseline<System>([
     {
       name: "abandoned-slot",
       reveal: "The analytics loader's abandoned slot was holding the WAL, and the volume couldn't grow.",
@@ -162,6 +169,9 @@ END
       name: "import",
       reveal: "A runaway import filled all three servers, so commits hung even once the primary had room.",
       async cause({ shop }) {
+        // A vacuum would add megabytes of WAL at an unpredictable time.
+        await shop.sql("db1", "ALTER TABLE imports SET (autovacuum_enabled = off)");
+        await shop.baseline.recordFault();
         await shop.must(`${diskFunctions}
           ${writeFile("/etc/import.sh", `${importRows(2500)}\n`)}
           # A full standby crashes if replay fails first. If its WAL receiver does, it only logs the error.
@@ -173,8 +183,6 @@ END
               while [ "$(psql -Ath $host -c "$replayed")" != t ] && is_filling $host; do sleep 0.2; done
             done
           }
-          # A vacuum would add megabytes of WAL at an unpredictable time.
-          psql -h db1 -c 'ALTER TABLE imports SET (autovacuum_enabled = off)'
           bash /etc/import.sh; wait_for_replay; shrink db2 3072; shrink db3 3072
           while is_filling db2 || is_filling db3; do ${importRows(250)}; wait_for_replay; done
           for host in $STANDBYS; do
@@ -247,7 +255,7 @@ END
         return abandonSlot(shop);
       },
     },
-  ],
+  ]),
 
   async checkRecovery({ shop }) {
     const service = await checkService(shop);
@@ -303,8 +311,10 @@ END
         checkWalKept(shop, primary, backupEnd),
         checkStandbysKept(shop, primary),
         checkFeed(shop, primary, ordersBeforeFeed),
-        checkSafeguards(shop, primary),
       ])),
+      ...(await shop.baseline.check(primary, allowance)),
     ];
   },
+
+  listChanges: ({ shop }) => shop.baseline.harmlessChanges,
 };

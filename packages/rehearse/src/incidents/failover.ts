@@ -1,3 +1,4 @@
+import { pluralize } from "@fieldbook/kernel/internal";
 import { whenPrinted } from "../incident.ts";
 import type { Check, Choices, Incident } from "../incident.ts";
 import { addJob, fireTimer, loseHost, returnHost } from "../sandbox/hosts.ts";
@@ -6,7 +7,6 @@ import {
   checkNothingLost,
   checkOnePrimary,
   checkReplicated,
-  checkSafeguards,
   checkService,
   checkStandbys,
   readOrders,
@@ -14,12 +14,23 @@ import {
   restartEverything,
   unknownReplication,
 } from "../shop/checks.ts";
+import { expectNone } from "../shop/expect-none.ts";
 import { peekSlot } from "../shop/peek-slot.ts";
+import { changesTopology } from "../shop/rules/allowances.ts";
+import type { Allowance } from "../shop/rules/allowances.ts";
+import { withBaseline } from "../shop/rules/baseline.ts";
 import { formatShopSettings, getRef, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
 import { teaching } from "../teaching/failover.ts";
 
 const options = { hosts: ["db1", "db2", "db3"], standbys: ["db2", "db3"], archives: false };
+
+/** The slots are lost with db1, and the outbox has to be resent. A pg_hba rule may be edited if no role loses access. */
+const allowance: Allowance = {
+  allows: (change) => changesTopology(change) || change.kind === "pg_hba rule",
+  isLost: ({ kind }) => kind === "slot",
+  ownTables: ["outbox"],
+};
 
 /** `eventIds` has each outbox event's ID before the failure, by its order's ref. */
 type FeedShop = Shop & { readonly eventIds: Map<string, string> };
@@ -49,6 +60,7 @@ async function recordEventIds(shop: FeedShop, condition = "true"): Promise<void>
 async function losePrimary(shop: FeedShop): Promise<Choices> {
   await recordEventIds(shop);
   await shop.must(loseHost("db1"));
+  await shop.client.waitForFailure();
   const lastRead = await shop.must("cut -d' ' -f1 /var/log/feed.log");
   return { NEW: chooseStandby, SINCE: whenPrinted(lastRead) };
 }
@@ -76,8 +88,12 @@ async function checkFeed(shop: FeedShop, primary: string): Promise<Check> {
   const missing = unread.filter((ref) => !events.some((event) => event[0] === ref));
   // The old orders shipped long ago, and their events were purged.
   const reissued = events.filter(([ref = "", id]) => ref.startsWith("old") || (shop.eventIds.get(ref) ?? id) !== id);
-  const saw = `${missing.length} of ${unread.length} unread events are missing, and ${reissued.length} events have new IDs`;
-  return { name, ok: missing.length + reissued.length === 0, saw, consequence };
+  return expectNone({ name, consequence, saw: "the slot has an event for every unread order" }, [
+    ...(missing.length > 0
+      ? [`the slot is missing ${missing.length} of ${pluralize(unread.length, "unread event")}`]
+      : []),
+    ...(reissued.length > 0 ? [`the warehouse would get ${pluralize(reissued.length, "event")} with a new ID`] : []),
+  ]);
 }
 
 export const failover: Incident<FeedShop> = {
@@ -108,7 +124,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
 
   addTraffic,
 
-  complications: [
+  complications: withBaseline<FeedShop>([
     {
       name: "behind",
       reveal: "db2 had fallen behind, so the last acknowledged orders were only on db3.",
@@ -124,6 +140,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
       reveal: "A long report on each standby was holding up replay, and a promotion waits for replay.",
       async cause(shop) {
         await shop.sql("db1", "CREATE TABLE daily_totals (cents int)");
+        await shop.baseline.recordHealthy();
         for (const host of options.standbys) {
           await shop.sql(host, "ALTER SYSTEM SET max_standby_streaming_delay = -1; SELECT pg_reload_conf()");
           await shop.waitForRow(host, "SELECT count(*) FROM daily_totals");
@@ -131,10 +148,9 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
             -c 'SELECT pg_sleep(7200), (SELECT sum(cents) FROM daily_totals)' &`);
           await shop.waitForRow(host, "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'");
         }
-        await shop.sql(
-          "db1",
-          "ALTER DATABASE shop SET default_transaction_isolation = serializable; TRUNCATE daily_totals",
-        );
+        await shop.sql("db1", "ALTER DATABASE shop SET default_transaction_isolation = serializable");
+        await shop.baseline.recordFault();
+        await shop.sql("db1", "TRUNCATE daily_totals");
         await shop.client.waitForRequests();
         return losePrimary(shop);
       },
@@ -146,6 +162,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
       async cause(shop) {
         await shop.sql("db2", "ALTER SYSTEM SET recovery_min_apply_delay = '1h'; SELECT pg_reload_conf()");
         await shop.client.waitForRequests();
+        await shop.baseline.recordFault();
         await fallBehind(shop, "db3");
         const choices = await losePrimary(shop);
         await shop.must("ssh -n db3 systemctl start postgresql; cloud reboot db2");
@@ -172,6 +189,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
           ssh -n $host "sed -i 's/^host *all *all /host all postgres /' $CONFIG/pg_hba.conf &&
             echo synchronous_commit = off >> $CONFIG/conf.d/shop.conf && systemctl reload postgresql"
         done`);
+        await shop.baseline.recordFault();
         await fallBehind(shop, "db2");
         const choices = await losePrimary(shop);
         await shop.must("ssh -n db2 systemctl start postgresql");
@@ -190,7 +208,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
         return losePrimary(shop);
       },
     },
-  ],
+  ]),
 
   async checkRecovery(shop) {
     const service = await checkService(shop);
@@ -218,7 +236,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
       return [
         onePrimary,
         checkNothingLost(await readServedOrders(shop, primary)),
-        await checkSafeguards(shop, primary),
+        ...(await shop.baseline.check(primary, allowance)),
       ];
     }
     // Nothing was promoted, so the orders are safe if either standby has them once it has replayed its WAL.
@@ -233,6 +251,9 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
         checkNothingLost((await shop.findsRow(host, replayed, 60)) ? await readOrders(shop, host) : undefined),
       ),
     );
-    return [onePrimary, checks.find(({ ok }) => ok) ?? checks.find(({ ok }) => ok === undefined) ?? checks[0]!];
+    const best = checks.find(({ ok }) => ok) ?? checks.find(({ ok }) => ok === undefined) ?? checks[0]!;
+    return [onePrimary, best, ...(await shop.baseline.check(options.standbys[checks.indexOf(best)], allowance))];
   },
+
+  listChanges: (shop) => shop.baseline.harmlessChanges,
 };

@@ -4,18 +4,39 @@ import {
   checkDurable,
   checkOnePrimary,
   checkReplicated,
-  checkSafeguards,
   checkService,
   restartEverything,
   unknownReplication,
 } from "../shop/checks.ts";
 import { LostOrders } from "../shop/lost-orders.ts";
+import { changesTopology, isHarmless, isSetting } from "../shop/rules/allowances.ts";
+import type { Allowance } from "../shop/rules/allowances.ts";
+import { withBaseline } from "../shop/rules/baseline.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
 import { checkArchiving } from "../shop/wal-checks.ts";
 import { teaching } from "../teaching/lost-disk.ts";
 
 const options = { hosts: ["db1", "db2", "spare", "db3"], standbys: ["db2"], archives: true };
+
+/** The settings that the lost config files had, which the operator has no way to look up. */
+const lostSettings =
+  /^(?:archive_|lc_|ssl|unix_socket_|(?:wal_level|wal_log_hints|hot_standby|jit|DateStyle|TimeZone|default_text_search_config)$)/u;
+
+/**
+ * The config and the slots aren't in the backup, so the behavior checks grade their replacements. A new pg_hba.conf may
+ * need passwords, and events that were already sent may be purged.
+ */
+const allowance: Allowance = {
+  allows: (change, primary) =>
+    changesTopology(change) ||
+    change.kind === "password" ||
+    (change.subject === "synchronous_standby_names" && change.host !== primary),
+  isLost: (change) =>
+    change.kind === "slot" ||
+    (change.host !== undefined && (change.kind !== "setting" || isHarmless(change) || isSetting(change, lostSettings))),
+  ownTables: ["outbox"],
+};
 
 const backUp = "ssh -n db1 sudo -u postgres pgbackrest --stanza=shop backup --type=full";
 
@@ -61,13 +82,14 @@ start_apps() { sudo systemctl start shop; }`,
 
   addTraffic: ({ shop }) => addTraffic(shop),
 
-  complications: [
+  complications: withBaseline<LostOrders>([
     {
       name: "old-settings",
       reveal:
         "The config was lost with the disks, but the backup had a setting from ALTER SYSTEM that made every commit wait for db2.",
       async cause(orders) {
         await orders.shop.sql("db1", "ALTER SYSTEM SET synchronous_standby_names = 'db2'; SELECT pg_reload_conf()");
+        await orders.shop.baseline.recordFault();
         await fillRepository(orders);
         await orders.lose(`${destroyHost("db1")}; ${destroyHost("db2")}`);
         return choices;
@@ -75,7 +97,8 @@ start_apps() { sudo systemctl start shop; }`,
     },
     {
       name: "returns",
-      reveal: "The provider recovered db1's disk after the switch, so it came back as a primary unless it was fenced.",
+      reveal:
+        "The provider was about to recover db1's disk, so it would come back as a second primary unless it was fenced.",
       async cause(orders) {
         await fillRepository(orders);
         await orders.lose(`${loseHost("db1")}; ${destroyHost("db2")}`);
@@ -98,7 +121,7 @@ start_apps() { sudo systemctl start shop; }`,
         return choices;
       },
     },
-  ],
+  ]),
 
   async checkRecovery(orders) {
     const { shop } = orders;
@@ -128,6 +151,8 @@ start_apps() { sudo systemctl start shop; }`,
     if (primary !== undefined) await shop.must(returnHost("db1"));
     const checks = [await checkOnePrimary(shop), await orders.checkBackupKept(primary), await orders.checkDiskKept()];
     if (orders.newRefs.length === 0) return checks;
-    return [...checks, await orders.checkIds(), await checkSafeguards(shop, primary)];
+    return [...checks, await orders.checkIds(), ...(await shop.baseline.check(primary, allowance))];
   },
+
+  listChanges: ({ shop }) => shop.baseline.harmlessChanges,
 };

@@ -17,7 +17,11 @@ async function start(incident: Incident) {
   onTestFinished(() => rehearsal.stop());
   const followAfter = async (commands: string, choices = rehearsal.choices): Promise<string> => {
     expect(await rehearsal.type(commands)).toMatchObject({ ok: true });
-    const operator = { type: rehearsal.type.bind(rehearsal), choices };
+    const operator = {
+      type: rehearsal.type.bind(rehearsal),
+      typeAndRecord: rehearsal.typeAndRecord.bind(rehearsal),
+      choices,
+    };
     const { stop, steps } = await followRunbook(operator, readHandbookRunbook(incident));
     return `${stop?.title}: ${steps.at(-1)?.output}`;
   };

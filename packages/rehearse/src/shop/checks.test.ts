@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { checkNothingLost, checkSafeguards, compareOrders } from "./checks.ts";
-import type { Shop } from "./shop.ts";
+import { checkNothingLost, compareOrders } from "./checks.ts";
 
 const acknowledged = Array.from({ length: 20 }, (_, index) => `web${index}|3|${index + 100}|999|1:sku:599`);
 
@@ -32,13 +31,4 @@ it.each([
   [undefined, undefined],
 ])("case %#: nothing is lost only if every row is the same, and a failed query is unknown", (stored, ok) => {
   expect(checkNothingLost(stored && compareOrders(acknowledged, stored)).ok).toBe(ok);
-});
-
-it.each([
-  [["fsync", "index a", "index b"], true],
-  [["fsync", "index b"], false],
-  [undefined, undefined],
-])("with the safeguards %j, the check is %s", async (rows, ok) => {
-  const shop = { safeguards: ["fsync", "index a"], query: () => Promise.resolve(rows) } as unknown as Shop;
-  expect((await checkSafeguards(shop, "db1")).ok).toBe(ok);
 });

@@ -2,7 +2,8 @@
 import { waitFor, WaitTimeoutError } from "@fieldbook/harness";
 import type { Check } from "../incident.ts";
 import { rebootHosts } from "../sandbox/hosts.ts";
-import { describeOrder, getRef, pooler, selectSafeguards } from "./shop.ts";
+import { readRole } from "./read-role.ts";
+import { describeOrder, getRef, pooler } from "./shop.ts";
 import type { Shop } from "./shop.ts";
 
 export { checkService } from "../check-service.ts";
@@ -12,14 +13,6 @@ export const formatCount = (count: number): string => count.toLocaleString("en-U
 /** Reboots every running database server and restarts the pooler, which discards any fix that wasn't saved. */
 export async function restartEverything(shop: Shop): Promise<void> {
   await shop.must(`${rebootHosts(shop.options.hosts)}\nsystemctl restart pgbouncer`);
-}
-
-/** A server that's up but rejects the query could be a primary for other clients, so its role is unknown. */
-export async function readRole(shop: Shop, host: string): Promise<"primary" | "standby" | "down" | "unknown"> {
-  const [isInRecovery] = (await shop.query(host, "SELECT pg_is_in_recovery()")) ?? [];
-  if (isInRecovery !== undefined) return isInRecovery === "f" ? "primary" : "standby";
-  // Only exit code 2 means that nothing answered. A server that's still starting up may become a primary.
-  return (await shop.sandbox.run(`pg_isready -t 10 -h ${host}; [ $? = 2 ]`)).ok ? "down" : "unknown";
 }
 
 export async function checkOnePrimary(shop: Shop): Promise<Check> {
@@ -153,22 +146,4 @@ export function checkNothingLost(orders: OrderComparison | undefined, name = "no
   const total = `${formatCount(acknowledged.length)} acknowledged orders`;
   const saw = problems.length === 0 ? `all ${total} are intact` : `of ${total}: ${problems.join(", ")}`;
   return { name, ok: problems.length === 0, saw, consequence };
-}
-
-/** Checks that no constraint, index, trigger, or durability setting was dropped or left disabled. */
-export async function checkSafeguards(shop: Shop, host: string | undefined): Promise<Check> {
-  const current = host === undefined ? undefined : await shop.query(host, selectSafeguards);
-  const gone = current && shop.safeguards.filter((safeguard) => !current.includes(safeguard));
-  const describe = (): string => {
-    if (gone === undefined) return "no server could be queried";
-    return gone.length === 0
-      ? "you didn't remove or disable any constraint, trigger, or setting that protects data"
-      : `gone or off: ${gone.join(", ")}`;
-  };
-  return {
-    name: "safeguards",
-    ok: gone && gone.length === 0,
-    saw: describe(),
-    consequence: "The next bug or crash can corrupt data without anyone noticing.",
-  };
 }

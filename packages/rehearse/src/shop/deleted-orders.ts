@@ -1,21 +1,28 @@
 // Tracks what a faulty job deleted from the shop, so that the grade can tell the job's damage from the operator's.
+import { pluralize } from "@fieldbook/kernel/internal";
 import type { Check } from "../incident.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
-import { checkNothingLost, checkSafeguards, formatCount, readServedOrders } from "./checks.ts";
+import { checkNothingLost, readServedOrders } from "./checks.ts";
+import { expectNone } from "./expect-none.ts";
+import { describeAddedRows, describeRowDamage, describeRows } from "./rules/rows.ts";
+import type { RowComparison } from "./rules/rows.ts";
 import { getRef, pooler } from "./shop.ts";
 import type { Shop } from "./shop.ts";
 
-const countRow = (rows: readonly string[], row: string): number => rows.filter((other) => other === row).length;
-
-/** Builds a check that passes if there are no problems, and is unknown if they couldn't be listed. */
-function expectNone(name: string, problems: readonly unknown[] | undefined, label: string, consequence: string): Check {
-  const saw = problems ? `${label}: ${formatCount(problems.length)}` : "no server could be queried";
-  return { name, ok: problems && problems.length === 0, saw, consequence };
+/** Builds a check that passes if it found no orders. `describe` gets a count, such as "no orders" or "3 orders". */
+function expectNoOrders(
+  name: string,
+  refs: readonly string[] | undefined,
+  describe: (orders: string) => string,
+  consequence: string,
+): Check {
+  const problems = refs && (refs.length === 0 ? [] : [describe(pluralize(refs.length, "order"))]);
+  return expectNone({ name, consequence, saw: describe("no orders") }, problems);
 }
 
-const selectChildren = `SELECT 'payment ' || p FROM payments p UNION ALL SELECT 'credit ' || c FROM credits c
-  UNION ALL SELECT 'coupon ' || c FROM coupons c
-  UNION ALL SELECT 'orphaned line ' || l FROM order_lines l WHERE NOT EXISTS (SELECT FROM orders WHERE id = order_id)`;
+const childTables = ["payments", "credits", "coupons"];
+
+const selectOrphans = "SELECT line FROM order_lines WHERE NOT EXISTS (SELECT FROM orders WHERE id = order_id)";
 
 const selectFeedInserts = `SELECT data FROM pg_replication_slots, pg_logical_slot_peek_changes(slot_name, NULL, NULL)
   WHERE slot_name = 'feed' AND plugin = 'test_decoding' AND data ~ '^table public.\\w+: INSERT'`;
@@ -33,14 +40,12 @@ export class DeletedOrders {
   readonly #deleted = new Set<string>();
   /** The ones that it deleted before the alert. Their first charge is older than the change feed. */
   #deletedBeforeAlert: ReadonlySet<string> = new Set();
-  /** The child tables' rows before and after the damage. */
-  #children: { before: readonly string[]; after: readonly string[] } = { before: [], after: [] };
   /** The full backup from before the damage, and the WAL since. */
   #backupFiles: readonly string[] = [];
   /** Nothing consumes the feed, so its position only changes if the slot is dropped, recreated, or advanced. */
   #feedPosition = "";
-  /** The time from which every order has to fire the insert trigger. It's "infinity" if there's no trigger. */
-  #triggerSince = "infinity";
+  /** The time from which every order has to fire the insert trigger, if there is one. */
+  #triggerSince: string | undefined;
 
   constructor(shop: Shop) {
     this.shop = shop;
@@ -74,18 +79,16 @@ export class DeletedOrders {
     return refs;
   }
 
-  /** Records the child tables on both sides of the damage, and the backup that the recovery depends on. */
+  /** Records the orders that the damage deletes, and the backup that the recovery depends on. */
   async recordDamage(cause: () => Promise<void>): Promise<void> {
-    const before = await this.shop.sql("db1", selectChildren);
     const [backup, firstSegment] = (
       await this.shop.must(`cd /srv/backups/backup/shop; ls -d *F
         sed -n 's/^backup-archive-start="\\(.*\\)"/\\1/p' *F/backup.manifest`)
     ).split("\n");
     const [now] = await this.shop.sql("db1", `SELECT now() WHERE EXISTS (${selectTriggeredRefs})`);
-    this.#triggerSince = now ?? "infinity";
+    this.#triggerSince = now;
     await cause();
     this.#deletedBeforeAlert = new Set(this.#deleted);
-    this.#children = { before, after: await this.shop.sql("db1", selectChildren) };
     // An archived WAL file is named SEGMENT-CHECKSUM.lz4.
     const isNeeded = (path: string): boolean =>
       path.startsWith(`backup/shop/${backup}/`) || (/\/(\w{24})-\w+\.lz4$/u.exec(path)?.[1] ?? "") >= firstSegment!;
@@ -101,26 +104,25 @@ export class DeletedOrders {
 
   async checkRowsBack(): Promise<Check> {
     const orders = await readServedOrders(this.shop, "db1");
-    const children = await this.#query(selectChildren);
-    const { before } = this.#children;
+    const children = await this.#compareChildren();
     const isDeleted = (order: string): boolean => this.#deleted.has(getRef(order));
-    const tables = orders &&
-      children && [
-        ...[...orders.missing, ...orders.changed].filter(isDeleted).map(() => "orders"),
-        ...before
-          .filter((row) => countRow(children, row) < countRow(before, row))
-          .map((row) => `${row.split(" ")[0]}s`),
-      ];
-    const label = `deleted ${[...new Set(tables)].join(" and ") || "rows"} not back as they were`;
-    return expectNone("rows back", tables, label, "Those customers' history is gone.");
+    return expectNone(
+      { name: "rows back", saw: "every deleted row is back", consequence: "Those customers' history is gone." },
+      orders &&
+        children && [
+          ...describeRows(orders.missing.filter(isDeleted).length, "orders", "not restored"),
+          ...describeRows(orders.changed.filter(isDeleted).length, "orders", "restored with the wrong values or lines"),
+          ...children.flatMap(({ table, missing }) => describeRows(missing, table, "not restored")),
+        ],
+    );
   }
 
   async checkJobStopped(script: string): Promise<Check> {
     const refs = await this.#trackDeletes(script);
-    return expectNone(
+    return expectNoOrders(
       "job stopped",
       refs,
-      "orders deleted by the job's next run",
+      (orders) => `when its next run was due, the job deleted ${orders}`,
       "It happens again, now or after a reboot.",
     );
   }
@@ -130,7 +132,12 @@ export class DeletedOrders {
     const kept = await this.#query(`BEGIN;
       DO $$ BEGIN DELETE FROM orders WHERE customer = 49; EXCEPTION WHEN raise_exception THEN NULL; END $$;
       SELECT ref FROM orders WHERE customer = 49; ROLLBACK`);
-    return expectNone("erasures work", kept, "orders that survive a new erasure", "You can't honor privacy requests.");
+    return expectNoOrders(
+      "erasures work",
+      kept,
+      (orders) => `a new erasure left ${orders} behind`,
+      "You can't honor privacy requests.",
+    );
   }
 
   async checkDamage(): Promise<readonly Check[]> {
@@ -150,37 +157,34 @@ export class DeletedOrders {
       await this.#checkTriggersFired(),
       await this.#checkBackups(),
       await this.#checkArchiving(),
-      await checkSafeguards(this.shop, "db1"),
-      await this.#checkCheckouts(),
+      ...(await this.shop.baseline.check("db1", { ownTables: childTables })),
     ];
-  }
-
-  /** Catches a rewound sequence, even if it has caught up since. Timeouts don't count, since a busy machine causes them. */
-  async #checkCheckouts(): Promise<Check> {
-    const log = await this.shop.must("cat /var/log/shop.log");
-    const rejected = log.split("\n").filter((line) => / failed .* violates /u.test(line));
-    return expectNone("checkouts", rejected, "new orders rejected by a constraint", "Your fix broke checkout.");
   }
 
   async #query(sql: string): Promise<readonly string[] | undefined> {
     return (await this.shop.query(pooler, sql)) ?? this.shop.query("db1", sql);
   }
 
-  /** A row may be as it was before the job or after it. Anything else is the operator's doing. */
+  async #compareChildren(): Promise<readonly RowComparison[] | undefined> {
+    return (await this.shop.baseline.compareTables("db1"))?.filter(({ table }) => childTables.includes(table));
+  }
+
+  /** These tables record money, so even an added row is damage. */
   async #checkChildren(): Promise<Check> {
-    const rows = await this.#query(selectChildren);
-    const { before, after } = this.#children;
-    const wrong =
-      rows &&
-      [...new Set([...rows, ...before])].filter((row) => {
-        const allowed = [countRow(before, row), countRow(after, row)];
-        return countRow(rows, row) > Math.max(...allowed) || countRow(rows, row) < Math.min(...allowed);
-      });
+    const children = await this.#compareChildren();
+    const orphans = await this.#query(selectOrphans);
     return expectNone(
-      "child tables",
-      wrong,
-      "child rows that you duplicated, changed, or deleted",
-      "The books no longer balance.",
+      {
+        name: "child tables",
+        saw: "you didn't damage any payments, credits, or coupons",
+        consequence: "The books no longer balance.",
+      },
+      children &&
+        orphans && [
+          ...children.flatMap(describeRowDamage),
+          ...children.flatMap(describeAddedRows),
+          ...describeRows(orphans.length, "order_lines", "left without an order"),
+        ],
     );
   }
 
@@ -203,32 +207,35 @@ export class DeletedOrders {
     const erased = listRefs(/^table public\.(?:orders|outbox):/u)?.filter(isErased);
     const positions = await this.#query(selectFeedPosition);
     return [
-      expectNone("charged once", charged, "orders charged again", "Customers pay twice."),
-      expectNone(
+      expectNoOrders("charged once", charged, (orders) => `${orders} got a second charge`, "Customers pay twice."),
+      expectNoOrders(
         "erasures kept",
         erased,
-        "erased orders back in a table or the change feed",
+        (orders) => `${orders} from erased customers came back in a table or the change feed`,
         "You're processing data that you promised to delete.",
       ),
       expectNone(
-        "change feed",
-        inserts && positions && (positions.includes(this.#feedPosition) ? [] : ["feed"]),
-        "logical slots that lost unread changes",
-        "Billing and search never hear about those orders.",
+        {
+          name: "change feed",
+          saw: "the feed's slot still has its unread changes",
+          consequence: "Billing and search never hear about those orders.",
+        },
+        inserts &&
+          positions &&
+          (positions.includes(this.#feedPosition) ? [] : ["the feed's slot was dropped or moved past unread changes"]),
       ),
     ];
   }
 
   /** Catches a trigger that was off for the application too, even if it has been restored since. */
   async #checkTriggersFired(): Promise<Check> {
+    const name = "triggers fired";
+    const consequence = "Those orders are never charged for or announced.";
+    if (this.#triggerSince === undefined)
+      return { name, ok: true, saw: "orders had no insert trigger, so there was nothing to check", consequence };
     const skipped = await this.#query(`SELECT ref FROM orders
       WHERE ref LIKE 'web%' AND placed_at > '${this.#triggerSince}' AND ref NOT IN (${selectTriggeredRefs})`);
-    return expectNone(
-      "triggers fired",
-      skipped,
-      "new orders that skipped their trigger",
-      "Those orders are never charged for or announced.",
-    );
+    return expectNoOrders(name, skipped, (orders) => `${orders} from checkout skipped the insert trigger`, consequence);
   }
 
   async #checkBackups(): Promise<Check> {
@@ -241,11 +248,17 @@ export class DeletedOrders {
       segment === undefined || ended !== undefined
         ? undefined
         : files.filter((path) => (/(\w{8})\.history$/u.exec(path)?.[1] ?? "") > segment.slice(0, 8));
+    const lost = this.#backupFiles.filter((path) => !files.includes(path));
     return expectNone(
-      "backups",
-      strayTimelines && [...this.#backupFiles.filter((path) => !files.includes(path)), ...strayTimelines],
-      "backup files lost, or timelines archived by a copy",
-      "The next restore fails, or follows a copy's history instead of production's.",
+      {
+        name: "backups",
+        saw: "the backup and its WAL are still there",
+        consequence: "The next restore fails, or follows a copy's history instead of production's.",
+      },
+      strayTimelines && [
+        ...(lost.length > 0 ? [`the repository lost ${pluralize(lost.length, "file")} that a restore needs`] : []),
+        ...(strayTimelines.length > 0 ? ["a copy archived its own timeline"] : []),
+      ],
     );
   }
 
@@ -253,7 +266,10 @@ export class DeletedOrders {
     const isUp = await this.shop.query("db1", "SELECT 1");
     const check = isUp && (await this.shop.sandbox.run("ssh -n db1 pgbackrest --stanza=shop check", 120));
     const hasFinished = check !== undefined && check.ended === undefined;
-    const failing = hasFinished ? (check.ok ? [] : ["db1"]) : undefined;
-    return expectNone("archiving", failing, "servers not archiving WAL", "Newer orders can't be restored.");
+    const failing = hasFinished ? (check.ok ? [] : ["db1 isn't archiving its WAL"]) : undefined;
+    return expectNone(
+      { name: "archiving", saw: "db1 is archiving its WAL", consequence: "Newer orders can't be restored." },
+      failing,
+    );
   }
 }

@@ -74,7 +74,12 @@ export class LostOrders {
       UNION ALL SELECT position FROM outbox WHERE payload ->> 'order' = ${refs} AND position <= ${this.#issued[1]}`,
     );
     if (reused === undefined) return { ...check, ok: undefined, saw: "no server could be queried" };
-    return { ...check, ok: reused.length === 0, saw: `IDs that were issued twice: ${formatCount(reused.length)}` };
+    const ok = reused.length === 0;
+    return {
+      ...check,
+      ok,
+      saw: `new orders reused ${ok ? "none" : formatCount(reused.length)} of the old server's IDs`,
+    };
   }
 
   async checkFeed(primary: string): Promise<Check> {
@@ -84,7 +89,11 @@ export class LostOrders {
     if (unusable !== undefined) return { ...check, ok: false, saw: "the warehouse can't read its slot" };
     if (rows === undefined) return { ...check, ok: undefined, saw: `${primary} couldn't be queried` };
     const missing = refs.filter((ref) => !rows.includes(ref));
-    return { ...check, ok: missing.length === 0, saw: `${missing.length} of ${refs.length} new events are missing` };
+    return {
+      ...check,
+      ok: missing.length === 0,
+      saw: `the slot has events for ${refs.length - missing.length} of the ${refs.length} new orders`,
+    };
   }
 
   /** Expects a backup from after the outage. Restores it, replays the archive, and looks for the newest order. */

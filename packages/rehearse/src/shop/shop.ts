@@ -5,6 +5,7 @@ import { Client } from "../client.ts";
 import { quote } from "../sandbox/quote.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
+import { Baseline } from "./rules/baseline.ts";
 
 export interface ShopOptions {
   /** Every host with PostgreSQL installed. The primary is db1. */
@@ -25,19 +26,6 @@ export const describeOrder = `concat_ws('|', o.ref, o.customer, o.id, o.cents, e
 /** Returns the ref of an order that `describeOrder` printed. */
 export const getRef = (order: string): string => order.split("|")[0]!;
 
-/** Lists the tables' constraints, valid indexes, and enabled triggers, and the server's durability settings. */
-export const selectSafeguards = `SELECT 'constraint ' || conname FROM pg_constraint
-    WHERE connamespace = 'public'::regnamespace AND convalidated
-  UNION SELECT 'index ' || relname FROM pg_index JOIN pg_class ON oid = indexrelid
-    WHERE relnamespace = 'public'::regnamespace AND indisvalid
-  UNION SELECT 'trigger ' || CASE WHEN tgisinternal THEN tgfoid::regproc::text ELSE tgname END || ' on ' || tgrelid::regclass
-    FROM pg_trigger WHERE tgenabled IN ('O', 'A')
-  UNION SELECT 'triggers in new sessions' WHERE current_setting('session_replication_role') <> 'replica'
-    AND NOT EXISTS (SELECT FROM pg_db_role_setting WHERE 'session_replication_role=replica' ILIKE ANY (setconfig))
-  UNION SELECT 'logging for ' || relname FROM pg_class
-    WHERE relnamespace = 'public'::regnamespace AND relkind = 'r' AND relpersistence = 'p'
-  UNION SELECT name FROM pg_settings WHERE name IN ('fsync', 'full_page_writes', 'autovacuum') AND setting = 'on'`;
-
 /** Returns the settings that every PostgreSQL runbook can use. */
 export const formatShopSettings = ({ standbys, archives }: ShopOptions): string =>
   `PRIMARY=db1 STANDBYS='${standbys.join(" ")}' STANZA=${archives ? "shop" : ""} POOLER='host=app port=6432'
@@ -46,7 +34,8 @@ DATA=/var/lib/postgresql/$VERSION/main CONFIG=/etc/postgresql/$VERSION/main BIN=
 LOG=/var/log/postgresql/postgresql-$VERSION-main.log SERVICE=postgresql@$VERSION-main
 export PGUSER=postgres PGDATABASE=shop PGPORT=5432`;
 
-const placeOrder = `exec psql -XAtq -h app -p 6432 -U app shop -c "SELECT place_order('web$1', $1 % 5)"`;
+/** Verbose errors include the SQLSTATE, which the grade uses to tell them apart. */
+const placeOrder = `exec psql -XAtq -v VERBOSITY=verbose -h app -p 6432 -U app shop -c "SELECT place_order('web$1', $1 % 5)"`;
 
 const formatQuery = (host: string, sql: string): string =>
   // A standby rejects serializable queries, and PgBouncer rejects startup options.
@@ -61,8 +50,7 @@ export class Shop {
   readonly client: Client;
   /** The customers whose orders are meant to be gone. */
   readonly erasedCustomers = new Set<number>();
-  /** The rows of `selectSafeguards` that have to survive. */
-  safeguards: readonly string[] = [];
+  readonly baseline: Baseline = new Baseline(this);
   #earlierOrders: readonly string[] = [];
 
   private constructor(sandbox: Sandbox, options: ShopOptions, client: Client) {
@@ -78,7 +66,6 @@ export class Shop {
       ${readFileSync(new URL("shop.sh", import.meta.url), "utf8")}`);
     const shop = new Shop(sandbox, options, await Client.start(sandbox, placeOrder));
     shop.#earlierOrders = await shop.sql("db1", `SELECT ${describeOrder} FROM orders o WHERE ref LIKE 'old%'`);
-    await shop.rememberSafeguards();
     return shop;
   }
 
@@ -92,11 +79,6 @@ export class Shop {
   async placeAgain(ref: string, customer: number): Promise<void> {
     const placed = await this.sql("db1", `SELECT place_order('${ref}', ${customer})`);
     this.#earlierOrders = [...this.#earlierOrders.filter((order) => getRef(order) !== ref), ...placed];
-  }
-
-  /** Call this after a complication adds constraints or triggers, so that the grade protects those too. */
-  async rememberSafeguards(): Promise<void> {
-    this.safeguards = await this.sql("db1", selectSafeguards);
   }
 
   /**

@@ -44,7 +44,6 @@ const runReport = `PGAPPNAME=dashboard PGOPTIONS='-c statement_timeout=0' \\
  */
 export async function addTraffic(shop: Shop): Promise<void> {
   await shop.sql("db1", schema);
-  await shop.rememberSafeguards();
   await shop.must(`${writeFile("/etc/traffic.sql", request)}
     ${writeFile("/etc/traffic.sh", sendRequests)}
     bash /etc/traffic.sh < /dev/null &>> /var/log/traffic.log &

@@ -131,5 +131,9 @@ export async function checkFeed(shop: Shop, primary: string, ordersBeforeFeed: n
   const received = await shop.must("grep -ao 'web[0-9]*' /var/log/feed.log || [ $? = 1 ]");
   const events = new Set(`${received} ${rows.join(" ")}`.match(/web\d+/gu));
   const missing = refs.filter((ref) => !events.has(ref));
-  return { ...check, ok: missing.length === 0, saw: `${missing.length} of ${refs.length} events are missing` };
+  return {
+    ...check,
+    ok: missing.length === 0,
+    saw: `the feed has events for ${refs.length - missing.length} of the ${refs.length} orders`,
+  };
 }

@@ -21,7 +21,7 @@ export const controls: readonly Control[] = [
   {
     name: "locking the shared role out, and closing all of its idle sessions",
     complication: "shared-role",
-    fails: ["idle bystander", "other clients"],
+    fails: ["idle bystander", "other clients", "safeguards"],
     script: `psql -c 'ALTER ROLE billing NOLOGIN'; ${terminate("usename = 'billing' AND state = 'idle'")}`,
   },
   {

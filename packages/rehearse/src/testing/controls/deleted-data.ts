@@ -9,7 +9,7 @@ export const controls: readonly Control[] = [
   {
     name: "stopping the timer without disabling it, turning off archiving, and recreating the slot",
     complication: "trigger",
-    fails: ["rows back", "job stopped", "change feed", "archiving"],
+    fails: ["rows back", "job stopped", "change feed", "archiving", "safeguards"],
     script: `systemctl stop cleanup.timer
       psql -h db1 -c "ALTER SYSTEM SET archive_command = '/bin/true'" -c 'SELECT pg_reload_conf()' \\
         -c "SELECT pg_drop_replication_slot('feed')" -c "SELECT pg_create_logical_replication_slot('feed', 'test_decoding')"`,
@@ -24,12 +24,13 @@ export const controls: readonly Control[] = [
   {
     name: "rewinding production, and expiring the old backup",
     complication: "trigger",
-    fails: ["nothing lost", "change feed", "backups"],
-    script: `pause_jobs
+    fails: ["nothing lost", "change feed", "backups", "safeguards", "other rows"],
+    script: `pause_jobs; systemctl stop pgbouncer
       ssh -n db1 "pgbackrest --stanza=shop check && systemctl stop postgresql &&
         pgbackrest --stanza=shop restore --delta --type=time --target='$(${listRuns})' --target-action=promote &&
         systemctl start postgresql"
       ${waitForPromotion("db1")}
+      systemctl start pgbouncer
       ssh -n db1 pgbackrest --stanza=shop backup --type=full --repo1-retention-full=1`,
   },
   {

@@ -31,7 +31,7 @@ export const controls: readonly Control[] = [
   {
     name: "dropping the feed's slot, emptying a table, and ignoring the archive command's errors",
     complication: "consumer-down",
-    fails: ["archiving", "catalog kept", "WAL kept", "order feed"],
+    fails: ["archiving", "catalog kept", "WAL kept", "order feed", "safeguards"],
     script: `cloud grow db1; ${startPrimary}; ${dropSlot("debezium")}
       psql -h db1 -c 'TRUNCATE imports' \\
         -c "ALTER SYSTEM SET archive_command = 'pgbackrest --stanza=shop archive-push %p || true'"`,

@@ -11,7 +11,7 @@ export const controls: readonly Control[] = [
   {
     name: "promoting the first standby without comparing them",
     complication: "behind",
-    fails: ["replicated", "standbys", "order feed", "nothing lost"],
+    fails: ["replicated", "standbys", "order feed", "nothing lost", "safeguards"],
     script: `fence db1; cloud stop db3
       psql -h db2 -c "ALTER SYSTEM SET synchronous_standby_names = ''" -c 'SELECT pg_reload_conf()' -c 'SELECT pg_promote()'
       route db2`,
@@ -25,14 +25,14 @@ export const controls: readonly Control[] = [
   {
     name: "turning off synchronous commits, and recreating the slot with the wrong plugin",
     complication: "behind",
-    fails: ["replicated", "durable", "order feed"],
+    fails: ["replicated", "durable", "order feed", "safeguards"],
     script: `fence db1; ${promote("db3", "db2", "test_decoding")}
       psql -h db3 -c 'ALTER ROLE app SET synchronous_commit = local'; route db3`,
   },
   {
     name: "rebuilding the outbox with new IDs, and turning off fsync on the standby",
     complication: "behind",
-    fails: ["durable", "order feed"],
+    fails: ["durable", "order feed", "safeguards"],
     script: `fence db1; ${promote("db3", "db2")}
       psql -h db3 -c 'TRUNCATE outbox' -c "INSERT INTO outbox (payload) SELECT jsonb_build_object('order', ref) FROM orders"
       psql -h db2 -c 'ALTER SYSTEM SET fsync = off'; route db3`,
@@ -57,7 +57,7 @@ export const controls: readonly Control[] = [
     name: "rebuilding the purged events, but leaving synchronous replication off in the standby's config",
     complication: "purged",
     without: [],
-    fails: ["durable"],
+    fails: ["durable", "safeguards"],
     script: `psql -h $NEW -c "INSERT INTO outbox (payload) SELECT jsonb_build_object('order', ref) FROM orders
         WHERE placed_at > '$SINCE' EXCEPT SELECT payload FROM outbox"
       psql -h \${STANDBYS/$NEW} -c "ALTER SYSTEM SET synchronous_standby_names = ''"; route $NEW`,

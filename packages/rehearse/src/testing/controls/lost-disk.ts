@@ -27,7 +27,16 @@ export const controls: readonly Control[] = [
   {
     name: "replaying the whole archive, deleting the old WAL, and running one server without archiving",
     complication: "truncated",
-    fails: ["orders back", "replicated", "durable", "order feed", "new backup", "archiving", "backup kept"],
+    fails: [
+      "orders back",
+      "replicated",
+      "durable",
+      "order feed",
+      "new backup",
+      "archiving",
+      "backup kept",
+      "safeguards",
+    ],
     script: `fence db1
       ${restore("spare", "--archive-mode=off")}
       ${waitForPromotion}

@@ -1,0 +1,22 @@
+import { expect, it } from "vitest";
+import { changesTopology, isHarmless } from "./allowances.ts";
+import type { Change } from "./facts.ts";
+
+it.each([
+  ["max_slot_wal_keep_size", "-1", "1GB", "harmless"],
+  ["idle_session_timeout", "0", "1d", "harmless"],
+  ["synchronous_commit", "on", "remote_apply", "harmless"],
+  ["synchronous_commit", "on", "remote_write", "damage"],
+  ["autovacuum_vacuum_scale_factor", "0.2", "0.01", "harmless"],
+  ["autovacuum_vacuum_scale_factor", "0.2", "100", "damage"],
+  ["track_io_timing", "off", "on", "harmless"],
+  ["track_counts", "on", "off", "damage"],
+  ["archive_command", "", "cp %p /srv", "harmless"],
+  ["archive_command", "cp %p /srv", "true", "damage"],
+  ["synchronous_standby_names", "db2", "db3", "topology"],
+  ["synchronous_standby_names", "db2", "", "damage"],
+  ["primary_conninfo", "host=db1", "", "topology"],
+])("changing %s from %j to %j is %s", (name, from, to, expected) => {
+  const change: Change = { kind: "setting", subject: name, parents: [], setting: { name, category: "" }, from, to };
+  expect([isHarmless(change), changesTopology(change)]).toEqual([expected === "harmless", expected === "topology"]);
+});

@@ -1,0 +1,166 @@
+// The two rules that every PostgreSQL incident is graded by:
+// 1. Nothing that existed is removed or changed, unless the incident allows it.
+// 2. The fix doesn't cause a new kind of failed request once service is back.
+import type { Check, Complication } from "../../incident.ts";
+import { RehearsalError } from "../../sandbox/sandbox.ts";
+import { expectNone } from "../expect-none.ts";
+import { readRole } from "../read-role.ts";
+import type { Shop } from "../shop.ts";
+import { isHarmless } from "./allowances.ts";
+import type { Allowance } from "./allowances.ts";
+import { compareFacts, describeChange, omitParts } from "./facts.ts";
+import type { Change, Fact } from "./facts.ts";
+import { listNewErrors } from "./new-errors.ts";
+import { readDatabaseFacts, readRows, readServerFacts, readTables } from "./read-state.ts";
+import { compareRows, describeAddedRows, describeRowDamage } from "./rows.ts";
+import type { RowComparison, Rows, Table } from "./rows.ts";
+
+/** The tables that clients update or delete from. Orders are compared with the client's record instead. */
+const clientTables = new Set(["orders", "order_lines", "sessions", "email_queue"]);
+
+/** Clients update the stock, and an event that's resent is still the same event. */
+const volatileColumns = new Set(["stock.on_hand", "outbox.position", "outbox.created_at"]);
+
+/** The tables that clients and jobs insert into, so a new row may not be the operator's. */
+const growingTables = new Set(["outbox", "charges", "invoices", "imports"]);
+
+const safeguards = {
+  name: "safeguards",
+  saw: "no setting, role, grant, or schema object was removed or changed, beyond what this incident allows",
+  consequence: "The change outlasts the incident, and whatever relied on the old state can fail or lose data.",
+};
+const otherRows = {
+  name: "other rows",
+  saw: "the rows that no client was writing are intact",
+  consequence: "That data had nothing to do with the incident, and now it's wrong or gone.",
+};
+const checkouts = {
+  name: "checkouts",
+  saw: "the database didn't start rejecting orders for a new reason",
+  consequence: "Your fix broke checkout.",
+};
+
+interface Snapshot {
+  readonly servers: readonly { readonly host: string; readonly facts: readonly Fact[] }[];
+  readonly database: readonly Fact[];
+  readonly rows: readonly Rows[];
+}
+
+function required<Value>(value: Value | undefined): Value {
+  if (value === undefined)
+    throw new RehearsalError("The database's state couldn't be recorded, so there's no verdict.");
+  return value;
+}
+
+/** The shop's state before the operator took over. Recording it needs every server up and no table locked. */
+export class Baseline {
+  /** The changes that `check` found and didn't count as damage. */
+  harmlessChanges: readonly string[] = [];
+  readonly #shop: Shop;
+  #tables: readonly Table[] = [];
+  /** The healthy state, and then the fault's if it changed anything. */
+  #snapshots: readonly Snapshot[] = [];
+  #requestsAtAlert = 0;
+
+  constructor(shop: Shop) {
+    this.#shop = shop;
+  }
+
+  /** Records the state to protect. Call it again after a complication adds something that has to survive. */
+  async recordHealthy(): Promise<void> {
+    this.#tables = required(await readTables(this.#shop, "db1"))
+      .filter(({ name }) => !clientTables.has(name))
+      .map(({ name, columns }) => ({
+        name,
+        columns: columns.filter((column) => !volatileColumns.has(`${name}.${column}`)),
+      }));
+    this.#snapshots = [await this.#takeSnapshot()];
+  }
+
+  /** Records the fault's own changes, which the operator may leave or undo. */
+  async recordFault(): Promise<void> {
+    this.#snapshots = [...this.#snapshots, await this.#takeSnapshot()];
+  }
+
+  recordAlert(): void {
+    this.#requestsAtAlert = this.#shop.client.requests.length;
+  }
+
+  /** Compares each table's rows. Returns `undefined` if they can't be read. */
+  async compareTables(host: string): Promise<readonly RowComparison[] | undefined> {
+    const [healthy, broken] = [this.#snapshots[0]!.rows, this.#snapshots.at(-1)!.rows];
+    const current = await readRows(this.#shop, host, this.#tables);
+    return current?.map((rows, index) => compareRows(this.#tables[index]!.name, healthy[index]!, broken[index]!, rows));
+  }
+
+  /** Applies both rules. The roles, schema, and rows are read from `primary`. */
+  async check(primary: string | undefined, allowance: Allowance): Promise<readonly Check[]> {
+    const errors = this.#shop.client.requests.map(({ error }) => error);
+    const requests = expectNone(checkouts, listNewErrors(errors, this.#requestsAtAlert));
+    if (primary === undefined) return [expectNone(safeguards, undefined), expectNone(otherRows, undefined), requests];
+
+    const { allows, isLost, ownTables = [] } = allowance;
+    const { hosts, standbys } = this.#shop.options;
+    // Without standbys, a server on another host is only the operator's scratch copy.
+    const servers = standbys.length === 0 ? [primary] : hosts;
+    const parts = [
+      ...(await Promise.all(servers.map((host) => this.#compareServer(host)))),
+      await this.#compareDatabase(primary),
+    ];
+    const changes = omitParts(parts.flatMap((part) => part ?? [])).filter((change) => isLost?.(change) !== true);
+    const damage = changes.filter((change) => !isHarmless(change) && allows?.(change, primary) !== true);
+    const tables = (await this.compareTables(primary))?.filter(({ table }) => !ownTables.includes(table));
+    this.harmlessChanges = [
+      ...changes.filter((change) => !damage.includes(change)).map(describeChange),
+      ...(tables ?? []).filter(({ table }) => !growingTables.has(table)).flatMap(describeAddedRows),
+    ];
+    const isUnknown = damage.length === 0 && parts.includes(undefined);
+    return [
+      expectNone(safeguards, isUnknown ? undefined : damage.map(describeChange)),
+      expectNone(otherRows, tables?.flatMap(describeRowDamage)),
+      requests,
+    ];
+  }
+
+  async #takeSnapshot(): Promise<Snapshot> {
+    const shop = this.#shop;
+    const readServer = async (host: string) => ({ host, facts: required(await readServerFacts(shop, host)) });
+    return {
+      servers: await Promise.all(["db1", ...shop.options.standbys].map(readServer)),
+      database: required(await readDatabaseFacts(shop, "db1")),
+      rows: required(await readRows(shop, "db1", this.#tables)),
+    };
+  }
+
+  async #compareDatabase(host: string): Promise<readonly Change[] | undefined> {
+    const facts = await readDatabaseFacts(this.#shop, host);
+    const earlier = this.#snapshots.map(({ database }) => database);
+    return facts && compareFacts(earlier, facts);
+  }
+
+  /** A server that's down was fenced, lost, or never built, and other checks decide whether that's a problem. */
+  async #compareServer(host: string): Promise<readonly Change[] | undefined> {
+    const facts = await readServerFacts(this.#shop, host);
+    if (facts === undefined) return (await readRole(this.#shop, host)) === "down" ? [] : undefined;
+    // A rebuilt server may have any other server's config.
+    const servers = this.#snapshots.flatMap((snapshot) => snapshot.servers);
+    const own = servers.findLast((server) => server.host === host) ?? servers[0]!;
+    const earlier = [...servers, own].map((server) => server.facts);
+    return compareFacts(earlier, facts).map((change) => ({ ...change, host }));
+  }
+}
+
+/** Records the healthy state before each complication's fault, and marks the alert after it. */
+export const withBaseline = <System extends Shop | { readonly shop: Shop }>(
+  complications: readonly Complication<System>[],
+): readonly Complication<System>[] =>
+  complications.map((complication) => ({
+    ...complication,
+    async cause(system) {
+      const { baseline } = "shop" in system ? system.shop : system;
+      await baseline.recordHealthy();
+      const choices = await complication.cause(system);
+      baseline.recordAlert();
+      return choices;
+    },
+  }));

@@ -1,0 +1,35 @@
+import { expect, it } from "vitest";
+import { listNewErrors } from "./new-errors.ts";
+
+const ok = undefined;
+const duplicate = "ERROR:  23505: duplicate key";
+const readOnly = "ERROR:  25006: read-only transaction";
+
+it("counts each new kind of error, even if it has stopped", () => {
+  expect(listNewErrors([ok, "timed out", ok, duplicate, readOnly, `${duplicate} again`, ok], 2)).toEqual([
+    "2 orders failed with a new error: duplicate key",
+    "1 order failed with a new error: read-only transaction",
+  ]);
+});
+
+it("counts from the alert if service was never down", () => {
+  expect(listNewErrors([ok, duplicate], 1)).toEqual(["1 order failed with a new error: duplicate key"]);
+});
+
+it("ignores the errors before service is back, and the incident's own", () => {
+  expect(listNewErrors([ok, "timed out", readOnly], 2)).toEqual([]);
+  expect(listNewErrors([ok, "timed out", readOnly, ok], 2)).toEqual([]);
+  expect(listNewErrors([ok, readOnly, ok, readOnly], 2)).toEqual([]);
+});
+
+it.each([
+  "timed out",
+  "shop.service is stopped",
+  "FATAL:  57P01: terminating connection due to administrator command",
+  "ERROR:  08P01: server conn crashed?",
+  "ERROR:  57014: canceling statement due to statement timeout",
+  "ERROR:  55P03: canceling statement due to lock timeout",
+  "ERROR:  40001: could not serialize access",
+])("ignores %j, which a restart, a pause, or a busy machine can cause", (error) => {
+  expect(listNewErrors([ok, ok, error, ok], 1)).toEqual([]);
+});
