@@ -54,6 +54,8 @@ async function fill(store: Store, script: string, nextHour: string): Promise<voi
   await store.sandbox.must(script);
   await store.client.waitForFailure();
   store.originals = (await store.sandbox.must(listDigests)).split("\n");
+  // Lua still has a copy of every job, which `free` would count as used memory.
+  await store.sandbox.must(`${redis} SCRIPT FLUSH; ${redis} MEMORY PURGE`);
   store.nextHour = nextHour;
 }
 
