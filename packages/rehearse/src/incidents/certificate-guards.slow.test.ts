@@ -21,7 +21,11 @@ describe.skipIf(!canRun)("certificate runbook guards (needs Linux and nginx)", {
     expect(before.output).toContain("both.pem");
 
     const choices = { CERT: () => `/etc/nginx/tls/${cert}`, KEY: () => `/etc/nginx/tls/${key}` };
-    const operator = { type: rehearsal.type.bind(rehearsal), choices };
+    const operator = {
+      typeAndRecord: rehearsal.typeAndRecord.bind(rehearsal),
+      type: rehearsal.type.bind(rehearsal),
+      choices,
+    };
     const { stop } = await followRunbook(operator, readHandbookRunbook(certificate));
     expect(stop?.title).toBe("Renew the certificate");
     expect(await rehearsal.type(hashFiles)).toEqual(before);
