@@ -104,7 +104,8 @@ export class Game {
     const hasChangedHosts = (await this.#readFingerprint()) !== this.#fingerprint;
     const checks = await this.#rehearsal.grade();
     const result = { checks, timeline: this.#rehearsal.getTimeline(), changes: this.#rehearsal.changes };
-    return { seed: this.#seed, ...result, isRevealed: hasChangedHosts || this.#hasSeenCause || showsAttempt(result) };
+    const hasTried = hasChangedHosts || this.#rehearsal.recorder.hasEverRecovered || showsAttempt(result);
+    return { seed: this.#seed, ...result, isRevealed: hasTried || this.#hasSeenCause };
   }
 
   stop(): Promise<void> {

@@ -49,7 +49,8 @@ export function formatStatus(traffic: Traffic, width: number): string {
   const start = requests[0]!.startedAt;
   const buckets = new Buckets(start);
   for (const request of requests) buckets.add(request);
-  buckets.extendTo(now);
+  // A gap at the end means that a request is hanging, so the pause between requests doesn't leave one.
+  buckets.extendTo(now - freshSeconds);
   const failures = requests.filter(hasFailed);
   const latest = failures.at(-1);
   const notes = [

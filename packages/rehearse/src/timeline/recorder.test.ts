@@ -17,6 +17,11 @@ it.each([
   expect(record(pattern).getTimeline().recoveredAt).toBe(recoveredAt);
 });
 
+it("remembers a recovery that didn't last", () => {
+  const recorders = [record("....x"), record("...x"), record("....", "..")];
+  expect(recorders.map(({ hasEverRecovered }) => hasEverRecovered)).toEqual([true, false, false]);
+});
+
 it("has no recovery if nothing failed, and shows little of a long setup", () => {
   const timeline = record("......", ".".repeat(60)).getTimeline();
   expect(timeline).toMatchObject({ start: -5, failedRequests: 0 });

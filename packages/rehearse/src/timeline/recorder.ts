@@ -25,6 +25,8 @@ const keepEnd = (text: string): string => (text.length > maxChars ? `…${text.s
 export class Recorder {
   /** The latest requests, oldest first. */
   readonly recentRequests: ClientRequest[] = [];
+  /** Whether an outage has ended, even if another began later. */
+  hasEverRecovered = false;
   readonly #pagedAt: number;
   readonly #start: number;
   readonly #buckets: Buckets;
@@ -65,7 +67,10 @@ export class Recorder {
     } else {
       this.#streak ??= { since: request.endedAt, length: 0 };
       this.#streak.length += 1;
-      if (this.#streak.length >= healthyStreak) this.#failingSince = undefined;
+      if (this.#streak.length >= healthyStreak && this.#failingSince !== undefined) {
+        this.#failingSince = undefined;
+        this.hasEverRecovered = true;
+      }
     }
   }
 
