@@ -15,7 +15,10 @@ describe.skipIf(whyNoChromium !== undefined)("a chapter", () => {
   it("offers its rehearsal, and copies a runbook's step without the example output", async () => {
     await site.visit(chapter, { permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
       await getTabLink(page, "practice").click();
-      await page.locator('.next-card[href$="-rehearse"]').click();
+      await page.locator('.next-card[href="/practice/rehearse-failover/"]').click();
+      await page.locator('[data-copies="command"]').click();
+      expect(await page.evaluate("navigator.clipboard.readText()")).toBe("npx fieldbook rehearse failover");
+      await page.getByRole("link", { name: "the runbook" }).click();
       await page.locator(".rehearsal-offer .code-copy").click();
       expect(await page.evaluate("navigator.clipboard.readText()")).toBe("fieldbook rehearse failover");
       await page.locator('.runbook-code:has-text("echo fenced") + .code-note .code-copy').click();

@@ -20,3 +20,9 @@ export interface Timeline {
   readonly recoveredAt?: number;
   readonly commands: readonly TimelineCommand[];
 }
+
+/** Formats seconds as "1:05". */
+export function formatElapsed(seconds: number): string {
+  const whole = Math.max(0, Math.round(seconds));
+  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
+}

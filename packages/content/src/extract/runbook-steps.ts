@@ -1,8 +1,10 @@
 /** Reads the steps that a rehearsal runs from a runbook's Markdown. These names can change in any release. */
 import type { Code, Nodes, Paragraph, PhrasingContent, RootContent } from "mdast";
 import { createHash } from "node:crypto";
+import type { Timeline } from "./rehearsal-timeline.ts";
 
 export { readMarkdown } from "../parse/markdown.ts";
+export { formatElapsed } from "./rehearsal-timeline.ts";
 export type { Timeline, TimelineCommand } from "./rehearsal-timeline.ts";
 
 /** A code block in a runbook. */
@@ -116,6 +118,18 @@ export const computeStepsDigest = (steps: readonly RunbookStep[]): string =>
 
 export type Difficulty = "easy" | "medium" | "hard";
 
+/** An introduction to a rehearsal, which doesn't give away the fix. */
+export interface RehearsalCard {
+  readonly summary: string;
+  readonly alert: string;
+  readonly difficulty: Difficulty;
+  /** Its position among the rehearsals, from easiest to hardest. */
+  readonly order: number;
+  readonly variations: number;
+  /** One run of the runbook, without its commands. */
+  readonly timeline: Timeline;
+}
+
 /** The stored result of running a runbook against every complication, in `book/tried/rehearsals/INCIDENT.json`. */
 export interface RehearsalResult {
   /** "PostgreSQL 15.14" */
@@ -124,6 +138,7 @@ export interface RehearsalResult {
   readonly on: string;
   /** The digest of the steps that were run. */
   readonly of: string;
+  readonly card: RehearsalCard;
   /** `stoppedAt` is the title of the step where the runbook stopped safely. Without it, service was restored. */
   readonly complications: readonly { readonly name: string; readonly reveal: string; readonly stoppedAt?: string }[];
   /** Each tempting wrong fix, with the evidence from the checks that it failed. */

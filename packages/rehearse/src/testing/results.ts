@@ -1,10 +1,11 @@
 import { bookDir } from "@fieldbook/book/folder";
 import { computeStepsDigest } from "@fieldbook/content/internal/runbook-steps";
-import type { RehearsalResult } from "@fieldbook/content/internal/runbook-steps";
+import type { RehearsalCard, RehearsalResult } from "@fieldbook/content/internal/runbook-steps";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { GradedCheck } from "../grade.ts";
 import type { Incident } from "../incident.ts";
+import { incidentsByDifficulty } from "../incidents/index.ts";
 import { readHandbookRunbook } from "../runbook/read-runbook.ts";
 import type { RunbookRun } from "../runbook/run-runbook.ts";
 import type { Control } from "./control.ts";
@@ -16,6 +17,15 @@ export const readResult = (incident: Incident): RehearsalResult =>
 
 export const loadControls = async ({ name }: Incident): Promise<readonly Control[]> =>
   ((await import(`./controls/${name}.ts`)) as { readonly controls: readonly Control[] }).controls;
+
+/** Returns the parts of a card that don't come from a run. */
+export const describeIncident = (incident: Incident): Omit<RehearsalCard, "timeline"> => ({
+  summary: incident.summary,
+  alert: incident.alert,
+  difficulty: incident.difficulty,
+  order: incidentsByDifficulty.indexOf(incident),
+  variations: incident.complications.length,
+});
 
 /** Builds the result that a runbook's page shows, from one run for each complication. */
 export function buildResult(
@@ -29,6 +39,7 @@ export function buildResult(
     with: runs[0]!.versions,
     on: new Date().toISOString().slice(0, 10),
     of: computeStepsDigest(steps),
+    card: { ...describeIncident(incident), timeline: { ...restored[0]!.timeline, commands: [] } },
     complications: runs.map(({ complication, reveal, stop }) => ({
       name: complication,
       reveal,

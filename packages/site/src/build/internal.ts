@@ -9,3 +9,6 @@ export { renderOpening } from "./sections/opening.ts";
 export { outlineShortBook } from "./data/short-book.ts";
 export type { Lesson } from "./data/short-book.ts";
 export { renderBridge } from "./sections/bridge.ts";
+export { drawTimeline } from "./sections/rehearsal-timeline.ts";
+export { readDebriefStyles } from "./debrief-styles.ts";
+export { Markup, markup } from "../drawing/dashboard/markup.ts";

@@ -31,6 +31,7 @@ import { buildPracticePage } from "./practice-page.ts";
 import { buildRadarPage } from "./radar-page.ts";
 import { buildRecipesPage } from "./recipes-page.ts";
 import { buildGlossaryPage, buildSourcesPage, notFoundPage } from "./reference-pages.ts";
+import { buildRehearsalPages } from "./rehearsal-pages.ts";
 import { buildReviewPages } from "./review-page.ts";
 import { buildShortBookPage } from "./short-book-page.ts";
 import { buildFollowUpPages, buildSummaryPage } from "./summary-pages.ts";
@@ -71,6 +72,7 @@ export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual
   { ids: ["course"], render: () => buildCoursePage(book) },
   { ids: ["course/*"], render: () => buildUnitPages(book) },
   { ids: ["practice"], render: () => buildPracticePage(book) },
+  { ids: ["practice/*"], render: () => buildRehearsalPages(book) },
   { ids: ["exercises/*"], render: () => buildExercisePages(book) },
   { ids: ["tools"], render: () => buildToolsPage(book, getManuals()) },
   { ids: ["glossary"], render: () => buildGlossaryPage(book) },

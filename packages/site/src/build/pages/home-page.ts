@@ -4,11 +4,13 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import { icon } from "../../features/navigation/icons.ts";
 import type { IconName } from "../../features/navigation/icons.ts";
 import { drawOpening } from "../../features/puzzle/thumbnail.ts";
+import { drawTimeline } from "../sections/rehearsal-timeline.ts";
 import { groupAnswersByTopic } from "../data/answers.ts";
 import { countPuzzles, featuredPuzzle } from "../data/card-chapters.ts";
 import { groupChaptersByUnit, listCoreChapterSteps, renderPartAnchor } from "../data/course.ts";
 import type { ChapterGroup, Unit } from "../data/course.ts";
 import { readFirstDrill } from "../data/drills.ts";
+import { listAllRehearsalOffers } from "../data/rehearsals.ts";
 import { reuseRendered } from "../data/reuse-rendered.ts";
 import { escapeHtml } from "../html.ts";
 import { renderAnswerLink } from "../sections/answer-html.ts";
@@ -132,6 +134,15 @@ function renderChapterList(groups: readonly ChapterGroup[], book: SiteBook): str
   return `<div data-search-ignore><ol class="front-contents">${columns.join("\n")}</ol>${rest.join("")}</div>`;
 }
 
+function renderRehearsalSection(book: SiteBook): string {
+  const [easiest] = listAllRehearsalOffers(book);
+  if (easiest === undefined) return "";
+  return `<section><div class="section-header"><h2 id="rehearse">Rehearse an outage on real servers</h2>${renderArrowLink("/practice/#rehearsals", "All rehearsals")}</div>
+<div class="front-probe" data-search-ignore><div><p><code>fieldbook rehearse</code> breaks PostgreSQL, Redis, etcd, or nginx in a sandbox, and pages you. You get a shell, hints if you want them, and a grade.</p>
+<p class="front-links">${renderArrowLink(easiest.url, "Start with the easiest")}</p></div>
+${drawTimeline(easiest.card.timeline).toString()}</div></section>`;
+}
+
 const probeGuide = "/docs/guides/probe/";
 
 const renderProbeSection = (): string =>
@@ -184,6 +195,7 @@ ${renderChapterList(groups, book)}</section>
 ${renderAnswersSection(book)}
 <section><div class="section-header"><h2 id="learn-by-doing">Learn by doing</h2><p>Break a protocol, fix a bug, take the pager.</p>${renderArrowLink("/practice/", "All practice")}</div>
 <div class="front-tiles" data-search-ignore>${renderTiles(book)}</div></section>
+${renderRehearsalSection(book)}
 ${renderProbeSection()}
 <div class="front-more" id="look-up">
 <div><h2>Managing a team?</h2><p>One-page checks that use your own numbers.</p>${renderArrowLink("/summary/#checklist", "Every brief and checklist")}</div>

@@ -68,7 +68,7 @@ function listShelves(book: SiteBook): readonly Shelf[] {
     {
       id: "rehearsals",
       title: "Rehearsals",
-      lead: 'Fix real servers in a sandbox on your Linux machine. Improvise first, and then try the runbook. <a href="/docs/guides/rehearse/">How rehearsals work</a>',
+      lead: 'Fix real servers in a sandbox, on Linux or in a container. The easiest come first. <a href="/docs/guides/rehearse/">How rehearsals work</a>',
       picks: listRehearsalPicks(book),
     },
     {

@@ -5,7 +5,7 @@ import { readMeeting } from "../data/meeting.ts";
 import { listMergedPages } from "../data/merged-pages.ts";
 import { book } from "../data/site-book.fixture.ts";
 import { listDecisions } from "../sections/leaders-section.ts";
-import { listRehearsalOffers } from "../sections/rehearsal-note.ts";
+import { listRehearsalOffers } from "../data/rehearsals.ts";
 import { buildSummaryPage } from "./summary-pages.ts";
 
 const chapters = book.parts.flatMap((part) => part.chapters);
@@ -64,7 +64,9 @@ it("links to the rehearsals, including any on the same page as a check", () => {
   const linked = findLinks("Rehearse it");
   expect(linked.map((link) => offers.find(({ url }) => url === link)?.name)).toEqual(["deleted-data", "disk-full"]);
   const checkPages = new Set(findLinks("How to check").map((url) => url.split("#")[0]));
-  expect(offers.filter(({ url }) => checkPages.has(url.split("#")[0]) && !linked.includes(url))).toEqual([]);
+  expect(
+    offers.filter(({ url, runbookUrl }) => checkPages.has(runbookUrl.split("#")[0]) && !linked.includes(url)),
+  ).toEqual([]);
 });
 
 it("links to every brief, and keeps each released anchor", () => {

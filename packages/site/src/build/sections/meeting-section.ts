@@ -2,7 +2,7 @@
 import type { MeetingQuestion } from "../data/meeting.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
-import { listRehearsalOffers } from "./rehearsal-note.ts";
+import { listRehearsalOffers } from "../data/rehearsals.ts";
 
 const printedFields =
   '<div class="meeting-notes"><span>Good</span><span>Gap</span><span>Don’t know</span><small>Owner, date</small></div>';

@@ -14,15 +14,16 @@ import { runQuery } from "../../features/hunt/simulate.ts";
 import { drawClusterFigure } from "../../features/lesson/cluster-figure.ts";
 import { getPuzzleUrl } from "../../features/puzzle/static-puzzle.ts";
 import { drawOpening } from "../../features/puzzle/thumbnail.ts";
+import { drawTimelineThumbnail } from "./rehearsal-timeline.ts";
 import { getCardAnchor } from "../../features/stage/card-link.ts";
 import { findCardChapter } from "../data/card-chapters.ts";
 import { getExerciseUrl } from "../data/course.ts";
 import { probeLab } from "../data/probe-lab.ts";
+import { listAllRehearsalOffers } from "../data/rehearsals.ts";
 import { reuseRendered } from "../data/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { readExerciseCode } from "./exercise-section.ts";
-import { listRehearsalOffers } from "./rehearsal-note.ts";
 
 /** The number of cards that a shelf shows until it's opened. */
 export const shelfSize = 4;
@@ -64,13 +65,12 @@ export const listPuzzlePicks = (book: SiteBook): readonly string[] =>
   });
 
 export const listRehearsalPicks = (book: SiteBook): readonly string[] =>
-  book.parts
-    .flatMap(({ chapters }) => chapters)
-    .flatMap((chapter) =>
-      listRehearsalOffers(chapter, book).map(({ url, title, command }) =>
-        renderPick({ url, title, text: command, note: getChapterSubject(chapter) }),
-      ),
-    );
+  listAllRehearsalOffers(book).map(({ url, title, command, note, card }) =>
+    renderPick(
+      { url, title, picture: drawTimelineThumbnail(card.timeline).toString(), text: command, note },
+      { "data-rehearsal": "" },
+    ),
+  );
 
 const drawIncident = (seed: number): string =>
   reuse("html", ["incident picture", seed], () => {

@@ -7,6 +7,7 @@ import { computeStepsDigest, parseRunbookSteps } from "@fieldbook/content/intern
 import { expect, it } from "vitest";
 import { buildMarkdownPages } from "../data/markdown-files.ts";
 import { book } from "../data/site-book.fixture.ts";
+import { buildRehearsalPages } from "../pages/rehearsal-pages.ts";
 import { listRehearsalPicks } from "./picks.ts";
 import { createRehearsalNoteRenderer, trimOutput } from "./rehearsal-note.ts";
 import { renderOptions } from "./render-options.ts";
@@ -68,11 +69,19 @@ it("exports the steps that were run as Markdown, and keeps the notes out of sear
   expect(entry!.text).not.toMatch(/Restored service|Fill in|-XAtq/u);
 });
 
-it("offers every rehearsal on Practice", () => {
-  const names = chapters.flatMap((item) => listRehearsals(bookDir, item).filter(({ exists }) => exists));
-  expect(listRehearsalPicks(book).map((pick) => /fieldbook rehearse ([\w-]+)/u.exec(pick)?.[1])).toEqual(
-    names.map(({ name }) => name),
-  );
+it("offers every rehearsal on Practice, easiest first, with a recorded run", () => {
+  const picks = listRehearsalPicks(book);
+  const names = chapters.flatMap((item) => listRehearsals(bookDir, item).map(({ name }) => name));
+  expect(new Set(picks.map((pick) => /fieldbook rehearse ([\w-]+)/u.exec(pick)?.[1]))).toEqual(new Set(names));
+  expect(picks.map((pick) => /<small>(\w+)/u.exec(pick)?.[1]).join("")).toMatch(/^(?:Easy)+(?:Medium)+(?:Hard)+$/u);
+  expect(picks[0]).toMatch(/href="\/practice\/rehearse-blocked-table\/".*A real run/su);
+});
+
+it("doesn't give away a cause or a step on the page that a card opens", () => {
+  const { html } = buildRehearsalPages(book).find(({ id }) => id === "practice/rehearse-failover")!;
+  const spoilers = [...steps.map(({ title }) => title), ...result!.complications.map(({ reveal }) => reveal)];
+  expect(spoilers.filter((spoiler) => html.includes(spoiler))).toEqual([]);
+  expect(html).toMatch(/npx fieldbook rehearse failover.*stopped failing.*href="\/answers\/a-manual-failover\/"/su);
 });
 
 it("trims a long output, but keeps the line that the step expects", () => {

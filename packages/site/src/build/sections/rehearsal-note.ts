@@ -1,38 +1,10 @@
 /** The notes in a rehearsed runbook: each step's output, the result, and the offer to rehearse it. */
-import { bookDir } from "@fieldbook/book/folder";
-import { chapterUrl, listAnswerPages } from "@fieldbook/content";
-import type { Book, Chapter, RenderOptions } from "@fieldbook/content";
-import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
+import type { Chapter, RenderOptions } from "@fieldbook/content";
 import type { Rehearsal, RehearsalResult } from "@fieldbook/content/internal/rehearsals";
 import { rehearsalText as text } from "../../shared/i18n/rehearsal-text.ts";
+import { getRehearsalCommand, getRehearsals } from "../data/rehearsals.ts";
 import { escapeHtml } from "../html.ts";
 import { renderCopyButton } from "./code-note.ts";
-
-const rehearsalsByChapter = new WeakMap<Chapter, readonly Rehearsal[]>();
-
-export function getRehearsals(chapter: Chapter): readonly Rehearsal[] {
-  const rehearsals = rehearsalsByChapter.get(chapter) ?? listRehearsals(bookDir, chapter);
-  rehearsalsByChapter.set(chapter, rehearsals);
-  return rehearsals;
-}
-
-const getOfferId = ({ basisId }: Rehearsal): string => `${basisId}-rehearse`;
-const getCommand = ({ name }: Rehearsal): string => `fieldbook rehearse ${name}`;
-
-/** Lists the rehearsals that a chapter offers, with the URL of each offer. */
-export const listRehearsalOffers = (
-  chapter: Chapter,
-  book: Book,
-): readonly { name: string; url: string; title: string; command: string }[] =>
-  getRehearsals(chapter)
-    .filter(({ exists }) => exists && chapter.isEditionPage !== true)
-    .map((rehearsal) => {
-      const page = listAnswerPages(book).find(
-        (item) => item.chapter === chapter && item.anchors.has(rehearsal.basisId),
-      );
-      const url = chapterUrl((page ?? chapter).id, getOfferId(rehearsal));
-      return { name: rehearsal.name, url, title: rehearsal.title, command: getCommand(rehearsal) };
-    });
 
 const maxLines = 16;
 const edgeLines = 6;
@@ -95,15 +67,15 @@ function renderResult(result: RehearsalResult): string {
 }
 
 function renderOffer(rehearsal: Rehearsal): string {
-  const id = getOfferId(rehearsal);
+  const id = `${rehearsal.basisId}-rehearse`;
   return `<div class="rehearsal-offer" id="${id}"><p><strong>${text.offerTitle}</strong> ${text.offer} ${text.needsLinux} <a href="/docs/guides/rehearse/">${text.guide}</a></p>
-<p class="rehearsal-command"><code id="${id}-command">${escapeHtml(getCommand(rehearsal))}</code> ${renderCopyButton(`${id}-command`)}</p></div>`;
+<p class="rehearsal-command"><code id="${id}-command">${escapeHtml(getRehearsalCommand(rehearsal))}</code> ${renderCopyButton(`${id}-command`)}</p></div>`;
 }
 
 function renderBasisNote(rehearsal: Rehearsal, medium: "page" | "paper"): string {
   const { result, exists } = rehearsal;
   if (medium === "paper") {
-    const offer = exists ? ` ${text.command(`<code>${escapeHtml(getCommand(rehearsal))}</code>`)}` : "";
+    const offer = exists ? ` ${text.command(`<code>${escapeHtml(getRehearsalCommand(rehearsal))}</code>`)}` : "";
     return `<span>${escapeHtml(describeResult(rehearsal))}${offer}</span>`;
   }
   const outcome = result === undefined ? `<p class="runbook-warning">${text.notRun}</p>` : renderResult(result);
@@ -140,6 +112,6 @@ export function formatRehearsalNote(blockId: string, chapter: Chapter): string {
   if (isSettingsBlock(blockId, chapter)) return `**Settings block:** ${text.settings}`;
   const rehearsal = findByBasis(blockId, chapter);
   if (rehearsal === undefined) return "";
-  const offer = rehearsal.exists ? ` ${text.command(`\`${getCommand(rehearsal)}\``)}` : "";
+  const offer = rehearsal.exists ? ` ${text.command(`\`${getRehearsalCommand(rehearsal)}\``)}` : "";
   return `**Rehearsal:** ${describeResult(rehearsal)}${offer}`;
 }

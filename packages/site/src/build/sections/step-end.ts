@@ -17,7 +17,7 @@ import { outlineShortBook } from "../data/short-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderBridge } from "./bridge.ts";
-import { listRehearsalOffers } from "./rehearsal-note.ts";
+import { listRehearsalOffers } from "../data/rehearsals.ts";
 import { formatStepPlace, renderCard, renderStepAttributes } from "./step-html.ts";
 import type { Destination } from "./step-html.ts";
 

@@ -2,7 +2,7 @@ import { listAnswerPages, parseCodeMeta } from "@fieldbook/content";
 import type { AnswerPage, Block, Book, Chapter } from "@fieldbook/content";
 import { answerText as text } from "../../shared/i18n/answer-text.ts";
 import { collectTestResults } from "./code-note.ts";
-import { getRehearsals } from "./rehearsal-note.ts";
+import { getRehearsals } from "../data/rehearsals.ts";
 
 function getTestName(block: Block): string | undefined {
   if (block.kind === "paragraph") return block.content.data?.runbook?.test;

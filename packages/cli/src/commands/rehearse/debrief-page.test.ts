@@ -1,0 +1,57 @@
+import type { Debrief, GradedCheck, Verdict } from "@fieldbook/rehearse";
+import { createHash } from "node:crypto";
+import { expect, it } from "vitest";
+import { renderDebriefPage } from "./debrief-page.ts";
+
+const createCheck = (verdict: Verdict, saw: string): GradedCheck => ({
+  name: `${verdict} check`,
+  verdict,
+  saw,
+  isDamage: false,
+  consequence: "Orders are lost.",
+  preventedBy: "Check",
+});
+
+/** Returns a debrief with this text in every field that a player can influence. */
+const createDebrief = (text: string): Debrief => ({
+  incident: "failover",
+  summary: "The primary is down",
+  alert: "Checkout is failing.",
+  seed: 3,
+  verdict: "failed",
+  headline: "Not yet.",
+  failures: [{ checks: [createCheck("failed", text)], clue: "db2 was ahead.", fix: "Promote db2.", commands: [] }],
+  unknown: [createCheck("unknown", text)],
+  passed: [createCheck("passed", text)],
+  changes: [text],
+  timeline: {
+    start: -10,
+    bucketSeconds: 100,
+    buckets: [[3, 1]],
+    failedRequests: 1,
+    commands: [{ at: 65, text, output: `\u001B[31m${text}` }],
+  },
+  recovery: "Checkout is still down.",
+  whatHappened: "db1 lost power.",
+  replayCommand: "fieldbook rehearse failover --seed 3",
+});
+
+it("leads with what failed, and only folds away the checks that passed", () => {
+  expect(renderDebriefPage(createDebrief("uptime"))).toMatch(
+    /Not yet.*failed check.*db2 was ahead.*Promote db2.*unknown check.*<details>.*passed check.*db1 lost power.*still down.*1:05.*uptime.*--seed 3/su,
+  );
+});
+
+it("keeps commands, output, and evidence as text", () => {
+  const html = renderDebriefPage(createDebrief("</pre><script>"));
+  expect(html).not.toContain("<script");
+  expect(html).not.toContain("[31m");
+  expect(html.match(/&lt;\/pre&gt;&lt;script&gt;/gu)).toHaveLength(6);
+});
+
+it("loads nothing, and only allows its own stylesheet", () => {
+  const html = renderDebriefPage(createDebrief("uptime"));
+  const styles = /<style>(.*)<\/style>/su.exec(html)![1]!;
+  expect(html).toContain(`style-src 'sha256-${createHash("sha256").update(styles).digest("base64")}'`);
+  expect(html).not.toMatch(/ (?:src|href|style)=|url\((?!"data:)|@import/u);
+});

@@ -1,0 +1,64 @@
+import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
+import type { TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
+import { pluralize } from "@fieldbook/kernel/internal";
+import { toPrintable } from "@fieldbook/kernel/printable";
+import type { Debrief, Failure, GradedCheck, Verdict } from "@fieldbook/rehearse";
+import { drawTimeline, Markup, markup, readDebriefStyles } from "@fieldbook/site/internal";
+import { createHash } from "node:crypto";
+import { stripVTControlCharacters } from "node:util";
+
+const tones: Readonly<Record<Verdict, string>> = { passed: "tone-ok", failed: "tone-bad", unknown: "tone-retry" };
+
+const renderCode = (text: string): Markup =>
+  markup`<pre>${stripVTControlCharacters(text).replaceAll(/[^\n\t]+/gu, toPrintable)}</pre>`;
+
+const renderChecks = (checks: readonly GradedCheck[]): Markup =>
+  markup`<ul>${checks.map(({ name, saw }) => markup`<li><b>${name}:</b> ${saw}</li>`)}</ul>`;
+
+const renderFailure = ({ checks, clue, fix, commands, step }: Failure): Markup => markup`<div class="failure">
+${checks.map(({ name, saw, consequence }) => markup`<p><b>✕ ${name}: ${saw}</b><br>${consequence}</p>`)}
+<p><b>Clue:</b> ${clue}</p>
+<p><b>Fix:</b> ${fix}</p>
+${commands.length > 0 && renderCode(commands.join("\n"))}
+${step && markup`<p class="muted">See step ${step.number} of the runbook, “${step.title}.”</p>`}</div>`;
+
+const renderGrade = ({ verdict, headline, failures, unknown, passed }: Debrief): Markup =>
+  markup`<p class="verdict ${tones[verdict]}">${headline}</p>
+${failures.map(renderFailure)}
+${unknown.length > 0 && markup`<p>These couldn’t be checked:</p>${renderChecks(unknown)}`}
+${passed.length > 0 && markup`<details><summary>${pluralize(passed.length, "check")} passed</summary>${renderChecks(passed)}</details>`}`;
+
+const renderCommand = ({ at, text, output = "" }: TimelineCommand): Markup =>
+  markup`<li><div><span class="muted">${formatElapsed(at)}</span>${renderCode(text)}
+${output.trim() !== "" && markup`<details><summary>Output</summary>${renderCode(output)}</details>`}</div></li>`;
+
+/** Renders a self-contained page that runs no script and loads nothing. */
+export function renderDebriefPage(debrief: Debrief): string {
+  const { incident, summary, alert, timeline, recovery, changes, whatHappened, replayCommand, runbookCommand } =
+    debrief;
+  const styles = readDebriefStyles();
+  const stylesHash = createHash("sha256").update(styles).digest("base64");
+  return markup`<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; font-src data:; style-src 'sha256-${stylesHash}'">
+<title>Debrief: ${summary}</title>
+<style>${new Markup(styles)}</style>
+<main>
+<div class="muted">Fieldbook · Rehearsal debrief · ${incident}</div>
+<h1>${summary}</h1>
+<p>The alert: ${alert}</p>
+${renderGrade(debrief)}
+${whatHappened !== undefined && markup`<h2>What happened</h2><p>${whatHappened}</p>`}
+<h2>Timeline</h2>
+${drawTimeline(timeline, recovery)}
+${timeline.commands.length > 0 && markup`<ol class="commands">${timeline.commands.map(renderCommand)}</ol>`}
+${changes.length > 0 && markup`<p>These changes didn’t count against you:</p><ul>${changes.map((change) => markup`<li>${change}</li>`)}</ul>`}
+<h2>Try it again</h2>
+${renderCode(replayCommand)}
+${runbookCommand !== undefined && markup`<p>To read the runbook:</p>${renderCode(runbookCommand)}`}
+</main>
+</html>
+`.toString();
+}

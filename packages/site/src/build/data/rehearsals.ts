@@ -1,0 +1,56 @@
+/** The rehearsals that the book's runbooks name. */
+import { bookDir } from "@fieldbook/book/folder";
+import { chapterUrl, listAnswerPages } from "@fieldbook/content";
+import type { Book, Chapter } from "@fieldbook/content";
+import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
+import type { Rehearsal, RehearsalCard } from "@fieldbook/content/internal/rehearsals";
+
+export interface RehearsalOffer {
+  readonly name: string;
+  readonly title: string;
+  /** "Easy · 7 variations" */
+  readonly note: string;
+  readonly command: string;
+  readonly pageId: string;
+  readonly url: string;
+  readonly runbookUrl: string;
+  readonly card: RehearsalCard;
+}
+
+const difficulties = { easy: "Easy", medium: "Medium", hard: "Hard" };
+const rehearsalsByChapter = new WeakMap<Chapter, readonly Rehearsal[]>();
+
+export function getRehearsals(chapter: Chapter): readonly Rehearsal[] {
+  const rehearsals = rehearsalsByChapter.get(chapter) ?? listRehearsals(bookDir, chapter);
+  rehearsalsByChapter.set(chapter, rehearsals);
+  return rehearsals;
+}
+
+export const getRehearsalCommand = ({ name }: Rehearsal): string => `fieldbook rehearse ${name}`;
+
+/** Lists the rehearsals that a chapter offers. */
+export const listRehearsalOffers = (chapter: Chapter, book: Book): readonly RehearsalOffer[] =>
+  getRehearsals(chapter).flatMap((rehearsal) => {
+    const { name, basisId, card } = rehearsal;
+    if (card === undefined || chapter.isEditionPage === true) return [];
+    const answer = listAnswerPages(book).find((page) => page.chapter === chapter && page.anchors.has(basisId));
+    const pageId = `practice/rehearse-${name}`;
+    return {
+      name,
+      title: card.summary,
+      note: `${difficulties[card.difficulty]} · ${card.variations} variations`,
+      command: getRehearsalCommand(rehearsal),
+      pageId,
+      url: `/${pageId}/`,
+      runbookUrl: answer === undefined ? chapterUrl(chapter.id, basisId) : chapterUrl(answer.id),
+      card,
+    };
+  });
+
+/** Lists each rehearsal once, from easiest to hardest. In an edition, several runbooks can name the same one. */
+export function listAllRehearsalOffers(book: Book): readonly RehearsalOffer[] {
+  const offers = book.parts.flatMap(({ chapters }) => chapters.flatMap((item) => listRehearsalOffers(item, book)));
+  return offers
+    .filter((offer) => offer === offers.find(({ name }) => name === offer.name))
+    .toSorted((a, b) => a.card.order - b.card.order);
+}

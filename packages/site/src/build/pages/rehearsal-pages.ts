@@ -1,0 +1,27 @@
+/** The page that a rehearsal's card opens. It says how to start, and doesn't give away the fix. */
+import { drawTimeline } from "../sections/rehearsal-timeline.ts";
+import { listAllRehearsalOffers } from "../data/rehearsals.ts";
+import type { RehearsalOffer } from "../data/rehearsals.ts";
+import type { SiteBook } from "../data/site-book.ts";
+import { escapeHtml } from "../html.ts";
+import { renderCopyButton } from "../sections/code-note.ts";
+import type { Page } from "./page.ts";
+
+const buildRehearsalPage = ({ pageId, title, note, command, runbookUrl, card }: RehearsalOffer): Page => ({
+  id: pageId,
+  title,
+  eyebrow: `Rehearsal · ${note}`,
+  description: `Rehearse it on real servers. ${card.alert}`,
+  html: `<div data-search-ignore><p><strong>You’ve been paged.</strong> ${escapeHtml(card.alert)}</p>
+<p><a href="/docs/reference/package/">Install Fieldbook</a>, and run this on Linux. On macOS or Windows, <a href="/docs/guides/rehearse/#use-a-container">use the container</a>.</p>
+<pre id="command" tabindex="0"><code>npx ${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton("command")}</div>
+<p>You get a shell on real servers, in a sandbox. Type <code>hint</code> if you’re stuck, and <code>exit</code> for your grade and a timeline like this one.</p>
+${drawTimeline(card.timeline).toString()}
+<p>In this recorded run, a script pasted the runbook without stopping to read or think. You’ll take longer, and your time isn’t graded.</p>
+<p>Improvise first, because that teaches the most. Afterward, compare your fix with <a href="${escapeHtml(runbookUrl)}">the runbook</a>.</p></div>`,
+  headings: [],
+  hasToc: false,
+});
+
+export const buildRehearsalPages = (book: SiteBook): readonly Page[] =>
+  listAllRehearsalOffers(book).map((offer) => buildRehearsalPage(offer));
