@@ -43,6 +43,34 @@ jobs:
       - run: bash .ci/run ${{ (github.event_name == 'schedule' || github.ref_type == 'tag') && 'all' || '' }} ${{ matrix.part }}
         shell: bash -el {0}
 
+  container:
+    name: rehearsals in the container
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: npm ci && npm run package && npm install --prefix "$RUNNER_TEMP" ./dist/fieldbook-*.tgz
+      - name: Build the image, and run every incident in it
+        working-directory: ${{ runner.temp }}
+        shell: bash
+        run: |
+          podman build -t rehearse -f node_modules/fieldbook/deploy/rehearse.Containerfile node_modules/fieldbook
+          incidents=$(node_modules/.bin/fieldbook rehearse --json | jq -er '.incidents[].name')
+          for incident in $incidents; do
+            podman run --rm -v rehearse:/home/node \
+              --network none --cap-drop ALL --read-only --security-opt no-new-privileges \
+              --security-opt unmask=ALL --security-opt seccomp=unconfined \
+              rehearse fieldbook rehearse "$incident" --runbook --seed 0
+          done
+
   macos:
     name: macOS smoke test
     runs-on: macos-15

@@ -107,6 +107,7 @@ async function checkNextRun(shop: MigratingShop): Promise<Check> {
 export const blockedTable: Incident<MigratingShop> = {
   name: "blocked-table",
   ...teaching,
+  minVersion: { server: "PostgreSQL", version: "14" },
   programs: ["postgres", "pgbouncer"],
   hosts: options.hosts,
   user: "postgres",

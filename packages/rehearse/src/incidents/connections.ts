@@ -130,6 +130,7 @@ async function checkNoCrash(shop: Shop): Promise<Check> {
 export const connections: Incident<BusyShop> = {
   name: "connections",
   ...teaching,
+  minVersion: { server: "PostgreSQL", version: "14" },
   programs: ["postgres", "pgbouncer"],
   hosts: options.hosts,
   user: "postgres",

@@ -78,6 +78,7 @@ async function erase(shop: Shop, customer: number): Promise<void> {
 export const deletedData: Incident<DeletedOrders> = {
   name: "deleted-data",
   ...teaching,
+  runbookMinVersion: { server: "PostgreSQL", version: "15" },
   programs: ["postgres", "pgbouncer", "pgbackrest"],
   hosts: options.hosts,
   user: "postgres",

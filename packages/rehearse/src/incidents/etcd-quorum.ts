@@ -35,6 +35,7 @@ const choices: Choices = { KEEP: chooseSurvivor, ETCD_FILE: chooseConfigFile };
 export const etcdQuorum: Incident<Cluster> = {
   name: "etcd-quorum",
   ...teaching,
+  minVersion: { server: "etcd", version: "3.4" },
   programs: ["etcd", "etcdctl"],
   hosts,
   user: "etcd",

@@ -1,6 +1,6 @@
 // A person's attempt at an incident, in a terminal or one command at a time.
 import {
-  assertPrograms,
+  assertRequirements,
   buildDebrief,
   commandTimeoutSeconds,
   formatBriefing,
@@ -29,8 +29,8 @@ export interface Player extends Output {
 }
 
 /** Checks the programs first, so that a problem with them is the only line printed. */
-function announceStart({ programs }: Incident, terminal: Terminal): void {
-  assertPrograms(programs);
+function announceStart(incident: Incident, terminal: Terminal): void {
+  assertRequirements(incident);
   terminal.err("Starting the servers, and breaking them...\n");
 }
 

@@ -1,0 +1,19 @@
+# A shell with `fieldbook` and the servers for every rehearsal. Build it in a project that has the package installed:
+#   podman build -t rehearse -f node_modules/fieldbook/deploy/rehearse.Containerfile node_modules/fieldbook
+# To run it, see `fieldbook docs guides/rehearse#use-a-container`.
+
+# Any Debian 12 image works, if it has Node.js 24 and a user named node.
+ARG BASE=docker.io/library/node:24-bookworm-slim
+FROM $BASE
+RUN apt-get update && \
+  DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+  bsdutils curl iproute2 mount openssl procps util-linux \
+  etcd-client etcd-server nginx-light pgbackrest pgbouncer postgresql redis-server \
+  jq less lsof nano vim-tiny && \
+  rm -rf /var/lib/apt/lists/*
+COPY . /opt/fieldbook
+RUN ln -s /opt/fieldbook/lib/fieldbook.js /usr/local/bin/fieldbook && fieldbook --version
+ENV LANG=C.UTF-8
+USER node
+WORKDIR /home/node
+CMD ["bash"]
