@@ -48,6 +48,7 @@ it.each([
   ["echo 10 missing", "0 missing"],
   ["echo fenced_off", "fenced"],
   ["true # fenced", "fenced"],
+  ["echo journalctl: the rehearsal ignores -t fenced", "fenced"],
 ])("stops when `%s` doesn't print `%s`", async (code, expected) => {
   const { steps, stop } = await follow([[code, `**Expect** \`${expected}\`. Call the owner.`], ["echo later"]]);
   expect(steps).toHaveLength(1);

@@ -129,8 +129,12 @@ describe.skipIf(!canRun)("the network (needs Linux, iproute2, and procps)", () =
       expect(await ask(host, "localhost")).toBe(`${host} saw 127.0.0.1`);
     }
     expect(await ask("app", "127.0.1.2")).toBe("one saw 127.0.0.1");
-    expect(await ask("one", "two")).toBe("two saw 127.0.1.2");
     expect(await ask("app", "127.0.0.1")).toContain("Connection refused");
+    await sandbox.must(`${serveHostname("app", "app")}; ${waitForServer("app")}`);
+    const everyHost = ["app", ...layout.hosts];
+    for (const from of everyHost) {
+      for (const to of everyHost) expect(await ask(from, to), `from ${from}`).toBe(`${to} saw 127.0.0.1`);
+    }
     await sandbox.must(loseHost("two"));
     for (const host of ["app", "one"]) expect(await ask(host, "two")).toContain("Connection refused");
   });
@@ -142,6 +146,7 @@ describe.skipIf(!canRun)("the network (needs Linux, iproute2, and procps)", () =
     expect(await sandbox.must(`${serveHostname("one", "localhost")}; ${waitForServer("one")}`, 30)).toContain(
       "one saw",
     );
+    expect(await sandbox.must(onHost("error", "cat < /dev/tcp/one/80"))).toBe("one saw 127.0.0.1");
     expect(await sandbox.must("ssh -n one true 127.0.0.1")).toContain("the hosts share 127.0.0.1");
   });
 });
@@ -194,6 +199,28 @@ describe.skipIf(!canRun)("the stand-ins (needs Linux, iproute2, and procps)", ()
     expect(output).toBe(`${command.split(" ")[0]}: the rehearsal ignores ${ignored}\n${code}`);
   });
 
+  it("show a warning without adding it to captured output, on any host", async () => {
+    expect(await sandbox.must('name=$(ssh -A one sudo -A hostname 2>&1); echo "[$name]"')).toBe(
+      "ssh: the rehearsal ignores -A\nsudo: the rehearsal ignores -A\n[one]",
+    );
+  });
+
+  it("show a warning on a terminal too", async () => {
+    const command = quote('echo "[$(ssh -A one hostname 2>&1)]"');
+    expect(await sandbox.must(`script -qc ${command} /tmp/typescript 119>&-`)).toMatch(/ignores -A\s+\[one\]$/u);
+  });
+
+  it("keep the current directory for a login", async () => {
+    expect(await sandbox.must("cd /var; sudo -iu postgres pwd; su - postgres -c pwd")).toBe("/var\n/var");
+  });
+
+  it("run a job to its end on the host that systemctl names, and on no other", async () => {
+    const job = addJob("mark", "Leaves a file", "sleep 0.3; touch /var/mark");
+    await sandbox.must(`${job}; ${onHost("one", job)}
+      systemctl -H admin@one start --no-block mark; ssh -n one test -e /var/mark; test ! -e /var/mark`);
+    expect(await sandbox.must("systemctl --host=app is-active mark || echo $?")).toBe("inactive\n3");
+  });
+
   it("tell failed units from running and finished ones", async () => {
     const run = (script: string): Promise<string> => sandbox.must(onHost("two", script));
     const list = (flags: string): Promise<string> => run(`systemctl ${flags} | cut -d' ' -f1 | xargs`);
@@ -201,7 +228,7 @@ describe.skipIf(!canRun)("the stand-ins (needs Linux, iproute2, and procps)", ()
       cd /etc/systemd/system
       for name in up killed; do echo 'ExecStart=sleep 555' > $name.service; done
       echo ExecStart=true > done.service
-      systemctl start up killed done; systemctl start --no-block job; systemctl kill -s KILL killed
+      systemctl start up killed done; systemctl start job || true; systemctl kill -s KILL killed
       until systemctl is-failed killed job && ! systemctl is-active done; do sleep 0.05; done`);
     expect(await list("--failed")).toBe("job.service killed.service");
     expect(await list("--type=service --state running")).toBe("up.service");
@@ -215,6 +242,17 @@ describe.skipIf(!canRun)("the stand-ins (needs Linux, iproute2, and procps)", ()
     );
     await run("systemctl reset-failed job; systemctl restart killed; systemctl stop up");
     expect(await list("--failed")).toBe("");
+  });
+
+  it.for([
+    ["TERM", "inactive"],
+    ["KILL", "failed"],
+  ])("report a unit that got SIG%s as %s, and as inactive once it's stopped", async ([signal, state]) => {
+    const { output } = await sandbox.run(`echo 'ExecStart=sleep 556' > /etc/systemd/system/nap.service
+      systemctl start nap; supervisor=$(ps -o ppid= $(systemctl show -P MainPID nap))
+      systemctl kill -s ${signal} nap; while kill -0 $supervisor 2>&-; do sleep 0.05; done
+      systemctl is-active nap; systemctl stop nap; systemctl is-active nap`);
+    expect(output).toBe(`${state}\ninactive`);
   });
 
   it("report the layout's memory, and how much of it the host's processes use", async () => {
@@ -238,10 +276,11 @@ describe.skipIf(!canRun)("the stand-ins (needs Linux, iproute2, and procps)", ()
   });
 
   it("copy directories, modes, and every match of a pattern, and leave other files alone", async () => {
-    await sandbox.must(`mkdir /tmp/keys; cd /tmp/keys; echo 1 > 'a b'; echo 2 > c; chmod 600 c
+    await sandbox.must(`mkdir /tmp/keys; cd /tmp/keys; echo 1 > 'a b'; echo 2 > c; chmod 600 c; touch -d @86400 c
       ssh -n two 'mkdir /tmp/keys; echo 3 > /tmp/keys/other'
       scp -rpq /tmp/keys one:/tmp/copy; scp 'one:/tmp/copy/*' two:/tmp/keys`);
     expect(await sandbox.must(onHost("two", "cd /tmp/keys; cat *; stat -c %a c"))).toBe("1\n2\n3\n600");
+    expect(await sandbox.must("ssh -n one stat -c %Y /tmp/copy/c")).toBe("86400");
   });
 
   it("empty /tmp when a host boots, and leave its other files and the other hosts alone", async () => {

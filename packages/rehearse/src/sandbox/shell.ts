@@ -70,8 +70,9 @@ export class Shell {
         else if (this.#isClosed) finish(Infinity, { ok: false, ended: "exited" });
       };
       // The marker is on its own line, because an error such as an unset ${NAME:?} discards the rest of a line.
+      // Descriptor 119 is for the stand-ins' warnings, which a command's own redirections must not capture.
       this.#process.stdin!.write(
-        `eval ${quote(commands)} < /dev/null 19>&-\nprintf '\\n%s %d\\n' ${this.#marker} $? >&19\n`,
+        `eval ${quote(commands)} < /dev/null 119>&19 19>&-\nprintf '\\n%s %d\\n' ${this.#marker} $? >&19\n`,
       );
       this.#onChange();
     });

@@ -40,7 +40,7 @@ power_on() {
   mv "$dir/tmp" "$(mktemp -u "$dir/var/tmp/.cleared-XXXXXX")" && mkdir "$dir/tmp"
   read -r pid < <(cd / && exec env -i PATH=/usr/bin:/usr/sbin setsid --fork /usr/local/lib/enter-network "$host" \
     unshare --map-current-user --keep-caps --mount --uts --ipc --pid --fork /usr/local/lib/host-init "$host" \
-    < /dev/null 2> "$dir/console") || fail "$host didn't boot: $(< "$dir/console")"
+    < /dev/null 2> "$dir/console" 119>&-) || fail "$host didn't boot: $(< "$dir/console")"
   echo "$pid" > "$dir/pid"
   # A host is up even if one of its services isn't.
   ssh -n "$host" systemctl default &> "$dir/console" || true

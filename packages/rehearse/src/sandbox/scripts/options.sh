@@ -1,6 +1,13 @@
 # The stand-ins' option parser. Each one defines `on_option NAME VALUE`, and passes what it doesn't implement to `ignore`.
 
-ignore() { echo "${0##*/}: the rehearsal ignores $1${2:+ $2}" >&2; }
+# Prints straight to the screen, so that `$(ssh ... 2>&1)` only captures what it would on a real host. The screen is
+# descriptor 119 in a scripted shell (see shell.ts), or else the terminal. A service has neither, so it logs the warning.
+warn() {
+  local line="${0##*/}: $1"
+  { echo "$line" >&119 || echo "$line" > /dev/tty; } 2> /dev/null || echo "$line" >&2
+}
+
+ignore() { warn "the rehearsal ignores $1${2:+ $2}"; }
 
 # Calls on_option for each option before the first operand, and leaves the remaining arguments in the `rest` array.
 # The first argument lists the options that take a value. One that ends in # takes an optional number.
@@ -39,7 +46,7 @@ read_options() {
   done
 }
 
-# Handles the options that ssh and scp share. A login never prompts, hangs, or needs a key, so most already hold.
+# Handles the options that ssh and scp share. A login never prompts, hangs, or needs a key, so most change nothing.
 on_login_option() {
   case $1 in
   -[4Cciq]) ;;

@@ -28,7 +28,7 @@ localhost | 127.0.0.1) host=app ;;
 127.0.1.*) if read -r _ name _ < <(getent hosts "$host"); then host=$name; fi ;;
 esac
 if [[ ! -e /.network/separate && (${#rest[@]} = 0 || $command = *127.0.0.1*) ]]; then
-  echo "ssh: on this machine, the hosts share 127.0.0.1, so use localhost. /.network/error says why." >&2
+  warn "on this machine, the hosts share 127.0.0.1, so use localhost. /.network/error says why."
 fi
 
 [ -p /.hosts/resize ] || fail "in a rehearsal, only app can log in to other hosts"

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A stand-in for su. A rehearsal has one user, so the name doesn't matter.
+# A stand-in for su. A rehearsal has one user, so the name doesn't matter, and a login keeps the current directory.
 . /usr/local/lib/options
 shell=bash command=()
 
@@ -7,13 +7,12 @@ on_option() {
   case $1 in
   -c | --command) command=(-c "$2") ;;
   -s | --shell) shell=$2 ;;
-  -l | --login) cd || exit ;;
-  -[gmp] | --group | --preserve-environment) ;;
+  -[glmp] | --group | --login | --preserve-environment) ;;
   *) ignore "$@" ;;
   esac
 }
 
 read_options '-c --command -s --shell -g --group -G --supp-group -w --whitelist-environment' "$@"
 set -- "${operands[@]}"
-if [ "$1" = - ]; then on_option --login && shift; fi
+if [ "$1" = - ]; then shift; fi
 exec "$shell" "${command[@]}" "${@:2}"

@@ -1,15 +1,14 @@
 #!/bin/bash
 # A stand-in for sudo. A rehearsal has one user, who owns everything and has no privileges.
 . /usr/local/lib/options
-launcher=()
 
 on_option() {
   case $1 in
   -v | --validate) exit ;;
   -l | --list) echo '(ALL : ALL) NOPASSWD: ALL' && exit ;;
-  -i | --login) cd || exit ;;
+  # The real user's home directory isn't ours, and the caller may already be in it.
+  -i | --login) ;;
   -D | --chdir) cd "$2" || exit ;;
-  -b | --background) launcher=(setsid --fork) ;;
   -[EHSgknpsu] | --preserve-env | --set-home | --stdin | --group | --non-interactive | --prompt | --shell | --user) ;;
   *) ignore "$@" ;;
   esac
@@ -17,4 +16,4 @@ on_option() {
 
 read_leading_options '-u --user -g --group -p --prompt -D --chdir -C --close-from -T --command-timeout' "$@"
 [ ${#rest[@]} -gt 0 ] || rest=(bash)
-exec "${launcher[@]}" env "${rest[@]}"
+exec env "${rest[@]}"

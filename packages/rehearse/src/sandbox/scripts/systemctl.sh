@@ -2,14 +2,14 @@
 # A stand-in for systemctl.
 . /usr/local/lib/options
 . /usr/local/lib/units
-is_now=false is_blocking=true is_quiet=false is_value_only=false lines=10 signal=TERM
+arguments=("$@")
+is_now=false is_quiet=false is_value_only=false lines=10 signal=TERM
 # Comma-separated lists, where an empty one means all.
 states= types= properties=
 
 on_option() {
   case $1 in
   --now) is_now=true ;;
-  --no-block) is_blocking=false ;;
   -q | --quiet) is_quiet=true ;;
   --failed) states+=,failed ;;
   --state) states+=,$2 ;;
@@ -19,14 +19,11 @@ on_option() {
   -p | --property) properties+=,$2 ;;
   -P) properties+=,$2 is_value_only=true ;;
   --value) is_value_only=true ;;
-  # Ignoring this one would change the wrong host.
-  -H | --host) fail "The rehearsal's systemctl doesn't support $1. Use: ssh $2 systemctl" ;;
+  -H | --host) [ -n "$SYSTEMCTL_IS_REMOTE" ] || exec ssh -n "$2" "SYSTEMCTL_IS_REMOTE=1 systemctl ${arguments[*]@Q}" ;;
   -[al] | --all | --full | --no-pager | --no-legend | --plain | --no-ask-password | --system) ;;
   *) ignore "$@" ;;
   esac
 }
-
-start_in_background() { setsid --fork systemctl start "$unit" < /dev/null &>> "/var/log/journal/$unit.log"; }
 
 print_substate() {
   case $(print_state) in
@@ -83,8 +80,7 @@ warn_about_settings() {
 
 apply() {
   case $verb in
-  # Only a job takes long enough for --no-block to matter.
-  start | default) if ! $is_blocking && [ "${setting[Type]}" = oneshot ]; then start_in_background; else start; fi ;;
+  start | default) start ;;
   stop) stop ;;
   restart) stop && start ;;
   try-restart) if is_active; then stop && start; fi ;;

@@ -59,7 +59,7 @@ environment=(env -i PATH=/usr/local/bin:/usr/bin:/usr/sbin HOME=/home)
 exec_setting() {
   cd /
   exec "${environment[@]}" MAINPID="$pid" \
-    setsid bash --norc -ac "${variables}exec ${setting[$1]}" < /dev/null >> "/var/log/journal/$unit.log" 2>&1
+    setsid bash --norc -ac "${variables}exec ${setting[$1]}" < /dev/null >> "/var/log/journal/$unit.log" 2>&1 119>&-
 }
 
 report_failure() { fail "Job for $unit failed. See \"journalctl -u $unit\" for details."; }
@@ -76,7 +76,7 @@ start() {
     fi
   else
     read -r pid < <(cd / && exec "${environment[@]}" SERVICE_COMMAND="${variables}exec ${setting[ExecStart]}" \
-      setsid /usr/local/lib/supervise < /dev/null 2>> "/var/log/journal/$unit.log") || report_failure
+      setsid /usr/local/lib/supervise < /dev/null 2>> "/var/log/journal/$unit.log" 119>&-) || report_failure
     echo "$pid" > "$pid_file"
   fi
   echo started > "$state_file"

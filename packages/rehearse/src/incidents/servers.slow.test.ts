@@ -1,0 +1,40 @@
+// Checks that the real servers in a sandbox look the way they do on real hosts.
+import { expect, it, onTestFinished } from "vitest";
+import type { Incident } from "../incident.ts";
+import { onHost } from "../sandbox/hosts.ts";
+import { listMissingPackages } from "../sandbox/programs.ts";
+import { Rehearsal } from "../rehearsal.ts";
+import { blockedTable } from "./blocked-table.ts";
+import { certificate } from "./certificate.ts";
+import { redisFull } from "./redis-full.ts";
+
+const options = { timeout: 300_000 };
+const isMissing = ({ programs }: Incident): boolean => listMissingPackages(programs).length > 0;
+
+/** Starts an incident, and returns the output of a script on one of its hosts. */
+async function runOnHost(incident: Incident, host: string, script: string): Promise<string> {
+  const rehearsal = await Rehearsal.start(incident, 0, { hasTraffic: false });
+  onTestFinished(() => rehearsal.stop());
+  return (await rehearsal.type(onHost(host, script))).output;
+}
+
+it.skipIf(isMissing(redisFull))("Redis answers at 127.0.0.1, on a host with 64 MB", options, async () => {
+  expect(await runOnHost(redisFull, "cache", "redis-cli ping; free -m | grep Mem")).toMatch(/^PONG\nMem: +64 /u);
+});
+
+it.skipIf(isMissing(certificate))("nginx answers at 127.0.0.1", options, async () => {
+  expect(await runOnHost(certificate, "web2", ": < /dev/tcp/127.0.0.1/443; echo connected")).toBe("connected");
+});
+
+it.skipIf(isMissing(blockedTable))("PostgreSQL's unit fails after a crash, but not a shutdown", options, async () => {
+  const script = `cd /var/lib/postgresql/*/main
+    print_final_state() {
+      while systemctl is-active -q postgresql; do sleep 0.05; done
+      systemctl is-active postgresql || true
+    }
+    psql -h 127.0.0.1 -d postgres -qc 'ALTER SYSTEM SET restart_after_crash = off'
+    kill -QUIT $(head -1 postmaster.pid); print_final_state
+    systemctl start postgresql
+    kill -KILL $(pgrep --oldest --parent $(head -1 postmaster.pid)); print_final_state`;
+  expect(await runOnHost(blockedTable, "db1", script)).toBe("inactive\nfailed");
+});
