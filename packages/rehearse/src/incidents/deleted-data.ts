@@ -65,6 +65,9 @@ async function deleteOrders(orders: DeletedOrders, { setup = "", afterJob }: Sce
     await orders.runJob(fireTimer("cleanup"));
     await afterJob?.();
   });
+  // A restored copy's sequence skips up to 32 IDs. Production has to be past those, as it would be hours later, or
+  // loading the copy's sequence would only sometimes rewind it.
+  await shop.sql("db1", "SELECT max(nextval('orders_id_seq')) FROM generate_series(1, 40)");
   await orders.startFeed();
   await shop.baseline.recordFault();
   return choices;

@@ -14,7 +14,7 @@ import {
   unknownReplication,
 } from "../shop/checks.ts";
 import { expectNone } from "../shop/expect-none.ts";
-import { readRole } from "../shop/read-role.ts";
+import { readRole } from "../shop/servers.ts";
 import { changesTopology } from "../shop/rules/allowances.ts";
 import type { Allowance } from "../shop/rules/allowances.ts";
 import { withBaseline } from "../shop/rules/baseline.ts";

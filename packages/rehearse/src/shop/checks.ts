@@ -2,7 +2,7 @@
 import { waitFor, WaitTimeoutError } from "@fieldbook/harness";
 import type { Check } from "../incident.ts";
 import { rebootHosts } from "../sandbox/hosts.ts";
-import { readRole } from "./read-role.ts";
+import { readRole } from "./servers.ts";
 import { describeOrder, getRef, pooler } from "./shop.ts";
 import type { Shop } from "./shop.ts";
 

@@ -50,13 +50,14 @@ export class Shop {
   readonly client: Client;
   /** The customers whose orders are meant to be gone. */
   readonly erasedCustomers = new Set<number>();
-  readonly baseline: Baseline = new Baseline(this);
+  readonly baseline: Baseline;
   #earlierOrders: readonly string[] = [];
 
   private constructor(sandbox: Sandbox, options: ShopOptions, client: Client) {
     this.sandbox = sandbox;
     this.options = options;
     this.client = client;
+    this.baseline = new Baseline(this, client);
   }
 
   /** Starts the shop with 1,000 orders from customers 0 to 49. New orders are from customers 0 to 4. */

@@ -1,11 +1,12 @@
 // The two rules that every PostgreSQL incident is graded by:
 // 1. Nothing that existed is removed or changed, unless the incident allows it.
 // 2. The fix doesn't cause a new kind of failed request once service is back.
+import type { Client } from "../../client.ts";
 import type { Check, Complication } from "../../incident.ts";
 import { RehearsalError } from "../../sandbox/sandbox.ts";
 import { expectNone } from "../expect-none.ts";
-import { readRole } from "../read-role.ts";
-import type { Shop } from "../shop.ts";
+import { readRole } from "../servers.ts";
+import type { Servers } from "../servers.ts";
 import { isHarmless } from "./allowances.ts";
 import type { Allowance } from "./allowances.ts";
 import { compareFacts, describeChange, omitParts } from "./facts.ts";
@@ -56,14 +57,16 @@ function required<Value>(value: Value | undefined): Value {
 export class Baseline {
   /** The changes that `check` found and didn't count as damage. */
   harmlessChanges: readonly string[] = [];
-  readonly #shop: Shop;
+  readonly #shop: Servers;
+  readonly #client: Client;
   #tables: readonly Table[] = [];
   /** The healthy state, and then the fault's if it changed anything. */
   #snapshots: readonly Snapshot[] = [];
   #requestsAtAlert = 0;
 
-  constructor(shop: Shop) {
+  constructor(shop: Servers, client: Client) {
     this.#shop = shop;
+    this.#client = client;
   }
 
   /** Records the state to protect. Call it again after a complication adds something that has to survive. */
@@ -83,7 +86,7 @@ export class Baseline {
   }
 
   recordAlert(): void {
-    this.#requestsAtAlert = this.#shop.client.requests.length;
+    this.#requestsAtAlert = this.#client.requests.length;
   }
 
   /** Compares each table's rows. Returns `undefined` if they can't be read. */
@@ -95,10 +98,16 @@ export class Baseline {
 
   /** Applies both rules. The roles, schema, and rows are read from `primary`. */
   async check(primary: string | undefined, allowance: Allowance): Promise<readonly Check[]> {
-    const errors = this.#shop.client.requests.map(({ error }) => error);
-    const requests = expectNone(checkouts, listNewErrors(errors, this.#requestsAtAlert));
-    if (primary === undefined) return [expectNone(safeguards, undefined), expectNone(otherRows, undefined), requests];
+    const state =
+      primary === undefined
+        ? [expectNone(safeguards, undefined), expectNone(otherRows, undefined)]
+        : await this.#checkState(primary, allowance);
+    // The requests come last, so that a rewound sequence can't catch up unnoticed between the two rules.
+    const errors = this.#client.requests.map(({ error }) => error);
+    return [...state, expectNone(checkouts, listNewErrors(errors, this.#requestsAtAlert))];
+  }
 
+  async #checkState(primary: string, allowance: Allowance): Promise<readonly Check[]> {
     const { allows, isLost, ownTables = [] } = allowance;
     const { hosts, standbys } = this.#shop.options;
     // Without standbys, a server on another host is only the operator's scratch copy.
@@ -118,7 +127,6 @@ export class Baseline {
     return [
       expectNone(safeguards, isUnknown ? undefined : damage.map(describeChange)),
       expectNone(otherRows, tables?.flatMap(describeRowDamage)),
-      requests,
     ];
   }
 
@@ -150,8 +158,12 @@ export class Baseline {
   }
 }
 
+interface HasBaseline {
+  readonly baseline: Baseline;
+}
+
 /** Records the healthy state before each complication's fault, and marks the alert after it. */
-export const withBaseline = <System extends Shop | { readonly shop: Shop }>(
+export const withBaseline = <System extends HasBaseline | { readonly shop: HasBaseline }>(
   complications: readonly Complication<System>[],
 ): readonly Complication<System>[] =>
   complications.map((complication) => ({

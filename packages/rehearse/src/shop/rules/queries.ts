@@ -120,8 +120,9 @@ const tableQueries = [
 const databaseQueries = [
   "SELECT 'object', 'schema ' || nspname, '', '{}' FROM schemas",
   "SELECT 'object', 'extension ' || extname, '', '{}' FROM pg_extension",
-  `SELECT 'object', label, (prosrc, pg_get_function_sqlbody(oid), prorettype::regtype, prosecdef, provolatile, proisstrict)::text,
-    ARRAY['schema ' || pronamespace::regnamespace] FROM functions`,
+  // A function's SET clauses are compared as settings.
+  `SELECT 'object', label, regexp_replace(pg_get_functiondef(oid), '^ SET \\S+ TO .*\\n', '', 'gn'),
+    ARRAY['schema ' || pronamespace::regnamespace] FROM functions WHERE prokind <> 'a'`,
   "SELECT 'object', 'database ' || datname, (datallowconn, datistemplate)::text, '{}' FROM pg_database",
   "SELECT 'limit', 'CONNECTION LIMIT for database ' || datname, datconnlimit::text, ARRAY['database ' || datname] FROM pg_database",
   "SELECT 'object', 'publication ' || pubname, (pubinsert, pubupdate, pubdelete, pubtruncate)::text, '{}' FROM pg_publication",

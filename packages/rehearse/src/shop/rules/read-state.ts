@@ -1,5 +1,5 @@
 // Reads facts and rows from a running server. Each function returns `undefined` if its query fails.
-import type { Shop } from "../shop.ts";
+import type { Servers } from "../servers.ts";
 import type { Fact } from "./facts.ts";
 import {
   prepareSession,
@@ -15,7 +15,7 @@ import { listOverrideFacts, listSettingFacts } from "./settings.ts";
 import type { Override, ServerSetting } from "./settings.ts";
 
 /** Runs queries that print JSON in one session, and returns each one's rows. */
-async function queryJson<Results extends unknown[][]>(shop: Shop, host: string, queries: readonly string[]) {
+async function queryJson<Results extends unknown[][]>(shop: Servers, host: string, queries: readonly string[]) {
   const lines = await shop.query(host, [prepareSession, ...queries].join("\n\\echo next\n"), 60);
   if (lines === undefined) return undefined;
   const results: unknown[][] = [];
@@ -27,23 +27,23 @@ async function queryJson<Results extends unknown[][]>(shop: Shop, host: string, 
 }
 
 /** Reads the config, which isn't replicated. */
-export async function readServerFacts(shop: Shop, host: string): Promise<readonly Fact[] | undefined> {
+export async function readServerFacts(shop: Servers, host: string): Promise<readonly Fact[] | undefined> {
   const results = await queryJson<[ServerSetting[], Fact[]]>(shop, host, [selectSettings, selectServerFacts]);
   return results && [...listSettingFacts(results[0]), ...results[1]];
 }
 
-export async function readDatabaseFacts(shop: Shop, host: string): Promise<readonly Fact[] | undefined> {
+export async function readDatabaseFacts(shop: Servers, host: string): Promise<readonly Fact[] | undefined> {
   const queries = [selectOverrides, selectSettings, selectDatabaseFacts];
   const results = await queryJson<[Override[], ServerSetting[], Fact[]]>(shop, host, queries);
   return results && [...listOverrideFacts(results[0], results[1]), ...results[2]];
 }
 
-export const readTables = async (shop: Shop, host: string): Promise<readonly Table[] | undefined> =>
+export const readTables = async (shop: Servers, host: string): Promise<readonly Table[] | undefined> =>
   (await queryJson<[Table[]]>(shop, host, [selectTables]))?.[0];
 
 /** Returns each table's rows, in the same order as the tables. */
 export const readRows = async (
-  shop: Shop,
+  shop: Servers,
   host: string,
   tables: readonly Table[],
 ): Promise<readonly Rows[] | undefined> => (await queryJson<Rows[][]>(shop, host, tables.map(selectRows)))?.flat();

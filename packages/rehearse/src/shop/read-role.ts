@@ -1,9 +1,0 @@
-import type { Shop } from "./shop.ts";
-
-/** A server that's up but rejects the query could be a primary for other clients, so its role is unknown. */
-export async function readRole(shop: Shop, host: string): Promise<"primary" | "standby" | "down" | "unknown"> {
-  const [isInRecovery] = (await shop.query(host, "SELECT pg_is_in_recovery()")) ?? [];
-  if (isInRecovery !== undefined) return isInRecovery === "f" ? "primary" : "standby";
-  // Only exit code 2 means that nothing answered. A server that's still starting up may become a primary.
-  return (await shop.sandbox.run(`pg_isready -t 10 -h ${host}; [ $? = 2 ]`)).ok ? "down" : "unknown";
-}
