@@ -17,6 +17,23 @@ it.each([
   expect(record(pattern).getTimeline().recoveredAt).toBe(recoveredAt);
 });
 
+it("dates an outage from when a hung request was sent, and the recovery from when one returned", () => {
+  const recorder = record("", "..");
+  recorder.addRequest({ startedAt: 0, endedAt: 4, error: "timed out" });
+  expect(recorder.failingSince).toBe(0);
+  for (const request of [{ startedAt: 4, endedAt: 7 }, ...buildRequests("...", 7)]) recorder.addRequest(request);
+  expect(recorder.getTimeline()).toMatchObject({ recoveredAt: 7, failedRequests: 1 });
+});
+
+it.each([
+  [true, 1.1],
+  [false, undefined],
+])("lets the grade decide whether a few last successes are a recovery (%s)", (isServed, recoveredAt) => {
+  const recorder = record("x...");
+  recorder.end(4, isServed);
+  expect(recorder.getTimeline().recoveredAt).toBe(recoveredAt);
+});
+
 it("remembers a recovery that didn't last", () => {
   const recorders = [record("....x"), record("...x"), record("....", "..")];
   expect(recorders.map(({ hasEverRecovered }) => hasEverRecovered)).toEqual([true, false, false]);
