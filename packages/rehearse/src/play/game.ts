@@ -32,9 +32,9 @@ interface GameOptions extends RehearsalOptions {
   readonly getWidth: () => number;
 }
 
-/** Whether a grade differs from what doing nothing would get. Doing nothing never causes damage. */
-const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "seed" | "isRevealed">): boolean =>
-  combineVerdicts(checks) === "passed" ||
+/** Whether a grade differs from what doing nothing would get. That always fails, and never causes damage. */
+export const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "seed" | "isRevealed">): boolean =>
+  combineVerdicts(checks) !== "failed" ||
   checks.some(({ isDamage, verdict }) => isDamage && verdict === "failed") ||
   timeline.recoveredAt !== undefined ||
   changes.length > 0;
@@ -43,6 +43,7 @@ const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "seed" | "
 export class Game {
   readonly #rehearsal: Rehearsal;
   readonly #seed: number;
+  /** The state of the hosts when play began, from fingerprint.sh. */
   #fingerprint = "";
   #hintsTaken = 0;
   #hasSeenCause = false;
