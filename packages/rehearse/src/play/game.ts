@@ -20,6 +20,7 @@ import { TerminalCommands } from "./terminal-commands.ts";
 
 export interface GameResult {
   readonly seed: number;
+  readonly hasTraffic?: boolean;
   readonly checks: readonly GradedCheck[];
   readonly timeline: Timeline;
   readonly changes: readonly string[];
@@ -43,14 +44,16 @@ export const showsAttempt = ({ checks, timeline, changes }: Omit<GameResult, "se
 export class Game {
   readonly #rehearsal: Rehearsal;
   readonly #seed: number;
+  readonly #hasTraffic: boolean;
   /** The state of the hosts when play began, from fingerprint.sh. */
   #fingerprint = "";
   #hintsTaken = 0;
   #hasSeenCause = false;
 
-  private constructor(rehearsal: Rehearsal, seed: number) {
+  private constructor(rehearsal: Rehearsal, seed: number, hasTraffic: boolean) {
     this.#rehearsal = rehearsal;
     this.#seed = seed;
+    this.#hasTraffic = hasTraffic;
   }
 
   /**
@@ -60,7 +63,7 @@ export class Game {
    */
   static async start(incident: Incident, seed: number, { getWidth, ...options }: GameOptions): Promise<Game> {
     const rehearsal = await Rehearsal.start(incident, seed, options);
-    const game = new Game(rehearsal, seed);
+    const game = new Game(rehearsal, seed, options.hasTraffic === true);
     try {
       await installPlayerCommands(rehearsal.sandbox, {
         hint: () => game.#takeHint(listHints(incident, seed, getWidth()), getComplication(incident, seed).reveal),
@@ -106,7 +109,7 @@ export class Game {
     const checks = await this.#rehearsal.grade();
     const result = { checks, timeline: this.#rehearsal.getTimeline(), changes: this.#rehearsal.changes };
     const hasTried = hasChangedHosts || this.#rehearsal.recorder.hasEverRecovered || showsAttempt(result);
-    return { seed: this.#seed, ...result, isRevealed: hasTried || this.#hasSeenCause };
+    return { seed: this.#seed, hasTraffic: this.#hasTraffic, ...result, isRevealed: hasTried || this.#hasSeenCause };
   }
 
   stop(): Promise<void> {

@@ -21,6 +21,7 @@ export interface Attempt extends Partial<Pick<RunbookRun, "outcome" | "stop" | "
   readonly changes: readonly string[];
   /** `false` if the player left without changing anything, and may want to try the same complication again. */
   readonly isRevealed: boolean;
+  readonly hasTraffic?: boolean | undefined;
 }
 
 /** One or more failed checks that have the same fix. */
@@ -84,7 +85,7 @@ function writeHeadline(attempt: Attempt, verdict: Verdict): string {
     return `Unfinished. The runbook stopped at "${stop.title}" (line ${stop.line}), because ${stop.reason}.${unknown}`;
   }
   if (!isRevealed) {
-    return `${result}${unknown} There's no sign of a fix, so the cause stays hidden. If you're stuck, play again and type hint.`;
+    return `${result}${unknown} The cause stays hidden so that you can try again. If you get stuck, type hint.`;
   }
   if (verdict !== "failed") return result + unknown;
   const failed = `${pluralize(count("failed"), "check")} failed.`;
@@ -130,7 +131,7 @@ export function buildDebrief(attempt: Attempt): Debrief {
     changes: isRevealed ? changes : [],
     timeline: isServiceBack(attempt) ? timeline : withoutRecovery,
     recovery: describeRecovery(attempt),
-    replayCommand: `fieldbook rehearse ${incident.name} --seed ${seed}`,
+    replayCommand: `fieldbook rehearse ${incident.name} --seed ${seed}${attempt.hasTraffic === true ? " --traffic" : ""}`,
     ...(isRevealed && {
       whatHappened: getComplication(incident, seed).reveal,
       runbookCommand: formatDocsCommand(incident),

@@ -43,6 +43,10 @@ These changes didn't count against you:
   expect(formatGrade(debrief(results), { isVerbose: true })).toContain("✓ nothing lost: evidence");
 });
 
+it("replays with traffic if the attempt had it", () => {
+  expect(debrief({ service: true }, { incident: deletedData, hasTraffic: true }).replayCommand).toMatch(/ --traffic$/u);
+});
+
 it("doesn't cite another complication's clue", () => {
   expect(formatGrade(debrief({ eviction: false }, { seed: 1 }))).not.toContain("volatile-lru");
 });

@@ -161,9 +161,9 @@ export const teaching: Teaching = {
     archive: {
       look: {
         text: "Which volume is full? What else was going wrong before it filled?",
-        commands: [showSpace, "ssh db1 grep -m 3 ERROR $LOG", "ls -l /srv/backups"],
+        commands: [showSpace, "ssh db1 grep -m 3 -A 1 ERROR $LOG", "ls -l /srv/backups"],
       },
-      clue: `db1's log had "Permission denied" errors from pgBackRest, and /srv/backups/archive was read-only.`,
+      clue: `db1's log had a "Permission denied" error from pgBackRest, and /srv/backups/archive was read-only.`,
       fix: "Make the repository writable, grow the volume, and start PostgreSQL. Then let the archiver catch up.",
       commands: ["chmod -R u+w /srv/backups/archive", growAndStart("db1"), "ssh db1 pgbackrest --stanza=shop check"],
       step: "Check archiving",

@@ -58,8 +58,8 @@ export const teaching: Teaching = {
     replicated: { ...replicated, step: "Wait for the standbys" },
     durable: { ...durable, step: "Check each server's config" },
     standbys: {
-      clue: "Each standby's primary_conninfo named db1, and its slot was there too.",
-      fix: "Create the other standby's slot on the new primary, and point it there. It can't follow if it's ahead.",
+      clue: "Each standby's primary_conninfo named db1, which also had their slots.",
+      fix: "Create the other standby's slot on the new primary, and update its primary_conninfo. It can't follow a server with less WAL.",
       step: "Attach the other standbys",
     },
     "order feed": {
@@ -131,7 +131,7 @@ export const teaching: Teaching = {
       fix: "Start db2 before you compare the standbys. Then fail over to db2, and make db3 follow it.",
       commands: ["cloud start db2"],
       step: "Confirm that the primary is down",
-      explains: ["nothing lost"],
+      explains: ["standbys", "nothing lost"],
     },
     drifted: {
       look: {

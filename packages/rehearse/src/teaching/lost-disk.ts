@@ -102,7 +102,7 @@ export const teaching: Teaching = {
   variations: {
     "old-settings": {
       look: {
-        text: "See what you can restore. Once you have, read the last file here. Does it suit the new servers?",
+        text: "See what you can restore. After the restore, the last command prints the settings that came with it. Do they still make sense?",
         commands: [
           readChanges,
           "ssh spare pgbackrest info",
