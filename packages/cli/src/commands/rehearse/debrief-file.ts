@@ -37,10 +37,12 @@ export function resolveDebriefFile(path: string): string {
 
 /** Writes the HTML debrief. A failure is only a warning, so that the exit code is still the grade. */
 export async function saveDebrief(path: string, debrief: Debrief, terminal: Terminal): Promise<void> {
-  const { renderDebriefPage } = await import("./debrief-page.ts");
   try {
     // Another file may have taken the name during the rehearsal.
-    writeFile(resolveDebriefFile(path), `${renderDebriefPage(debrief)}${signature}`, true);
+    const file = resolveDebriefFile(path);
+    // The page needs the site's code, which is slow to load.
+    const { renderDebriefPage } = await import("./debrief-page.ts");
+    writeFile(file, `${renderDebriefPage(debrief)}${signature}`, true);
     terminal.err(`Wrote ${path}\n`);
   } catch (error) {
     if (!isUserError(error)) throw error;

@@ -18,7 +18,7 @@ const renderChecks = (checks: readonly GradedCheck[]): Markup =>
 const renderFailure = ({ checks, clue, fix, commands, step }: Failure): Markup => markup`<div class="failure">
 ${checks.map(({ name, saw, consequence }) => markup`<p><b>✕ ${name}: ${saw}</b><br>${consequence}</p>`)}
 <p><b>Clue:</b> ${clue}</p>
-<p><b>Fix:</b> ${fix}</p>
+${fix !== undefined && markup`<p><b>Fix:</b> ${fix}</p>`}
 ${commands.length > 0 && renderCode(commands.join("\n"))}
 ${step && markup`<p class="muted">See step ${step.number} of the runbook, “${step.title}.”</p>`}</div>`;
 

@@ -1,6 +1,6 @@
 import { getComplication, incidentsByDifficulty } from "@fieldbook/rehearse";
 import type { Verdict } from "@fieldbook/rehearse";
-import { mkdtempSync, readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, readlinkSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
@@ -12,7 +12,13 @@ const incident = incidentsByDifficulty[0]!;
 const cause = getComplication(incident, 0).reveal.slice(0, 20);
 const timeline = { start: -1, bucketSeconds: 1, buckets: [[0, 1] as const], failedRequests: 1, commands: [] };
 
-async function report(verdict: Verdict, { isRevealed = true, isJson = false, debriefFile = join(dir, "page.html") }) {
+interface ReportOptions {
+  readonly isRevealed?: boolean;
+  readonly isJson?: boolean;
+  readonly debriefFile?: string;
+}
+
+async function report(verdict: Verdict, { isRevealed = true, isJson = false, debriefFile }: ReportOptions) {
   const printed = { out: "", err: "" };
   const terminal = {
     out: (text: string) => void (printed.out += text),
@@ -39,12 +45,9 @@ it.each([
   expect(await report(verdict, {})).toMatchObject({ code, passes });
 });
 
-it("hides the cause in the text and the page alike, and replaces an earlier page", async () => {
-  for (const isRevealed of [true, false]) {
-    const { code, out } = await report("failed", { isRevealed });
-    const page = readFileSync(join(dir, "page.html"), "utf8");
-    expect([code, out.includes(cause), page.includes(cause)]).toEqual([1, isRevealed, isRevealed]);
-  }
+it.each([true, false])("only prints the cause if it's revealed (%s)", async (isRevealed) => {
+  const { code, out } = await report("failed", { isRevealed });
+  expect([code, out.includes(cause)]).toEqual([1, isRevealed]);
 });
 
 it("keeps every JSON key when the cause is hidden", async () => {
@@ -56,10 +59,13 @@ it("keeps every JSON key when the cause is hidden", async () => {
 
 it("keeps the grade if the debrief's directory is gone, or another file took its name", async () => {
   const bystander = writeTempFile("notes.html", "mine");
-  for (const debriefFile of [join(dir, "gone/page.html"), bystander]) {
+  const link = join(dir, "link.html");
+  symlinkSync("unmounted/notes.html", link);
+  for (const debriefFile of [join(dir, "gone/page.html"), bystander, link]) {
     const { code, out, err } = await report("passed", { debriefFile });
     expect([code, err]).toEqual([0, expect.stringContaining("the debrief wasn't saved")]);
     expect(out).toMatch(/^Passed.*1 of \d passed\nNext: +fieldbook rehearse connections\n$/su);
   }
   expect(readFileSync(bystander, "utf8")).toBe("mine");
+  expect(readlinkSync(link)).toBe("unmounted/notes.html");
 });

@@ -28,7 +28,7 @@ export interface Player extends Output {
   readonly progress: Progress;
 }
 
-/** Checks the programs first, so that a problem with them is the only line printed. */
+/** Checks the requirements first, so that a problem with them is the only line printed. */
 function announceStart(incident: Incident, terminal: Terminal): void {
   assertRequirements(incident);
   terminal.err("Starting the servers, and breaking them...\n");

@@ -1,6 +1,6 @@
 import { getComplication, incidentsByDifficulty } from "@fieldbook/rehearse";
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdirSync, readdirSync, readFileSync, readlinkSync, symlinkSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
 import { Progress } from "./progress.ts";
@@ -50,4 +50,20 @@ it("only warns if there's nowhere to save", () => {
     expect(progress.countPassed(incident)).toBe(1);
   }
   expect(readFileSync(bystander, "utf8")).toBe("mine");
+});
+
+it("doesn't write through a link to another file", () => {
+  const bystander = writeTempFile("linked/fieldbook/notes", "mine");
+  symlinkSync(bystander, join(dir, "linked/fieldbook/rehearsals.json"));
+  expect(open("linked").recordPass(incident, first)).toBeUndefined();
+  expect(readFileSync(bystander, "utf8")).toBe("mine");
+});
+
+it("doesn't replace a file that it can't read", () => {
+  const file = join(dir, "unreadable/fieldbook/rehearsals.json");
+  mkdirSync(dirname(file), { recursive: true });
+  // Not even root can read a link to itself.
+  symlinkSync(file, file);
+  expect(open("unreadable").recordPass(incident, first)).toContain("Can't read");
+  expect(readlinkSync(file)).toBe(file);
 });

@@ -45,6 +45,8 @@ describe.skipIf(!canRun)(
         expect(await type("HOST=db2; echo ${UNSET:?}")).toMatchObject({ code: 1 });
         expect(await type('psql -Ath "$HOST" -c "SELECT pg_is_in_recovery()"')).toMatchObject({ code: 0, out: "t\n" });
         expect((await type("psql -h db2 -c 'TABLE sessions'")).out).toContain("does not exist");
+        const ownStatus = await type("status() { echo mine; }; status", "--json");
+        expect(JSON.parse(ownStatus.out)).toEqual({ ok: true, output: "mine" });
         expect((await type("exit 3")).err).toContain("The shell exited");
         expect((await type("echo $PRIMARY")).out).toBe("db1\n");
         expect((await runFieldbook("rehearse", "--in", id.slice(1), "exit")).code).toBe(2);

@@ -1,7 +1,13 @@
 import type { Debrief, GradedCheck, Verdict } from "@fieldbook/rehearse";
 import { createHash } from "node:crypto";
+import { appendFileSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it } from "vitest";
+import { useTempDir } from "../../fieldbook.fixture.ts";
+import { saveDebrief } from "./debrief-file.ts";
 import { renderDebriefPage } from "./debrief-page.ts";
+
+const { dir, writeTempFile } = useTempDir();
 
 const createCheck = (verdict: Verdict, saw: string): GradedCheck => ({
   name: `${verdict} check`,
@@ -54,4 +60,23 @@ it("loads nothing, and only allows its own stylesheet", () => {
   const styles = /<style>(.*)<\/style>/su.exec(html)![1]!;
   expect(html).toContain(`style-src 'sha256-${createHash("sha256").update(styles).digest("base64")}'`);
   expect(html).not.toMatch(/ (?:src|href|style)=|url\((?!"data:)|@import/u);
+});
+
+it("has no label for a fix or a cause that's left out", () => {
+  const { whatHappened: _, ...debrief } = createDebrief("uptime");
+  const failures = [{ checks: [createCheck("failed", "4 missing")], clue: "db2 was ahead.", commands: [] }];
+  expect(renderDebriefPage({ ...debrief, failures })).not.toMatch(/Fix:|What happened/u);
+});
+
+it("replaces an earlier debrief, unless notes were appended to it", async () => {
+  const bystander = writeTempFile("page.html.tmp", "mine");
+  const page = join(dir, "page.html");
+  const terminal = { out: () => undefined, err: () => undefined, interactive: false };
+  await saveDebrief(page, createDebrief("first attempt"), terminal);
+  await saveDebrief(page, createDebrief("second attempt"), terminal);
+  appendFileSync(page, "My notes");
+  await saveDebrief(page, createDebrief("third attempt"), terminal);
+  expect(readFileSync(page, "utf8")).toMatch(/second attempt.*My notes$/su);
+  expect(readFileSync(bystander, "utf8")).toBe("mine");
+  expect(readdirSync(dir)).toEqual(["page.html", "page.html.tmp"]);
 });
