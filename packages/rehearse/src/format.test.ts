@@ -19,14 +19,11 @@ const buildRun = (...steps: readonly Partial<StepResult>[]): RunbookRun => ({
 });
 
 it("leads with the steps' errors, and suggests no step", () => {
-  const run = buildRun(
-    { output: "paused" },
-    { output: "who is pg1?", failedCommands: [{ command: "unblock pg1", exitCode: 2 }] },
-  );
+  const run = buildRun({ output: "paused" }, { output: "who is pg1?", hasLastCommandFailed: true });
   expect(formatRun(run, false)).toBe(`✕ waiting (--seed 0): finished without fixing it
     Unblock (line 2)
       | who is pg1?
-      Exit code 2: unblock pg1
+      Its last command failed.
     ✕ service: down
       No orders.
     The scenario: It was waiting.`);
@@ -50,4 +47,10 @@ it("leaves out the errors of a run that passed", () => {
 
 it("gives a runbook's author the names of the hosts, jobs, and settings", () => {
   expect(formatRunbookHelp(blockedTable)).toMatch(/db1.*migrate\.timer.*migrator.*PRIMARY.*pause_jobs/su);
+});
+
+it("shows the output of the step that stopped the run, even if only another step has an error", () => {
+  const stop = { title: "Unblock", line: 2, reason: "it hung" };
+  const run = { ...buildRun({ output: "error" }, { output: "3 waiting" }), stop };
+  expect(formatRun(run, false)).toContain("| 3 waiting");
 });

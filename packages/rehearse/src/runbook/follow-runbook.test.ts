@@ -22,20 +22,21 @@ it("carries variables from step to step, and goes on after a failed command, as 
   expect([steps.map(({ output }) => output), stop]).toEqual([["", "it's"], undefined]);
 });
 
-it("records a failed command anywhere in a block, unless the block tests it", async () => {
+it("records whether each step's last command failed", async () => {
+  const { steps } = await follow([["false"], ["false || true"], ["exit 1"]]);
+  expect(steps.map(({ hasLastCommandFailed }) => hasLastCommandFailed)).toEqual([true, undefined, undefined]);
+});
+
+it("leaves the shell's traps, special parameters, and redirected output to the runbook", async () => {
   const { steps, stop } = await follow([
-    ["set -u; sh -c 'exit 3'; echo $?"],
-    ["false || true; if false; then :; fi"],
-    ["for n in 1 2; do false; done"],
-    ["sh <<END\nexit 4\nEND\necho done"],
+    ['trap -p ERR DEBUG; false argument; echo "$? $_"'],
+    ['log=$(mktemp); exec 3>&1 > "$log"; false; echo logged'],
+    ['exec >&3; cat "$log"; rm "$log"'],
+    ["trap 'echo trapped' ERR; set -e"],
+    ["false; echo unreachable"],
   ]);
-  expect(stop).toBeUndefined();
-  expect(steps.map(({ output, failedCommands }) => [output, failedCommands])).toEqual([
-    ["3", [{ command: "sh -c 'exit 3'", exitCode: 3 }]],
-    ["", undefined],
-    ["", [{ command: "false", exitCode: 1 }]],
-    ["done", [{ command: "sh <<END", exitCode: 4 }]],
-  ]);
+  expect(steps.map(({ output }) => output)).toEqual(["1 argument", "", "logged", "", "trapped"]);
+  expect(stop?.reason).toBe("it closed the shell");
 });
 
 it("doesn't let a command read the steps after it", async () => {

@@ -6,12 +6,11 @@ import { truncate } from "../timeline/format-timeline.ts";
 import { indent } from "./wrap.ts";
 
 const maxErrorLines = 4;
-const maxFailedCommands = 3;
 const maxLineLength = 300;
 
-/** Some errors have no exit code, such as one early in a pipeline. This only chooses lines to show, never a verdict. */
+/** A step's exit code only covers its last command. This only chooses lines to show, never a verdict. */
 const errorPattern =
-  /\b(?:err|error|fatal|failed|refused|denied|not found|no such|could not|couldn't|cannot|can't|timed out|rehearsal ignores)\b/iu;
+  /\b(?:err|error|fatal|failed|refused|denied|not found|no such|unknown|invalid|usage|could not|couldn't|cannot|can't|timed out|rehearsal ignores)\b/iu;
 
 const listLines = ({ output = "" }: StepResult): readonly string[] =>
   stripVTControlCharacters(output)
@@ -21,8 +20,8 @@ const listLines = ({ output = "" }: StepResult): readonly string[] =>
 export const formatStepTitle = ({ title, line }: StepResult): string =>
   title === "" ? `Line ${line}` : `${title} (line ${line})`;
 
-/** Shows the first errors, the end of the output, and the commands that failed. */
-function formatExcerpt(step: StepResult, tailLength: number, width: number): string {
+/** Shows the first errors, the end of the output, and whether the last command failed. */
+function formatExcerpt(step: StepResult, tailLength: number): string {
   const lines = listLines(step);
   const tail = lines.slice(-tailLength);
   const errors = [...new Set(lines)].filter((line) => errorPattern.test(line) && !tail.includes(line));
@@ -30,20 +29,18 @@ function formatExcerpt(step: StepResult, tailLength: number, width: number): str
   const omitted = lines.length - shown.length;
   const details = [
     ...shown.map((line) => `| ${truncate(line, maxLineLength)}`),
-    ...(step.failedCommands ?? [])
-      .slice(0, maxFailedCommands)
-      .map(({ command, exitCode }) => truncate(`Exit code ${exitCode}: ${command}`, width - 2)),
+    ...(step.hasLastCommandFailed === true ? ["Its last command failed."] : []),
   ];
   const note = omitted === 0 ? "" : `, ${pluralize(omitted, "more line")} with --verbose`;
   return `${formatStepTitle(step)}${note}\n${indent(details.join("\n"), 2)}`;
 }
 
 /** Returns the steps that show signs of an error. If none does, it's every step that printed something. */
-export function formatStepErrors({ steps, stop }: Transcript, width: number): readonly string[] {
+export function formatStepErrors({ steps, stop }: Transcript): readonly string[] {
   const hasError = (step: StepResult): boolean =>
-    step.failedCommands !== undefined ||
+    step.hasLastCommandFailed === true ||
     listLines(step).some((line) => step.line === stop?.line || errorPattern.test(line));
   const withErrors = steps.filter(hasError);
-  if (withErrors.length > 0) return withErrors.map((step) => formatExcerpt(step, 5, width));
-  return steps.filter((step) => listLines(step).length > 0).map((step) => formatExcerpt(step, 3, width));
+  if (withErrors.length > 0) return withErrors.map((step) => formatExcerpt(step, 5));
+  return steps.filter((step) => listLines(step).length > 0).map((step) => formatExcerpt(step, 3));
 }
