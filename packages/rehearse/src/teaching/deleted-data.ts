@@ -84,7 +84,8 @@ export const teaching: Teaching = {
     },
     "triggers fired": {
       clue: String.raw`\d orders showed an insert trigger, and checkout was still taking orders.`,
-      fix: "Only skip triggers in your own transaction, with SET LOCAL session_replication_role = replica.",
+      fix: `Only skip triggers in your own transaction, with SET LOCAL session_replication_role = replica. That also
+        skips foreign key checks.`,
       step: "Insert the rows",
     },
     "erasures kept": {
@@ -115,7 +116,8 @@ export const teaching: Teaching = {
         commands: [readLog, describeOrders],
       },
       clue: String.raw`\d orders showed a trigger named charge that runs after every insert.`,
-      fix: "Insert the rows in a transaction that starts with SET LOCAL session_replication_role = replica, to skip triggers.",
+      fix: `Insert the rows in a transaction that starts with SET LOCAL session_replication_role = replica, to skip
+        triggers. That also skips foreign key checks, so confirm that the rows they refer to exist.`,
       step: "Insert the rows",
       explains: ["charged once"],
     },

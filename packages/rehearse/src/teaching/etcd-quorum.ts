@@ -22,8 +22,9 @@ export const teaching: Teaching = {
   outage: "etcd",
   plan: {
     text: `Only force a new cluster if the majority is gone for good. Power off the lost members, stop the survivors,
-      and start the one with the highest Raft index with force-new-cluster. Then remove that setting. To add a member,
-      run etcdctl member add, and enable etcd on its host with the printed settings and an empty data directory.`,
+      and back up their data. Start the one with the highest Raft index with force-new-cluster, and then remove that
+      setting. To add a member, run etcdctl member add, and enable etcd on its host with the printed settings and an
+      empty data directory.`,
   },
   runbook: "physics/consensus#recovering-from-permanent-quorum-loss",
   preventedBy: {
@@ -78,7 +79,7 @@ export const teaching: Teaching = {
         commands: [listMembers, "cloud status", showStatus("etcd1")],
       },
       clue: 'cloud status listed etcd2 and etcd3 as "running, failing health checks," and together they were a majority.',
-      fix: "Power both off before you force a new cluster from etcd1. Then add etcd4 and etcd5.",
+      fix: "Power off etcd2 and etcd3 before you force a new cluster from etcd1. Then add etcd4 and etcd5.",
       commands: ["cloud stop etcd2", "cloud stop etcd3"],
       step: "Fence the lost members",
       explains: ["one cluster"],
@@ -109,7 +110,7 @@ export const teaching: Teaching = {
         commands: [listMembers, "cloud status", showSpares],
       },
       clue: "etcd4 already had a data directory, and ETCD_FORCE_NEW_CLUSTER=true in /etc/default/etcd.",
-      fix: "Clear both from etcd4 first. Then fence etcd2 and etcd3, force a new cluster from etcd1, and add both spares.",
+      fix: "Clear etcd4's old data and force flag. Then fence etcd2 and etcd3, force a new cluster from etcd1, and add both spares.",
       commands: [
         "ssh etcd4 sed -i /FORCE_NEW_CLUSTER/d /etc/default/etcd",
         "ssh etcd4 mv /var/lib/etcd/default /var/lib/etcd/old-test",
@@ -123,7 +124,8 @@ export const teaching: Teaching = {
         commands: [listMembers, "cloud status"],
       },
       clue: "cloud status showed that etcd2 was only stopped, unlike etcd3.",
-      fix: "Start etcd2, and don't force anything. Then remove etcd3 with etcdctl member remove, and add a spare.",
+      fix: `Start etcd2, and don't force anything. Once writes have worked for a few seconds, remove etcd3 with etcdctl
+        member remove, and add a spare.`,
       commands: ["cloud start etcd2", "cloud stop etcd3"],
       step: "Find the survivors",
       explains: ["service", "nothing lost"],
@@ -134,7 +136,7 @@ export const teaching: Teaching = {
         commands: [listMembers, "cloud status", "ssh etcd1 etcdctl endpoint status"],
       },
       clue: "etcd1's endpoint status listed alarm:NOSPACE among its errors.",
-      fix: "Force a new cluster from etcd1, and then disarm the alarm. Only etcd2 was short of space.",
+      fix: "Fence etcd2 and etcd3, force a new cluster from etcd1, and disarm the alarm. Only etcd2 was short of space.",
       commands: ["ssh etcd1 etcdctl alarm disarm"],
       step: "Remove the force flag",
       explains: ["service"],

@@ -139,7 +139,8 @@ export const teaching: Teaching = {
         commands: [comparePositions, "psql -h db3 -U app -c 'SELECT 1'", "ssh db3 cat $CONFIG/conf.d/shop.conf"],
       },
       clue: "The standbys had no pg_hba.conf entry for the role app, and their shop.conf had synchronous_commit = off.",
-      fix: "Correct both files on both standbys. Then fail over to db3, which is ahead, and make db2 follow it.",
+      fix: `Correct both files on both standbys. Then fail over to db3, which is ahead, and make db2 follow it. The
+        sandbox has no passwords, so this rule says trust. In production, use scram-sha-256.`,
       commands: [
         `for h in db2 db3; do ssh -n $h "cd $CONFIG
   echo 'host shop app samenet trust' >> pg_hba.conf

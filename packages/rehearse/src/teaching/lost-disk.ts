@@ -111,7 +111,7 @@ export const teaching: Teaching = {
       },
       clue: "The backup's postgresql.auto.conf had synchronous_standby_names = 'db2', which overrides postgresql.conf.",
       fix: `Restore everything on spare, and clear that setting with ALTER SYSTEM. Set it to db3 once that's streaming,
-        and point PgBouncer at spare.`,
+        and only then point PgBouncer at spare.`,
       step: "Give the copy a config",
       explains: ["service"],
     },
