@@ -1,7 +1,7 @@
 import { computeStepsDigest } from "@fieldbook/content/internal/runbook-steps";
 import { describe, expect, it } from "vitest";
 import { readHandbookRunbook } from "../runbook/read-runbook.ts";
-import { loadControls, readResult } from "../testing/results.ts";
+import { describeIncident, loadControls, readResult } from "../testing/results.ts";
 import { incidents } from "./index.ts";
 
 describe.each(incidents)("$name", (incident) => {
@@ -29,6 +29,13 @@ describe.each(incidents)("$name", (incident) => {
       incident.complications.map(({ name, reveal }) => [name, reveal]),
       (await loadControls(incident)).flatMap(({ name, fails }) => (fails.length > 0 ? [name] : [])),
     ]);
+  });
+
+  it("has a stored card that matches its current description", () => {
+    expect(readResult(incident).card, `Run npm run rehearse -- ${incident.name} --write`).toMatchObject({
+      ...describeIncident(incident),
+      timeline: { commands: [] },
+    });
   });
 
   it("only says that a failure is prevented by a step that's on the page", () => {

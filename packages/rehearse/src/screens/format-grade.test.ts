@@ -76,7 +76,7 @@ it("never infers a recovery from the timeline alone", () => {
 it.each(incidents)("says the same for every complication of $name while the cause is hidden", (incident) => {
   const debriefs = incident.complications.map(({ name }, seed) => {
     const results = Object.fromEntries(incident.variations[name]!.explains.map((check) => [check, false]));
-    const hidden = debrief({ ...results, service: false }, { incident, seed, isRevealed: false });
+    const hidden = debrief({ ...results, service: false }, { incident, seed, changes: [name], isRevealed: false });
     return JSON.stringify({ ...hidden, seed: 0, replayCommand: "" });
   });
   expect(new Set(debriefs).size).toBe(1);
@@ -97,4 +97,11 @@ it.each([
 it("doesn't suggest a step to a runbook, which may already have it", () => {
   const grade = formatGrade(debrief({ eviction: false }, { outcome: "unfixed", verdict: "failed" }));
   expect(grade).not.toMatch(/Fix:|step \d|redis-cli/u);
+});
+
+it("only says that you passed if every check did", () => {
+  expect([true, undefined].map((durable) => debrief({ service: true, durable }).headline)).toEqual([
+    "Passed.",
+    "No verdict. 1 check couldn't be completed.",
+  ]);
 });
