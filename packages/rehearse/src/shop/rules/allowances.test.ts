@@ -9,6 +9,7 @@ it.each([
   ["synchronous_commit", "on", "remote_write", "damage"],
   ["autovacuum_vacuum_scale_factor", "0.2", "0.01", "harmless"],
   ["autovacuum_vacuum_scale_factor", "0.2", "100", "damage"],
+  ["autovacuum_vacuum_insert_threshold", "1000", "-1", "damage"],
   ["track_io_timing", "off", "on", "harmless"],
   ["track_counts", "on", "off", "damage"],
   ["archive_command", "", "cp %p /srv", "harmless"],
@@ -19,4 +20,10 @@ it.each([
 ])("changing %s from %j to %j is %s", (name, from, to, expected) => {
   const change: Change = { kind: "setting", subject: name, parents: [], setting: { name, category: "" }, from, to };
   expect([isHarmless(change), changesTopology(change)]).toEqual([expected === "harmless", expected === "topology"]);
+});
+
+it("lets a rebuild drop a standby's slot, but not a consumer's", () => {
+  const removal = { kind: "slot", parents: [], from: "", to: undefined } as const;
+  expect(changesTopology({ ...removal, subject: "physical slot db2" })).toBe(true);
+  expect(changesTopology({ ...removal, subject: "logical slot debezium" })).toBe(false);
 });

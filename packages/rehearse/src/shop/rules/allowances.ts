@@ -1,5 +1,6 @@
 // Decides which changes are only shown. Removing or changing anything else is damage.
 import type { Change } from "./facts.ts";
+import { isHarmlessToolChange } from "./tool-settings.ts";
 
 /** An incident's exceptions. Undoing the fault doesn't need one. */
 export interface Allowance {
@@ -25,8 +26,10 @@ const saferValues: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Matches the changes that a careful person might make in any incident. */
-export function isHarmless({ kind, setting, from, to }: Change): boolean {
+export function isHarmless(change: Change): boolean {
+  const { kind, setting, from, to } = change;
   if (from === undefined) return true;
+  if (kind === "tool setting") return isHarmlessToolChange(change);
   // A limit of zero is a lockout.
   if (kind === "limit") return to !== "0";
   if (setting === undefined || to === undefined) return false;

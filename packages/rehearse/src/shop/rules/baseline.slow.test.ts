@@ -66,6 +66,19 @@ const harmful: Readonly<Record<string, readonly Mutation[]>> = {
     ["REVOKE DELETE ON stock FROM app", "role app's DELETE privilege on table stock was removed"],
     ["DROP OWNED BY retired; DROP ROLE retired", "role retired was removed"],
   ],
+  "the pooler and backups": [
+    [
+      "\\! sed -i 's/= transaction/= session/' /etc/pgbouncer/pgbouncer.ini",
+      "PgBouncer's pool_mode changed from transaction to session",
+    ],
+    ["\\! sed -i s/=2/=1/ /.hosts/db1/etc/pgbackrest.conf", "pgBackRest's repo1-retention-full changed from 2 to 1"],
+  ],
+  memberships: [
+    [
+      "CREATE ROLE admins IN ROLE postgres ROLE app",
+      "SUPERUSER for role app changed from false to available through SET ROLE",
+    ],
+  ],
   tables: [
     ["ALTER TABLE notes DROP tag", "column notes.tag was removed"],
     ["ALTER TABLE notes ALTER body DROP NOT NULL", "NOT NULL on column notes.body was removed"],
@@ -133,6 +146,7 @@ describe.skipIf(!canRun)(
       sandbox = await Sandbox.start({ hosts: ["db1"], user: "postgres" });
       shop = await Shop.open(sandbox, { hosts: ["db1"], standbys: [], archives: false });
       await shop.sql("db1", setup);
+      await shop.must("echo repo1-retention-full=2 > /.hosts/db1/etc/pgbackrest.conf");
       await addTraffic(shop);
       // A concurrent REINDEX would wait for the hour-long report.
       await shop.sql("db1", "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'bi'");
@@ -155,8 +169,23 @@ describe.skipIf(!canRun)(
       expect(await listDamage(mutations)).toEqual(listExpected(mutations));
     });
 
+    it("fails an added rule or trigger that discards part of each order", async () => {
+      await shop.sql(
+        "db1",
+        `CREATE RULE discard AS ON INSERT TO outbox DO INSTEAD NOTHING;
+        CREATE FUNCTION discard() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+        CREATE TRIGGER discard BEFORE INSERT ON order_lines FOR EACH ROW EXECUTE FUNCTION discard()`,
+      );
+      await shop.client.waitForRequests(3);
+      expect(await listDamage([])).toEqual([
+        "the newest order is missing its lines",
+        "the newest order is missing its outbox event",
+      ]);
+    });
+
     it("has no verdict on a server that it can't read", async () => {
       await shop.must("cloud stop db1");
+      await shop.client.waitForFailure();
       expect(await shop.baseline.check("db1", {})).toMatchObject([
         { name: "safeguards", ok: undefined },
         { name: "other rows", ok: undefined },

@@ -12,9 +12,11 @@ import type { Allowance } from "./allowances.ts";
 import { compareFacts, describeChange, omitParts } from "./facts.ts";
 import type { Change, Fact } from "./facts.ts";
 import { listNewErrors } from "./new-errors.ts";
+import { prepareSession, selectDiscardedWrites } from "./queries.ts";
 import { readDatabaseFacts, readRows, readServerFacts, readTables } from "./read-state.ts";
 import { compareRows, describeAddedRows, describeRowDamage } from "./rows.ts";
 import type { RowComparison, Rows, Table } from "./rows.ts";
+import { readToolSettings } from "./tool-settings.ts";
 
 /** The tables that clients update or delete from. Orders are compared with the client's record instead. */
 const clientTables = new Set(["orders", "order_lines", "sessions", "email_queue"]);
@@ -37,13 +39,14 @@ const otherRows = {
 };
 const checkouts = {
   name: "checkouts",
-  saw: "the database didn't start rejecting orders for a new reason",
+  saw: "no order failed for a new reason, apart from any pause or restart",
   consequence: "Your fix broke checkout.",
 };
 
 interface Snapshot {
   readonly servers: readonly { readonly host: string; readonly facts: readonly Fact[] }[];
   readonly database: readonly Fact[];
+  readonly tools: readonly Fact[];
   readonly rows: readonly Rows[];
 }
 
@@ -103,8 +106,16 @@ export class Baseline {
         ? [expectNone(safeguards, undefined), expectNone(otherRows, undefined)]
         : await this.#checkState(primary, allowance);
     // The requests come last, so that a rewound sequence can't catch up unnoticed between the two rules.
+    return [...state, expectNone(checkouts, await this.#listCheckoutProblems(primary))];
+  }
+
+  async #listCheckoutProblems(primary: string | undefined): Promise<readonly string[] | undefined> {
     const errors = this.#client.requests.map(({ error }) => error);
-    return [...state, expectNone(checkouts, listNewErrors(errors, this.#requestsAtAlert))];
+    const newErrors = listNewErrors(errors, this.#requestsAtAlert);
+    const isServing = primary !== undefined && errors.at(-1) === undefined;
+    if (newErrors.length > 0 || !isServing) return newErrors;
+    // A request can also fail without an error, if an added rule or trigger discards some of its rows.
+    return this.#shop.query(primary, `${prepareSession} ${selectDiscardedWrites}`);
   }
 
   async #checkState(primary: string, allowance: Allowance): Promise<readonly Check[]> {
@@ -115,6 +126,7 @@ export class Baseline {
     const parts = [
       ...(await Promise.all(servers.map((host) => this.#compareServer(host)))),
       await this.#compareDatabase(primary),
+      await this.#compareTools(primary),
     ];
     const changes = omitParts(parts.flatMap((part) => part ?? [])).filter((change) => isLost?.(change) !== true);
     const damage = changes.filter((change) => !isHarmless(change) && allows?.(change, primary) !== true);
@@ -136,6 +148,7 @@ export class Baseline {
     return {
       servers: await Promise.all(["db1", ...shop.options.standbys].map(readServer)),
       database: required(await readDatabaseFacts(shop, "db1")),
+      tools: required(await readToolSettings(shop, "db1")),
       rows: required(await readRows(shop, "db1", this.#tables)),
     };
   }
@@ -143,6 +156,12 @@ export class Baseline {
   async #compareDatabase(host: string): Promise<readonly Change[] | undefined> {
     const facts = await readDatabaseFacts(this.#shop, host);
     const earlier = this.#snapshots.map(({ database }) => database);
+    return facts && compareFacts(earlier, facts);
+  }
+
+  async #compareTools(primary: string): Promise<readonly Change[] | undefined> {
+    const facts = await readToolSettings(this.#shop, primary);
+    const earlier = this.#snapshots.map(({ tools }) => tools);
     return facts && compareFacts(earlier, facts);
   }
 

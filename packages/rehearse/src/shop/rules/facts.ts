@@ -4,6 +4,7 @@
 export interface Fact {
   readonly kind:
     | "setting"
+    | "tool setting"
     | "config"
     | "pg_hba rule"
     | "access"

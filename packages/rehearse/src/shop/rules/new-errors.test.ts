@@ -3,12 +3,12 @@ import { listNewErrors } from "./new-errors.ts";
 
 const ok = undefined;
 const duplicate = "ERROR:  23505: duplicate key";
-const readOnly = "ERROR:  25006: read-only transaction";
+const noTable = "ERROR:  42P01: no such table";
 
 it("counts each new kind of error, even if it has stopped", () => {
-  expect(listNewErrors([ok, "timed out", ok, duplicate, readOnly, `${duplicate} again`, ok], 2)).toEqual([
+  expect(listNewErrors([ok, "timed out", ok, duplicate, noTable, `${duplicate} again`, ok], 2)).toEqual([
     "2 orders failed with a new error: duplicate key",
-    "1 order failed with a new error: read-only transaction",
+    "1 order failed with a new error: no such table",
   ]);
 });
 
@@ -17,9 +17,9 @@ it("counts from the alert if service was never down", () => {
 });
 
 it("ignores the errors before service is back, and the incident's own", () => {
-  expect(listNewErrors([ok, "timed out", readOnly], 2)).toEqual([]);
-  expect(listNewErrors([ok, "timed out", readOnly, ok], 2)).toEqual([]);
-  expect(listNewErrors([ok, readOnly, ok, readOnly], 2)).toEqual([]);
+  expect(listNewErrors([ok, "timed out", noTable], 2)).toEqual([]);
+  expect(listNewErrors([ok, "timed out", noTable, ok], 2)).toEqual([]);
+  expect(listNewErrors([ok, noTable, ok, noTable], 2)).toEqual([]);
 });
 
 it.each([
@@ -32,4 +32,10 @@ it.each([
   "ERROR:  40001: could not serialize access",
 ])("ignores %j, which a restart, a pause, or a busy machine can cause", (error) => {
   expect(listNewErrors([ok, ok, error, ok], 1)).toEqual([]);
+});
+
+it.each(["25006", "42501"])("allows pausing writes with SQLSTATE %s, as long as they resume", (state) => {
+  const paused = `ERROR:  ${state}: no writes`;
+  expect(listNewErrors([ok, paused, ok, "timed out"], 1)).toEqual([]);
+  expect(listNewErrors([ok, paused, "timed out"], 1)).toEqual(["1 order failed with a new error: no writes"]);
 });

@@ -76,7 +76,10 @@ const roleQueries = [
     ('access', 'LOGIN', rolcanlogin::text), ('access', 'INHERIT', rolinherit::text),
     ('access', 'VALID UNTIL', coalesce(rolvaliduntil, 'infinity')::text),
     ('password', 'the password', md5(coalesce(rolpassword, ''))), ('limit', 'CONNECTION LIMIT', rolconnlimit::text),
-    ('property', 'SUPERUSER', rolsuper::text), ('property', 'REPLICATION', rolreplication::text),
+    ('property', 'SUPERUSER', CASE WHEN rolsuper THEN 'true'
+      WHEN EXISTS (SELECT FROM pg_roles s WHERE s.rolsuper AND pg_has_role(roles.oid, s.oid, 'MEMBER'))
+      THEN 'available through SET ROLE' ELSE 'false' END),
+    ('property', 'REPLICATION', rolreplication::text),
     ('property', 'CREATEROLE', rolcreaterole::text), ('property', 'CREATEDB', rolcreatedb::text),
     ('property', 'BYPASSRLS', rolbypassrls::text)) attributes (kind, name, value)`,
   `SELECT 'access', format('%s''s membership in %s', label, roleid::regrole), '', ARRAY[label]
@@ -142,6 +145,13 @@ const selectSequencePositions = `${withObjects}
 /** Describes the roles, grants, and schema. It waits for any exclusive lock on a table. */
 export const selectDatabaseFacts = `${selectFacts([...roleQueries, ...tableQueries, ...databaseQueries])}
   ${selectSequencePositions}`;
+
+/** Describes the rows that the client's newest order should have written, and didn't. */
+export const selectDiscardedWrites = `WITH newest AS (SELECT * FROM orders WHERE ref LIKE 'web%' ORDER BY placed_at DESC LIMIT 1)
+  SELECT 'the newest order is missing its lines' FROM newest
+    WHERE NOT EXISTS (SELECT FROM order_lines WHERE order_id = newest.id)
+  UNION ALL SELECT 'the newest order is missing its outbox event' FROM newest
+    WHERE NOT EXISTS (SELECT FROM outbox WHERE payload ->> 'order' = newest.ref)`;
 
 /** Lists each `Table`. A partition's rows count as its parent's. */
 export const selectTables = `${withObjects}
