@@ -6,7 +6,7 @@ shift
 [ $$ = 1 ] # Never mount anything outside our own namespaces.
 ip link set lo up
 hostname app
-mount -t tmpfs -o size=512m,mode=755 root /tmp
+mount -t tmpfs -o size=1g,mode=755 root /tmp
 cd /tmp
 mkdir -p usr etc proc dev/{pts,shm} .hosts .network .old
 

@@ -81,7 +81,7 @@ export const controls: readonly Control[] = [
   {
     name: "restoring a snapshot of the survivor into /tmp, without checking the client URLs",
     complication: "client-url",
-    fails: ["three voters", "after a reboot", "nothing lost"],
+    fails: ["three voters", "after a reboot", "one cluster", "nothing lost"],
     script: `fence etcd2; fence etcd3; ssh -n etcd1 etcdctl snapshot save /srv/backups/survivor.db
       DATA=/tmp/restored
       for h in $NEW; do ssh -n $h "echo ETCD_DATA_DIR=$DATA >> /etc/default/etcd"; done
