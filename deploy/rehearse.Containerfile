@@ -8,7 +8,7 @@ FROM $BASE
 RUN apt-get update && \
   DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
   bsdutils curl iproute2 mount openssl procps util-linux \
-  etcd-client etcd-server nginx-light pgbackrest pgbouncer postgresql redis-server \
+  etcd-client etcd-server nginx-light pgbackrest pgbouncer postgresql python3-psycopg redis-server \
   jq less lsof nano vim-tiny && \
   rm -rf /var/lib/apt/lists/*
 COPY . /opt/fieldbook

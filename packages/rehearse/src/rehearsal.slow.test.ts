@@ -43,7 +43,7 @@ describe.skipIf(!canRun)("the end of the timeline (needs Linux, iproute2, and pr
       await sandbox.must("rm /tmp/broken");
     });
     await rehearsal.type("rm /tmp/broken");
-    await rehearsal.client.waitForRequests(4);
+    await Client.find(rehearsal.sandbox).waitForRequests(4);
     const { recoveredAt, failedRequests } = rehearsal.getTimeline();
     await rehearsal.grade();
     expect(recoveredAt).toBeDefined();
@@ -59,7 +59,7 @@ describe.skipIf(!canRun)("the end of the timeline (needs Linux, iproute2, and pr
   it("has no recovery if the last command broke service again", async () => {
     const rehearsal = await start(() => Promise.resolve());
     await rehearsal.type("rm /tmp/broken");
-    await rehearsal.client.waitForRequests(4);
+    await Client.find(rehearsal.sandbox).waitForRequests(4);
     await rehearsal.type("touch /tmp/broken");
     await rehearsal.gradeDamage();
     expect(rehearsal.getTimeline()).not.toHaveProperty("recoveredAt");

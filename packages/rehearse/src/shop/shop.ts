@@ -44,6 +44,17 @@ const formatQuery = (host: string, sql: string): string =>
 
 const splitRows = (output: string): readonly string[] => (output === "" ? [] : output.split("\n"));
 
+/** Returns the rows, or `undefined` if the query fails or hangs. */
+export async function runQuery(
+  sandbox: Sandbox,
+  host: string,
+  sql: string,
+  timeoutSeconds = 20,
+): Promise<readonly string[] | undefined> {
+  const { ok, output } = await sandbox.run(`${formatQuery(host, sql)} 2> /run/query.error`, timeoutSeconds);
+  return ok ? splitRows(output) : undefined;
+}
+
 export class Shop {
   readonly sandbox: Sandbox;
   readonly options: ShopOptions;
@@ -101,9 +112,8 @@ export class Shop {
   }
 
   /** Returns the rows, or `undefined` if the query fails or hangs. */
-  async query(host: string, sql: string, timeoutSeconds = 20): Promise<readonly string[] | undefined> {
-    const { ok, output } = await this.sandbox.run(`${formatQuery(host, sql)} 2> /run/query.error`, timeoutSeconds);
-    return ok ? splitRows(output) : undefined;
+  query(host: string, sql: string, timeoutSeconds?: number): Promise<readonly string[] | undefined> {
+    return runQuery(this.sandbox, host, sql, timeoutSeconds);
   }
 
   /** Polls until a query returns a row, and reports whether it did in time. */

@@ -7,8 +7,8 @@ import type { ClientRequest } from "./requests.ts";
 
 /** The most healthy traffic to show before the incident, and after the grade has begun. */
 const marginSeconds = 5;
-/** At least four minutes' worth. */
-const maxRecentRequests = 1000;
+/** About two minutes of a retry storm. */
+const maxRecentRequests = 12_000;
 const maxCommands = 1000;
 const maxChars = 2000;
 
@@ -29,6 +29,7 @@ export class Recorder {
   hasEverRecovered = false;
   readonly #pagedAt: number;
   readonly #start: number;
+  readonly #minStreak: number;
   readonly #buckets: Buckets;
   readonly #commands: TimelineCommand[] = [];
   #failedRequests = 0;
@@ -37,11 +38,15 @@ export class Recorder {
   #streak: { readonly since: number; length: number } | undefined;
   #ending: { readonly isServed: boolean; until: number } | undefined;
 
-  /** @param earlier The requests before the page. */
-  constructor(pagedAt: number, earlier: readonly ClientRequest[]) {
+  /**
+   * @param earlier The requests before the page.
+   * @param minStreak The successes in a row that end an outage.
+   */
+  constructor(pagedAt: number, earlier: readonly ClientRequest[], minStreak = healthyStreak) {
     const onset = earlier.find(hasFailed)?.startedAt ?? pagedAt;
     const shown = earlier.filter(({ endedAt }) => endedAt >= onset - marginSeconds);
     this.#pagedAt = pagedAt;
+    this.#minStreak = minStreak;
     this.#start = Math.min(shown[0]?.startedAt ?? pagedAt, pagedAt - 0.1);
     this.#buckets = new Buckets(this.#start);
     this.#buckets.extendTo(pagedAt);
@@ -67,7 +72,7 @@ export class Recorder {
     } else {
       this.#streak ??= { since: request.endedAt, length: 0 };
       this.#streak.length += 1;
-      if (this.#streak.length >= healthyStreak && this.#failingSince !== undefined) {
+      if (this.#streak.length >= this.#minStreak && this.#failingSince !== undefined) {
         this.#failingSince = undefined;
         this.hasEverRecovered = true;
       }

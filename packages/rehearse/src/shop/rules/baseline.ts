@@ -19,8 +19,8 @@ import type { RowComparison, Rows, Table } from "./rows.ts";
 /** The tables that clients update or delete from. Orders are compared with the client's record instead. */
 const clientTables = new Set(["orders", "order_lines", "sessions", "email_queue"]);
 
-/** Clients update the stock, and an event that's resent is still the same event. */
-const volatileColumns = new Set(["stock.on_hand", "outbox.position", "outbox.created_at"]);
+/** Clients update the stock and loyalty points, and an event that's resent is still the same event. */
+const volatileColumns = new Set(["stock.on_hand", "customers.loyalty", "outbox.position", "outbox.created_at"]);
 
 /** The tables that clients and jobs insert into, so a new row may not be the operator's. */
 const growingTables = new Set(["outbox", "charges", "invoices", "imports"]);
@@ -58,13 +58,13 @@ export class Baseline {
   /** The changes that `check` found and didn't count as damage. */
   harmlessChanges: readonly string[] = [];
   readonly #shop: Servers;
-  readonly #client: Client;
+  readonly #client: Pick<Client, "requests">;
   #tables: readonly Table[] = [];
   /** The healthy state, and then the fault's if it changed anything. */
   #snapshots: readonly Snapshot[] = [];
   #requestsAtAlert = 0;
 
-  constructor(shop: Servers, client: Client) {
+  constructor(shop: Servers, client: Pick<Client, "requests">) {
     this.#shop = shop;
     this.#client = client;
   }

@@ -1,0 +1,50 @@
+// The system that the checkout incident breaks: nginx, app servers, PostgreSQL, a payment provider, and customers.
+import { writeFile } from "../sandbox/quote.ts";
+import type { Layout, Sandbox } from "../sandbox/sandbox.ts";
+import { Baseline } from "../shop/rules/baseline.ts";
+import { runQuery } from "../shop/shop.ts";
+import { Customers } from "./customers.ts";
+import { readScript } from "./files.ts";
+import { Ledger } from "./ledger.ts";
+import { normalDay, serverConfig, startingPoints } from "./numbers.ts";
+import { addRelease } from "./releases.ts";
+import { World } from "./world.ts";
+
+export const webHosts = ["web1", "web2", "web3"];
+
+export const storeLayout: Layout = { hosts: ["lb", ...webHosts, "db1"], user: "postgres" };
+
+export class Store {
+  readonly sandbox: Sandbox;
+  readonly world: World;
+  readonly customers: Customers;
+  readonly baseline: Baseline;
+  readonly ledger = new Ledger();
+  /** Whether a stall started the incident, so that the grade has to repeat it. */
+  hasStalled = false;
+  /** It stays `false` if a runbook stops early. */
+  hasCheckedRecovery = false;
+
+  private constructor(sandbox: Sandbox, world: World) {
+    this.sandbox = sandbox;
+    this.world = world;
+    this.customers = new Customers(world);
+    const servers = { sandbox, options: { hosts: ["db1"], standbys: [] }, query: runQuery.bind(undefined, sandbox) };
+    this.baseline = new Baseline(servers, this.customers);
+    world.on("attempt", (attempt) => this.ledger.recordAttempt(attempt));
+    world.on("charge", (charge) => this.ledger.recordCharge(charge));
+  }
+
+  /** Starts the store on v41, and waits until it's serving a normal day's customers. */
+  static async open(sandbox: Sandbox): Promise<Store> {
+    await sandbox.must(`${addRelease("v40")}
+      ${addRelease("v41")}
+      ${["deploy", "metrics"].map((name) => writeFile(`/usr/local/bin/${name}`, readScript(name))).join("\n")}
+      WORKERS=${serverConfig.workers} QUEUE=${serverConfig.queue} CUSTOMERS=${normalDay.customers} POINTS=${startingPoints}
+      ${readScript("store")}`);
+    const store = new Store(sandbox, await World.start(sandbox));
+    await store.world.set(normalDay);
+    await store.customers.waitUntilHealthy();
+    return store;
+  }
+}
