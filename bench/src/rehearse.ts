@@ -13,6 +13,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { repoPath } from "../../tools/shared/paths.mjs";
 
 const targets = { seconds: 30, megabytes: 1000 };
+const checkoutMegabytes = 500;
 const dir = mkdtempSync(join(tmpdir(), "fieldbook-bench-"));
 
 /** Returns the memory that the kernel can't reclaim, on the whole machine. It includes in-memory files. */
@@ -39,7 +40,7 @@ async function measure(name: string, seed: number): Promise<typeof targets> {
   terminal.stdout.setEncoding("utf8").on("data", (text: string) => (screen += text));
   await waitFor("the shell is ready", () => {
     peak = Math.max(peak, readUsedMegabytes());
-    return screen.includes("(rehearsal) app:") || terminal.exitCode !== null;
+    return screen.includes("(rehearsal: ") || terminal.exitCode !== null;
   });
   if (terminal.exitCode !== null) throw new Error(`${name} --seed ${seed} didn't start:\n${screen}`);
   const seconds = (performance.now() - start) / 1000;
@@ -57,7 +58,7 @@ for (const { name, complications } of incidents.filter((item) => names.length ==
   for (const seed of complications.keys()) runs.push(await measure(name, seed));
   const seconds = Math.max(...runs.map((run) => run.seconds));
   const megabytes = Math.max(...runs.map((run) => run.megabytes));
-  const isMet = seconds <= targets.seconds && megabytes < targets.megabytes;
+  const isMet = seconds <= targets.seconds && megabytes < (name === "checkout" ? checkoutMegabytes : targets.megabytes);
   if (!isMet) process.exitCode = 1;
   const ratio = `${(seconds / peer).toFixed(1)} times one server's ${peer.toFixed(2)} s`;
   console.log(

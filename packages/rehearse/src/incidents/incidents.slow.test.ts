@@ -7,8 +7,11 @@ import { findSeed, listProblems, runControl } from "../testing/control.ts";
 import { loadControls, readResult } from "../testing/results.ts";
 import { incidents } from "./index.ts";
 
+// The checkout incident has its own file, because a busy machine can leave it without a verdict.
 const cases = await Promise.all(
-  incidents.map(async (incident) => ({ incident, controls: await loadControls(incident) })),
+  incidents
+    .filter(({ name }) => name !== "checkout")
+    .map(async (incident) => ({ incident, controls: await loadControls(incident) })),
 );
 
 for (const { incident, controls } of cases) {

@@ -7,6 +7,7 @@ import type { GradedCheck } from "../grade.ts";
 import type { Incident } from "../incident.ts";
 import { getComplication, Rehearsal, settingsFile } from "../rehearsal.ts";
 import type { RehearsalOptions } from "../rehearsal.ts";
+import { readWorkedSolution, solutionFile } from "../runbook/read-runbook.ts";
 import { writeFile } from "../sandbox/quote.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import type { CommandResult } from "../sandbox/shell.ts";
@@ -70,6 +71,9 @@ export class Game {
         status: () => formatStatus(game.#readTraffic(), getWidth()),
         prompt: () => formatPrompt(game.#readTraffic()),
       });
+      if (incident.workedSolution !== undefined) {
+        await rehearsal.sandbox.must(writeFile(solutionFile, readWorkedSolution(incident.workedSolution)));
+      }
       // The first prompt mustn't report a success from before the fault.
       await rehearsal.client.waitForCurrentResult();
       game.#fingerprint = await game.#readFingerprint();

@@ -43,11 +43,23 @@ export function parseRunbook(incident: Incident, markdown: string, path: string)
   return selectSteps(incident, parseRunbookSteps(children), path);
 }
 
-/** Returns the steps that the handbook prints for an incident. */
+/** The place where a player can read an incident's worked solution. */
+export const solutionFile = "/usr/local/lib/rehearsal/solution.md";
+
+export const readWorkedSolution = (file: string): string => readFileSync(join(bookDir, file), "utf8");
+
+/** Returns the steps that the handbook prints for an incident, or those of its worked solution. */
 export function readHandbookRunbook(incident: Incident): readonly RunbookStep[] {
+  const { workedSolution } = incident;
+  if (workedSolution !== undefined) return parseRunbook(incident, readWorkedSolution(workedSolution), workedSolution);
   const file = getAnswerFile(incident.runbook.split("#")[1]!);
   return parseRunbook(incident, parseAnswerFile(readFileSync(join(bookDir, file), "utf8"), file).section, file);
 }
 
-/** Returns the command that prints the handbook's runbook. */
-export const formatDocsCommand = ({ runbook }: Incident): string => `fieldbook docs '${runbook}'`;
+/** Returns the command that prints the handbook's runbook, or a complication's own page if it has one. */
+export const formatDocsCommand = ({ runbook, variations }: Incident, complication = ""): string =>
+  `fieldbook docs '${variations[complication]?.page ?? runbook}'`;
+
+/** Returns the name for the steps that `--runbook` runs by default. */
+export const nameStockSteps = ({ workedSolution }: Incident): string =>
+  workedSolution === undefined ? "runbook" : "worked solution";

@@ -134,7 +134,7 @@ export function buildDebrief(attempt: Attempt): Debrief {
     replayCommand: `fieldbook rehearse ${incident.name} --seed ${seed}${attempt.hasTraffic === true ? " --traffic" : ""}`,
     ...(isRevealed && {
       whatHappened: getComplication(incident, seed).reveal,
-      runbookCommand: formatDocsCommand(incident),
+      runbookCommand: formatDocsCommand(incident, getComplication(incident, seed).name),
     }),
   };
 }

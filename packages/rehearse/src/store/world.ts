@@ -79,6 +79,13 @@ export class World extends EventEmitter<{ attempt: [Attempt]; charge: [Charge] }
     return this.#firstOrders[index]!;
   }
 
+  /** Lists the delays since a time. It waits for the measurement in progress, which may be the slow one. */
+  async listDelays(since: number): Promise<readonly Delay[]> {
+    const now = readClock();
+    await this.waitUntil(() => (this.delays.at(-1)?.at ?? 0) > now, "This machine's speed couldn't be measured");
+    return this.delays.filter(({ at }) => at >= since);
+  }
+
   /** @throws RehearsalError if the customers have stopped, or it takes more than a minute */
   async waitUntil(isMet: () => boolean, problem = "The customers have stopped arriving"): Promise<void> {
     try {

@@ -37,10 +37,10 @@ describe.each(incidents)("$name", (incident) => {
   it("has hints for every complication, which only give away the cause and the fix after a warning", () => {
     expect(Object.keys(incident.variations)).toEqual(incident.complications.map(({ name }) => name));
     for (const [seed, { name, reveal }] of incident.complications.entries()) {
-      const { look, clue, fix } = incident.variations[name]!;
+      const { look, clue, fix, page = incident.runbook } = incident.variations[name]!;
       const hints = listHints(incident, seed, 80).map(unwrap);
       const findHint = (text: string): number => hints.findIndex((hint) => hint.includes(unwrap(text)));
-      expect([incident.goal, look.text, reveal, clue, fix, incident.runbook].map(findHint)).toEqual([0, 1, 2, 2, 3, 4]);
+      expect([incident.goal, look.text, reveal, clue, fix, page].map(findHint)).toEqual([0, 1, 2, 2, 3, 4]);
       expect(["gives away the cause", "gives away the fix"].map(findHint)).toEqual([1, 2]);
       expect(look.commands).not.toEqual([]);
     }

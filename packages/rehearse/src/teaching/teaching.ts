@@ -22,6 +22,8 @@ export interface Variation extends Lesson {
   readonly look: Required<Advice>;
   /** The checks that get this lesson instead of the incident's general one. */
   readonly explains: readonly string[];
+  /** The handbook's page about this cause, as `CHAPTER#HEADING`, if it isn't the incident's runbook. */
+  readonly page?: string;
 }
 
 /** The text that a player reads before, during, and after an incident. Paragraphs are wrapped when they're printed. */
@@ -44,6 +46,8 @@ export interface Teaching {
   readonly plan: Advice;
   /** The handbook's runbook, as `CHAPTER#HEADING`. */
   readonly runbook: string;
+  /** A file in the book's directory whose steps run in place of the runbook's, because they only fit this incident. */
+  readonly workedSolution?: string;
   /** The title of the runbook's step that prevents each failed check, by the check's name. It's only printed as JSON. */
   readonly preventedBy: Readonly<Record<string, string>>;
   /** The lessons that hold in every complication, by the check's name. */

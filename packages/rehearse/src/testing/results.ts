@@ -39,6 +39,7 @@ export function buildResult(
     with: runs[0]!.versions,
     on: new Date().toISOString().slice(0, 10),
     of: computeStepsDigest(steps),
+    ...(incident.workedSolution !== undefined && { isWorkedSolution: true }),
     card: { ...describeIncident(incident), timeline: { ...restored[0]!.timeline, commands: [] } },
     complications: runs.map(({ complication, reveal, stop }) => ({
       name: complication,

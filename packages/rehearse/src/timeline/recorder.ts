@@ -7,8 +7,8 @@ import type { ClientRequest } from "./requests.ts";
 
 /** The most healthy traffic to show before the incident, and after the grade has begun. */
 const marginSeconds = 5;
-/** About two minutes of a retry storm. */
-const maxRecentRequests = 12_000;
+/** The recent requests to keep, in streaks. That's four minutes of one client, or two of a retry storm. */
+const maxRecentStreaks = 250;
 const maxCommands = 1000;
 const maxChars = 2000;
 
@@ -64,7 +64,7 @@ export class Recorder {
       if (request.endedAt > this.#ending.until) return;
     }
     this.#buckets.add(request);
-    if (this.recentRequests.push(request) > maxRecentRequests) this.recentRequests.shift();
+    if (this.recentRequests.push(request) > maxRecentStreaks * this.#minStreak) this.recentRequests.shift();
     if (hasFailed(request)) {
       this.#failedRequests += 1;
       this.#failingSince ??= request.startedAt;

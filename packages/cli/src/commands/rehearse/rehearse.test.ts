@@ -10,7 +10,7 @@ it("lists the incidents", async () => {
   const { incidents } = JSON.parse(out) as { incidents: readonly { name: string }[] };
   expect(code).toBe(0);
   expect(incidents.map(({ name }) => name).join(" ")).toBe(
-    "failover deleted-data disk-full blocked-table connections certificate etcd-quorum redis-full lost-disk",
+    "failover deleted-data disk-full blocked-table connections certificate etcd-quorum redis-full lost-disk checkout",
   );
 });
 

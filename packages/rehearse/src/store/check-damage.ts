@@ -1,0 +1,69 @@
+import type { Check } from "../incident.ts";
+import { expectNone } from "../shop/expect-none.ts";
+import { runQuery } from "../shop/shop.ts";
+import { listChargeProblems, listOrderProblems } from "./ledger.ts";
+import type { SavedOrder } from "./ledger.ts";
+import { normalDay } from "./numbers.ts";
+import { listPointProblems } from "./points.ts";
+import type { Account } from "./points.ts";
+import type { Store } from "./store.ts";
+
+const orders = {
+  name: "orders",
+  saw: "every confirmed order was saved once, at the quoted price",
+  consequence: "Customers were told that their orders succeeded, but your records disagree.",
+};
+const charges = {
+  name: "charges",
+  saw: "every order was charged once, at the quoted price, before it was confirmed",
+  consequence: "Customers were overcharged, or you promised them goods that they hadn't paid for.",
+};
+const points = {
+  name: "loyalty points",
+  saw: "every customer's points match their orders",
+  consequence: "Customers lost points that they'd earned, or got points that they hadn't.",
+};
+
+/** A command's output is limited to a few megabytes. */
+const ordersPerQuery = 20_000;
+
+/** It's a single statement, so an order that's being saved counts on both sides or neither. */
+const selectAccounts = `SELECT id, loyalty::text, coalesce(earned, 0) AS earned
+  FROM generate_series(0, ${normalDay.customers - 1}) id
+  LEFT JOIN customers USING (id)
+  LEFT JOIN (SELECT customer AS id, sum(cents / 100) AS earned FROM orders GROUP BY 1) totals USING (id)`;
+
+async function queryRows<Row>({ sandbox }: Store, sql: string): Promise<readonly Row[] | undefined> {
+  const lines = await runQuery(
+    sandbox,
+    "db1",
+    `SET statement_timeout = 0; SELECT to_json(result) FROM (${sql}) result`,
+  );
+  return lines?.map((line) => JSON.parse(line) as Row);
+}
+
+async function readOrders(store: Store, expectedCount: number): Promise<readonly SavedOrder[] | undefined> {
+  const parts = Math.ceil(expectedCount / ordersPerQuery);
+  const saved: (readonly SavedOrder[])[] = [];
+  for (let part = 0; part < parts; part++) {
+    const sql = `SELECT ref, customer, cents FROM orders WHERE abs(hashtext(ref) % ${parts}) = ${part}`;
+    const rows = await queryRows<SavedOrder>(store, sql);
+    if (rows === undefined) return undefined;
+    saved.push(rows);
+  }
+  return saved.flat();
+}
+
+export async function checkDamage(store: Store): Promise<readonly Check[]> {
+  const orderCount = await store.world.set({ rate: 0 });
+  // This comes before the query, so that an order that's still in progress can't look lost.
+  const confirmed = store.ledger.listConfirmed();
+  const saved = await readOrders(store, orderCount);
+  const accounts = await queryRows<Account>(store, selectAccounts);
+  return [
+    expectNone(orders, saved && listOrderProblems(confirmed, saved)),
+    expectNone(charges, listChargeProblems(confirmed)),
+    expectNone(points, accounts && listPointProblems(accounts)),
+    ...(await store.baseline.check("db1", {})),
+  ];
+}

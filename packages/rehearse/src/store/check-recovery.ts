@@ -1,0 +1,110 @@
+import type { Check } from "../incident.ts";
+import { rebootHosts } from "../sandbox/hosts.ts";
+import { readClock } from "../timeline/requests.ts";
+import { normalDay, peakRate, stallSeconds } from "./numbers.ts";
+import { webHosts } from "./store.ts";
+import type { Store } from "./store.ts";
+import { describeSlowness, judgeTrial, selectSample } from "./trial.ts";
+import type { Trial } from "./trial.ts";
+import type { Attempt, WorldSettings } from "./world.ts";
+
+const { rate, customers } = normalDay;
+
+/** The time that the last command gets to take effect. */
+const settleSeconds = 8;
+/** The time that the store gets to recover by itself after a stall. */
+const recoverySeconds = 15;
+/** A slow moment can start a retry storm that outlasts it, so the time just before the grade counts too. */
+const lookBackSeconds = 20;
+
+const service = { name: "service", consequence: "Customers can't check out." };
+
+interface TrialOptions {
+  readonly settings?: WorldSettings;
+  /** The earliest time when a slow machine could have affected the trial. */
+  readonly since?: number;
+}
+
+async function runTrial({ world }: Store, trial: Trial, { settings, since = readClock() }: TrialOptions = {}) {
+  const attempts: Attempt[] = [];
+  const record = (attempt: Attempt): void => {
+    if (attempt.attempt === 1) attempts.push(attempt);
+  };
+  world.on("attempt", record);
+  const firstOrder = await world.set({ ...settings, rate: trial.rate });
+  const findSample = (): readonly Attempt[] | undefined => {
+    const arrivals: Attempt[] = [];
+    for (const attempt of attempts) if (attempt.order >= firstOrder) arrivals[attempt.order - firstOrder] = attempt;
+    return selectSample(arrivals, trial);
+  };
+  await world.waitUntil(() => findSample() !== undefined);
+  world.off("attempt", record);
+  return judgeTrial(findSample()!, await world.listDelays(since), trial);
+}
+
+async function checkService(store: Store): Promise<Check> {
+  const trial = { rate, grace: settleSeconds * rate, streak: customers };
+  const result = await runTrial(store, trial, { since: readClock() - lookBackSeconds });
+  store.customers.reportService(result.ok === true);
+  return { ...service, ...result };
+}
+
+/** The customers pause meanwhile, so that the grade's own reboot can't start a retry storm. */
+async function checkReboot(store: Store): Promise<Check> {
+  const start = readClock();
+  await store.world.set({ rate: 0 });
+  await store.sandbox.must(rebootHosts(["lb", ...webHosts]));
+  const { ended } = await store.sandbox.run(
+    `for host in ${webHosts.join(" ")}; do
+      until curl -s http://$host:5701/health || ! ssh -n $host systemctl is-active shop; do sleep 0.3; done
+    done`,
+    30,
+  );
+  const since = ended === undefined ? readClock() : start;
+  const { ok, saw } = await runTrial(store, { rate, grace: rate, streak: 3 * rate }, { since });
+  return {
+    name: "reboot",
+    ok,
+    saw: `after lb and the web servers rebooted, ${saw}`,
+    consequence: "The next restart brings the outage back.",
+  };
+}
+
+async function checkPeak(store: Store): Promise<Check> {
+  const { ok, saw } = await runTrial(store, { rate: peakRate, grace: 0, streak: customers });
+  return {
+    name: "daily peak",
+    ok,
+    saw: `at ${peakRate} per second, ${saw}`,
+    consequence: "Checkout fails again at the busiest time of day.",
+  };
+}
+
+async function checkStall(store: Store): Promise<Check> {
+  // The streak is longer than the stall, so that a pass always includes customers who came after it.
+  const trial = { rate, grace: (stallSeconds + recoverySeconds) * rate, streak: (stallSeconds + 1) * rate };
+  const { ok, saw } = await runTrial(store, trial, { settings: { stallSeconds } });
+  return {
+    name: "next stall",
+    ok,
+    saw: `with ${recoverySeconds} seconds to recover from another stall at the payment provider, ${saw}`,
+    consequence: "The next brief stall becomes another outage.",
+  };
+}
+
+/** Each check needs a healthy store, so this stops at the first one that doesn't pass. */
+export async function checkRecovery(store: Store): Promise<readonly Check[]> {
+  store.hasCheckedRecovery = true;
+  const checks: Check[] = [];
+  for (const check of [checkService, checkReboot, checkPeak, ...(store.hasStalled ? [checkStall] : [])]) {
+    checks.push(await check(store));
+    if (checks.at(-1)!.ok !== true) break;
+  }
+  return checks;
+}
+
+/** A slow machine can fail a good runbook's own checks, so a stop on one gets no verdict. */
+export async function checkEarlyStop({ world, hasCheckedRecovery }: Store): Promise<readonly Check[]> {
+  const slowness = hasCheckedRecovery ? undefined : describeSlowness(await world.listDelays(0), rate);
+  return slowness === undefined ? [] : [{ ...service, ok: undefined, saw: slowness }];
+}

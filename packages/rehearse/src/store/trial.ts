@@ -1,0 +1,89 @@
+// Judges a stretch of traffic by its customers' first attempts, because retries would hide a server that still fails.
+import type { Check } from "../incident.ts";
+import { hasFailed } from "../timeline/requests.ts";
+import { normalDay } from "./numbers.ts";
+import type { Attempt, Delay } from "./world.ts";
+
+/** Its lengths are in customers rather than seconds, so a machine that freezes doesn't shorten them. */
+export interface Trial {
+  /** Customers per second. */
+  readonly rate: number;
+  /** The number of customers at the start who may fail. */
+  readonly grace: number;
+  /** The number who then have to succeed in a row. */
+  readonly streak: number;
+}
+
+/** A failed trial goes on for at least this many customers after its grace period, so that it has a count to report. */
+const minSample = 100;
+
+/**
+ * The most that the machine may add to each checkout, on average. Two servers run out of capacity at 167 ms on a normal
+ * day, and at 44 ms at the peak, where their queues absorb a little more.
+ */
+const maxDelaySeconds = { normal: 0.08, peak: 0.035 };
+/** One delay this many times as long can overflow a short queue. */
+const spikeFactor = 5;
+/** About five seconds' worth. */
+const delaysPerAverage = 20;
+/** The share of a trial's rate that has to arrive for a pass to count. */
+const minLoad = 0.96;
+
+const endsServed = (attempts: readonly Attempt[], { streak }: Trial): boolean =>
+  attempts.length >= streak && !attempts.slice(-streak).some(hasFailed);
+
+/**
+ * Returns the attempts that decide a trial, or `undefined` if it needs more.
+ *
+ * @param arrivals First attempts in order of arrival, with a gap for each one that hasn't ended.
+ */
+export function selectSample(arrivals: readonly (Attempt | undefined)[], trial: Trial): readonly Attempt[] | undefined {
+  const sample: Attempt[] = [];
+  let lastFailure = 0;
+  for (const attempt of arrivals) {
+    if (attempt === undefined) break;
+    sample.push(attempt);
+    if (hasFailed(attempt)) lastFailure = sample.length;
+    const needed =
+      lastFailure > trial.grace ? trial.grace + Math.min(minSample, trial.streak) : lastFailure + trial.streak;
+    if (sample.length >= needed) return sample;
+  }
+  return undefined;
+}
+
+/** Explains why the machine could have made a correct fix fail at this rate. Returns `undefined` if it couldn't. */
+export function describeSlowness(delays: readonly Delay[], rate: number): string | undefined {
+  if (delays.length === 0) return "this machine's speed couldn't be measured";
+  const limit = rate > normalDay.rate ? maxDelaySeconds.peak : maxDelaySeconds.normal;
+  const times = delays.map(({ seconds }) => seconds);
+  const count = Math.min(delaysPerAverage, times.length);
+  const averageFrom = (start: number): number =>
+    times.slice(start, start + count).reduce((sum, time) => sum + time) / count;
+  const worst = Math.max(...times);
+  if (worst <= spikeFactor * limit && times.every((_, start) => averageFrom(start) <= limit)) return undefined;
+  return `this machine was too busy to judge (it added up to ${Math.round(worst * 1000)} ms to a request)`;
+}
+
+/** A slow machine causes timeouts and full queues. It can't make the app fail faster than a payment takes. */
+const isBug = ({ error, startedAt, endedAt }: Attempt): boolean =>
+  error?.startsWith("HTTP 500") === true && endedAt - startedAt < normalDay.paymentSeconds;
+
+/** A busy machine can fail a good fix by slowing it down, or pass a bad one by sending it too few customers. */
+export function judgeTrial(
+  sample: readonly Attempt[],
+  delays: readonly Delay[],
+  trial: Trial,
+): Pick<Check, "ok" | "saw"> {
+  if (endsServed(sample, trial)) {
+    const rate = (sample.length - 1) / (sample.at(-1)!.startedAt - sample[0]!.startedAt);
+    return rate >= minLoad * trial.rate
+      ? { ok: true, saw: `${trial.streak} customers in a row checked out on their first attempt` }
+      : { ok: undefined, saw: `this machine was too busy to send more than ${Math.ceil(rate)} customers per second` };
+  }
+  const judged = sample.slice(trial.grace);
+  const failures = judged.filter(hasFailed);
+  const errors = [...new Set(failures.map(({ error }) => error))].slice(0, 3).join(", ");
+  const saw = `${failures.length} of ${judged.length} customers failed on their first attempt (${errors})`;
+  const slowness = failures.some(isBug) ? undefined : describeSlowness(delays, trial.rate);
+  return slowness === undefined ? { ok: false, saw } : { ok: undefined, saw: `${saw}, but ${slowness}` };
+}
