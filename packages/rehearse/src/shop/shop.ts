@@ -6,6 +6,7 @@ import { quote } from "../sandbox/quote.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { Baseline } from "./rules/baseline.ts";
+import { selectDiscardedWrites } from "./rules/queries.ts";
 
 export interface ShopOptions {
   /** Every host with PostgreSQL installed. The primary is db1. */
@@ -68,7 +69,7 @@ export class Shop {
     this.sandbox = sandbox;
     this.options = options;
     this.client = client;
-    this.baseline = new Baseline(this, client);
+    this.baseline = new Baseline(this, client, selectDiscardedWrites);
   }
 
   /** Starts the shop with 1,000 orders from customers 0 to 49. New orders are from customers 0 to 4. */

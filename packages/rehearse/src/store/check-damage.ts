@@ -15,7 +15,7 @@ const orders = {
 };
 const charges = {
   name: "charges",
-  saw: "every order was charged once, at the quoted price, before it was confirmed",
+  saw: "every confirmed order had already been charged, once and at the quoted price",
   consequence: "Customers were overcharged, or you promised them goods that they hadn't paid for.",
 };
 const points = {

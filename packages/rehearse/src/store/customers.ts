@@ -1,7 +1,11 @@
 import { EventEmitter } from "node:events";
 import { hasFailed, readClock } from "../timeline/requests.ts";
 import type { ClientRequest, RequestEvents, RequestSource } from "../timeline/requests.ts";
-import type { World } from "./world.ts";
+import type { Attempt, World } from "./world.ts";
+
+interface AttemptSource extends Pick<World, "waitUntil"> {
+  on(event: "attempt", listener: (attempt: Attempt) => void): unknown;
+}
 
 const maxRecentAttempts = 4000;
 const maxDatabaseErrors = 1000;
@@ -10,14 +14,14 @@ const maxDatabaseErrors = 1000;
 export class Customers extends EventEmitter<RequestEvents> implements RequestSource {
   /** With a bad release, three of every four orders succeed, so a short streak means nothing. */
   readonly healthyStreak = 60;
-  /** The requests that the rule about new errors needs: the one that ended the outage, and then database errors. */
+  /** The requests that the rule about new errors needs: each recovery, and database errors after the first. */
   readonly requests: ClientRequest[] = [];
-  readonly #world: World;
+  readonly #world: AttemptSource;
   readonly #recent: ClientRequest[] = [];
   #streak = 0;
   #phase: "setup" | "incident" | "checked" = "setup";
 
-  constructor(world: World) {
+  constructor(world: AttemptSource) {
     super();
     this.#world = world;
     world.on("attempt", (attempt) => this.#record(attempt));
@@ -60,12 +64,17 @@ export class Customers extends EventEmitter<RequestEvents> implements RequestSou
     return this.#streak >= this.healthyStreak;
   }
 
+  #isNeededByRule({ error }: ClientRequest): boolean {
+    const last = this.requests.at(-1);
+    if (error === undefined) return this.#isHealthy() && (last === undefined || hasFailed(last));
+    return last !== undefined && error.includes("ERROR:") && this.requests.length < maxDatabaseErrors;
+  }
+
   #record(request: ClientRequest): void {
     this.#streak = hasFailed(request) ? 0 : this.#streak + 1;
     if (this.#recent.push(request) > maxRecentAttempts) this.#recent.shift();
     if (this.#phase !== "incident") return;
-    const isNeeded = this.requests.length === 0 ? this.#isHealthy() : request.error?.includes("ERROR:") === true;
-    if (isNeeded && this.requests.length <= maxDatabaseErrors) this.requests.push(request);
+    if (this.#isNeededByRule(request)) this.requests.push(request);
     this.emit("request", request);
   }
 }

@@ -7,6 +7,7 @@ const trial = { rate: normalDay.rate, grace: 3, streak: 5 };
 
 const results: Readonly<Record<string, { readonly seconds: number; readonly error?: string }>> = {
   ".": { seconds: 0.26 },
+  w: { seconds: 1 },
   t: { seconds: 2, error: "timed out" },
   r: { seconds: 0.01, error: "HTTP 503" },
   e: { seconds: 0.01, error: "HTTP 500" },
@@ -63,6 +64,11 @@ describe("a trial", () => {
     ["a bug that was fixed in time, and then a timeout", "eee.t...", undefined],
   ])("judges %s on a busy machine", (_, pattern, ok) => {
     expect(judge(pattern, busy).ok).toBe(ok);
+  });
+
+  it("fails a queue that's growing, but not one that's draining or steady", () => {
+    expect(["...ww", "ww...", "wwwww"].map((pattern) => judge(pattern, idle).ok)).toEqual([false, true, true]);
+    expect(judge("...ww", busy).ok).toBeUndefined();
   });
 
   it("doesn't pass a store that got too few customers", () => {

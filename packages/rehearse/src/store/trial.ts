@@ -19,15 +19,17 @@ const minSample = 100;
 
 /**
  * The most that the machine may add to each checkout, on average. Two servers run out of capacity at 167 ms on a normal
- * day, and at 44 ms at the peak, where their queues absorb a little more.
+ * day, and at 44 ms at the peak, and a real checkout is delayed about 1.5 times as much as the probe.
  */
-const maxDelaySeconds = { normal: 0.08, peak: 0.035 };
+const maxDelaySeconds = { normal: 0.06, peak: 0.03 };
 /** One delay this many times as long can overflow a short queue. */
 const spikeFactor = 5;
 /** About five seconds' worth. */
 const delaysPerAverage = 20;
 /** The share of a trial's rate that has to arrive for a pass to count. */
 const minLoad = 0.96;
+/** The most that the wait may grow during a streak. At the peak, that means about 7% too little capacity. */
+const maxGrowthSeconds = 0.4;
 
 const endsServed = (attempts: readonly Attempt[], { streak }: Trial): boolean =>
   attempts.length >= streak && !attempts.slice(-streak).some(hasFailed);
@@ -68,22 +70,39 @@ export function describeSlowness(delays: readonly Delay[], rate: number): string
 const isBug = ({ error, startedAt, endedAt }: Attempt): boolean =>
   error?.startsWith("HTTP 500") === true && endedAt - startedAt < normalDay.paymentSeconds;
 
+function findMedianWait(attempts: readonly Attempt[]): number {
+  const waits = attempts.map(({ startedAt, endedAt }) => endedAt - startedAt).toSorted((a, b) => a - b);
+  return waits[Math.floor(waits.length / 2)]!;
+}
+
+/** A queue can hide a lack of capacity for longer than a trial lasts, but the wait keeps growing. */
+function describeBacklog(streak: readonly Attempt[]): string | undefined {
+  const count = Math.ceil(streak.length / 5);
+  const [first, last] = [findMedianWait(streak.slice(0, count)), findMedianWait(streak.slice(-count))];
+  if (last - first <= maxGrowthSeconds) return undefined;
+  return `checkout was falling behind (the wait grew from ${first.toFixed(1)} to ${last.toFixed(1)} seconds)`;
+}
+
+function describeFailures(attempts: readonly Attempt[]): string {
+  const failures = attempts.filter(hasFailed);
+  const errors = [...new Set(failures.map(({ error }) => error))].slice(0, 3).join(", ");
+  return `${failures.length} of ${attempts.length} customers failed on their first attempt (${errors})`;
+}
+
 /** A busy machine can fail a good fix by slowing it down, or pass a bad one by sending it too few customers. */
 export function judgeTrial(
   sample: readonly Attempt[],
   delays: readonly Delay[],
   trial: Trial,
 ): Pick<Check, "ok" | "saw"> {
-  if (endsServed(sample, trial)) {
-    const rate = (sample.length - 1) / (sample.at(-1)!.startedAt - sample[0]!.startedAt);
-    return rate >= minLoad * trial.rate
-      ? { ok: true, saw: `${trial.streak} customers in a row checked out on their first attempt` }
-      : { ok: undefined, saw: `this machine was too busy to send more than ${Math.ceil(rate)} customers per second` };
-  }
   const judged = sample.slice(trial.grace);
-  const failures = judged.filter(hasFailed);
-  const errors = [...new Set(failures.map(({ error }) => error))].slice(0, 3).join(", ");
-  const saw = `${failures.length} of ${judged.length} customers failed on their first attempt (${errors})`;
-  const slowness = failures.some(isBug) ? undefined : describeSlowness(delays, trial.rate);
-  return slowness === undefined ? { ok: false, saw } : { ok: undefined, saw: `${saw}, but ${slowness}` };
+  const problem = endsServed(sample, trial) ? describeBacklog(sample.slice(-trial.streak)) : describeFailures(judged);
+  if (problem !== undefined) {
+    const slowness = judged.some(isBug) ? undefined : describeSlowness(delays, trial.rate);
+    return slowness === undefined ? { ok: false, saw: problem } : { ok: undefined, saw: `${problem}, but ${slowness}` };
+  }
+  const rate = (sample.length - 1) / (sample.at(-1)!.startedAt - sample[0]!.startedAt);
+  return rate >= minLoad * trial.rate
+    ? { ok: true, saw: `${trial.streak} customers in a row checked out on their first attempt` }
+    : { ok: undefined, saw: `this machine was too busy to send more than ${Math.ceil(rate)} customers per second` };
 }

@@ -12,7 +12,7 @@ import type { Allowance } from "./allowances.ts";
 import { compareFacts, describeChange, omitParts } from "./facts.ts";
 import type { Change, Fact } from "./facts.ts";
 import { listNewErrors } from "./new-errors.ts";
-import { prepareSession, selectDiscardedWrites } from "./queries.ts";
+import { prepareSession } from "./queries.ts";
 import { readDatabaseFacts, readRows, readServerFacts, readTables } from "./read-state.ts";
 import { compareRows, describeAddedRows, describeRowDamage } from "./rows.ts";
 import type { RowComparison, Rows, Table } from "./rows.ts";
@@ -62,14 +62,17 @@ export class Baseline {
   harmlessChanges: readonly string[] = [];
   readonly #shop: Servers;
   readonly #client: Pick<Client, "requests">;
+  readonly #selectDiscardedWrites: string | undefined;
   #tables: readonly Table[] = [];
   /** The healthy state, and then the fault's if it changed anything. */
   #snapshots: readonly Snapshot[] = [];
   #requestsAtAlert = 0;
 
-  constructor(shop: Servers, client: Pick<Client, "requests">) {
+  /** @param selectDiscardedWrites A query that describes the newest order's missing rows, if no other check does. */
+  constructor(shop: Servers, client: Pick<Client, "requests">, selectDiscardedWrites?: string) {
     this.#shop = shop;
     this.#client = client;
+    this.#selectDiscardedWrites = selectDiscardedWrites;
   }
 
   /** Records the state to protect. Call it again after a complication adds something that has to survive. */
@@ -113,9 +116,9 @@ export class Baseline {
     const errors = this.#client.requests.map(({ error }) => error);
     const newErrors = listNewErrors(errors, this.#requestsAtAlert);
     const isServing = primary !== undefined && errors.at(-1) === undefined;
-    if (newErrors.length > 0 || !isServing) return newErrors;
+    if (newErrors.length > 0 || !isServing || this.#selectDiscardedWrites === undefined) return newErrors;
     // A request can also fail without an error, if an added rule or trigger discards some of its rows.
-    return this.#shop.query(primary, `${prepareSession} ${selectDiscardedWrites}`);
+    return this.#shop.query(primary, `${prepareSession} ${this.#selectDiscardedWrites}`);
   }
 
   async #checkState(primary: string, allowance: Allowance): Promise<readonly Check[]> {
