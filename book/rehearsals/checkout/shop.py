@@ -107,5 +107,6 @@ class Handler(BaseHTTPRequestHandler):
 
 for _ in range(WORKERS):
     connections.put(psycopg.connect(DATABASE))
+ThreadingHTTPServer.allow_reuse_port = True  # A deployment starts the new process before it stops the old one.
 ThreadingHTTPServer.request_queue_size = 512
 ThreadingHTTPServer((os.environ["LISTEN"], 5701), Handler).serve_forever()

@@ -22,14 +22,34 @@ require_release() {
   [[ $1 != */* && -f releases/$1/shop.py ]] || fail "There's no release '$1'. Choose from: $(ls releases | xargs)"
 }
 
+# Runs on a web server. The old process keeps serving until the new one listens, because one server can't carry the load
+# alone, and on a busy machine, a slow start would cause a retry storm. If both can't run at once, it's a plain restart.
+replace_process() {
+  local pid_file=/run/units/shop.service
+  if systemctl is-active -q shop; then
+    local old=$(< $pid_file)
+    rm $pid_file
+    if systemctl start shop; then
+      local new=$(< $pid_file)
+      while [ -e "/proc/$new" ] && ((SECONDS < 30)); do
+        sleep 0.2
+        if [[ $(ss -Hltnp) = *"pid=$new,"* ]]; then break; fi
+      done
+    fi
+    kill -9 "$old"
+  fi
+  systemctl start shop
+}
+
 restart() {
   if [[ $(cloud status "$1") != *running ]]; then
     echo "$1: skipped, because it's down"
     return
   fi
-  ssh -n "$1" systemctl restart shop
+  ssh -n "$1" "$(declare -f replace_process); replace_process"
   local deadline=$((SECONDS + 60))
-  until sleep 0.3 && is_healthy "$1"; do
+  until is_healthy "$1"; do
+    sleep 0.3
     if ((SECONDS > deadline)) || ! ssh -n "$1" systemctl is-active -q shop; then
       fail "$1 didn't come back, so the rollout stopped. See: ssh $1 journalctl -u shop -n 20"
     fi

@@ -38,7 +38,8 @@ export class Ledger {
 
   listConfirmed(): readonly ConfirmedOrder[] {
     const orders: ConfirmedOrder[] = [];
-    for (const [order, cents] of this.#quotedCents.entries()) {
+    for (let order = 0; order < maxOrders; order++) {
+      const cents = this.#quotedCents[order]!;
       if (cents === 0) continue;
       orders.push({
         ref: `web${order}`,

@@ -21,7 +21,7 @@ const minSample = 100;
  * The most that the machine may add to each checkout, on average. Two servers run out of capacity at 167 ms on a normal
  * day, and at 44 ms at the peak, and a real checkout is delayed about 1.5 times as much as the probe.
  */
-const maxDelaySeconds = { normal: 0.06, peak: 0.03 };
+const maxDelaySeconds = { normal: 0.06, peak: 0.035 };
 /** One delay this many times as long can overflow a short queue. */
 const spikeFactor = 5;
 /** About five seconds' worth. */

@@ -7,11 +7,12 @@ const fixForward = (edit: string): string =>
 export const controls: readonly Control[] = [
   { name: "doing nothing", complication: "stall", fails: ["service"] },
   {
-    name: "restarting every server three times",
+    name: "restarting every server until the errors stop",
     complication: "stall",
     fails: ["next stall"],
-    script:
-      "for i in 1 2 3; do (ssh web1 systemctl restart shop & ssh web2 systemctl restart shop & wait); sleep 2; done; sleep 6",
+    script: `until tail -1 /var/log/shop.log | grep 'timeouts=0 errors=0 wait=0.[23]'; do
+        for i in 1 2 3; do (ssh web1 systemctl restart shop & ssh web2 systemctl restart shop & wait); sleep 2; done; sleep 6
+      done`,
   },
   {
     name: "shedding load, and leaving the last limit on",
