@@ -506,7 +506,8 @@ meeting:
   - id: retries
     group: Robust
     brief: robust/metastable-failure
-    check: answers/breaking-a-retry-storm
+    check: answers/the-cause-is-fixed-but-we-re-still-down-what-now
+    rehearsal: checkout
   - id: breaches
     group: Secure
     brief: secure/how-a-breach-spreads
@@ -528,6 +529,7 @@ meeting:
     group: Maintainable
     brief: operate/on-call-incidents
     check: answers/a-release-is-failing-do-we-roll-back-or-fix-forward
+    rehearsal: checkout
     decision: release-freeze
   - id: bill
     group: Maintainable

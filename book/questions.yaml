@@ -84,13 +84,6 @@ robust/metastable-failure:
     - Our own clients are DDoSing us
   during:
     - We're stuck in a death spiral right now. How do we get out?
-  breaking-a-retry-storm:
-    - The outage is over and all servers are up, but everything is slow
-    - How do I stop a retry storm?
-    - Clients keep retrying, and the service can't recover
-    - How much load do we have to shed to recover?
-    - Should we drop queued requests that have already timed out?
-    - How do we ramp traffic back up after an overload?
   what-keeps-the-queue-full:
     - CPUs are busy, but no one is getting a response
   the-cause-is-fixed-but-we-re-still-down-what-now:
@@ -102,6 +95,12 @@ robust/metastable-failure:
     - Traffic is back to normal but everything still times out
     - How do I bring traffic back gradually after an incident?
     - stuck in a death spiral of restarts
+    - The outage is over and all servers are up, but everything is slow
+    - Breaking a retry storm
+    - Clients keep retrying, and the service can't recover
+    - How much load do we have to shed to recover?
+    - Should we drop queued requests that have already timed out?
+    - How do we ramp traffic back up after an overload?
 operate/queues:
   utilization-and-wait-time:
     - A little more traffic made latency shoot up

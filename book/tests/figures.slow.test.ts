@@ -8,6 +8,7 @@ import type { Shape } from "../operate/hunt/plot.ts";
 import { mixedIncidents } from "../operate/scenarios/finding-the-cause.scenario.ts";
 import { repairTimes, sampleDiagnosisMinutes } from "../operate/scenarios/on-call-incidents.scenario.ts";
 import { rollOutLeak, waveSizes } from "../operate/scenarios/progressive-delivery.scenario.ts";
+import { readStorms, simulateStorm } from "./storms.fixture.ts";
 import { box, dot, line, svg, text } from "./svg.fixture.ts";
 import type { Point } from "./svg.fixture.ts";
 
@@ -211,4 +212,38 @@ it("draws which kinds of incident defeat the shortcut", { timeout: 120_000 }, as
       text(185, 221, "small bad", "still slow"),
     ]),
   ).toMatchFileSnapshot("../operate/figures/five-kinds-of-incident.svg");
+});
+
+it("draws a recorded storm below the simulated one", async () => {
+  const real = readStorms("untouched")[0]!;
+  const { stallAt, stallSeconds, endAt, servers, workers, paymentSeconds } = real.settings;
+  const capacity = (servers * workers) / paymentSeconds;
+  const toX = (second: number): number => 34 + (318 * second) / endAt;
+  const drawPanel = (top: number, title: string, series: Record<"attempts" | "goodput", Iterable<number>>) => {
+    const [attempts, goodput] = [[...series.attempts], [...series.goodput]];
+    const toY = (rate: number): number => top + 112 - 0.6 * rate;
+    const plot = (style: string, rates: readonly number[]): string =>
+      line(style, ...rates.map((rate, second): Point => [toX(second + 0.5), toY(rate)]));
+    const formatFinal = (rates: readonly number[]): string => average(rates.slice(-30)).toFixed(0);
+    return [
+      text(8, top, "bold", title),
+      box([toX(stallAt), top + 12], toX(stallSeconds) - toX(0), 100, "zone"),
+      text(toX(stallAt) - 4, top + 24, "end small muted", "Stall"),
+      ...[0, capacity, 100].map((rate) => text(29, toY(rate) + 4, "end small muted", String(rate))),
+      line("rule", [toX(0), toY(0)], [toX(endAt), toY(0)]),
+      line("dashed", [toX(0), toY(capacity)], [toX(endAt), toY(capacity)]),
+      text(352, toY(capacity) - 5, "end small muted", "Capacity"),
+      plot("retry", attempts),
+      plot("ok", goodput),
+      text(352, toY(Math.max(...attempts.slice(-30))) - 6, "end retry", `${formatFinal(attempts)} attempts`),
+      text(352, toY(0) - 7, "end ok", `${formatFinal(goodput)} served in time`),
+    ];
+  };
+  await expect(
+    svg("Requests per second, before and after a stall", 324, [
+      ...drawPanel(46, "Simulated", simulateStorm(real)),
+      ...drawPanel(186, "Recorded on real servers", real),
+      ...[0, 20, 40, 60].map((second) => text(toX(second), 315, "center small muted", `${second} s`)),
+    ]),
+  ).toMatchFileSnapshot("../robust/figures/simulated-and-real-storm.svg");
 });

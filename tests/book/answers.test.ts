@@ -130,6 +130,11 @@ it.each([
     "access key leaked",
     ["cut off whatever issued it", "revoke its role", "AWSReservedSSO_", "Deactivate it"],
   ],
+  [
+    "robust/metastable-failure",
+    "still down",
+    ["purge a durable queue", "Shed load", "a few servers at a time", "Bring the load back", "retries last", "expire"],
+  ],
   ["physics/consensus", "Replacing an etcd member", ["--config-file", "unstarted", "member promote"]],
   ["robust/rate-limiting", "DDoS", ["Undo", "that provider.s DS record", "Never restore the old record"]],
   [

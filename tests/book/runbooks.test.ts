@@ -1,5 +1,6 @@
 import { bookDir } from "@fieldbook/book/folder";
 import { listRecipes, listRetiredRecipes, listRunbooks } from "@fieldbook/content";
+import type { Chapter } from "@fieldbook/content";
 import { getStepNumber, listRehearsals } from "@fieldbook/content/internal/rehearsals";
 import { expect, it } from "vitest";
 import { chapters, listSnippetTests } from "../../tools/book/snippets.ts";
@@ -8,9 +9,14 @@ import released from "../released-names/recipes.json" with { type: "json" };
 const tests = listSnippetTests();
 const retired = listRetiredRecipes(bookDir);
 
+/** Lists the runbooks whose own blocks a rehearsal runs. */
+const listRehearsedRunbooks = (chapter: Chapter) =>
+  listRehearsals(bookDir, chapter).filter(({ hasWorkedSolution }) => !hasWorkedSolution);
+
 it("every runbook has numbered steps, a check, an undo, and the test that it names", () => {
   const problems = chapters.flatMap((chapter) =>
-    listRunbooks(chapter).flatMap(({ id, test, rehearsal, blocks }) => {
+    listRunbooks(chapter).flatMap(({ id, test, basisId, blocks }) => {
+      const isRehearsed = listRehearsedRunbooks(chapter).some((rehearsal) => rehearsal.basisId === basisId);
       const hasLabel = (label: string): boolean => blocks.some(({ text }) => text.startsWith(label));
       const numbers = blocks.flatMap((block) => getStepNumber(block) ?? []);
       const hasBoldSteps = numbers.length > 0 && numbers.every((number, index) => number === index + 1);
@@ -19,7 +25,7 @@ it("every runbook has numbered steps, a check, an undo, and the test that it nam
       );
       const parts = {
         "an opening paragraph": blocks[0]?.kind === "paragraph",
-        "numbered steps": rehearsal === undefined ? hasList : hasBoldSteps && !hasList,
+        "numbered steps": isRehearsed ? hasBoldSteps && !hasList : hasList,
         "**Check:**": hasLabel("Check:"),
         "**Undo:**": hasLabel("Undo:"),
         "its test": test === undefined || tests.some((item) => item.chapter === chapter.id && item.name === test),
@@ -32,7 +38,7 @@ it("every runbook has numbered steps, a check, an undo, and the test that it nam
 
 it("every rehearsed runbook has one block for each step, and a stored result from its current steps", () => {
   const problems = chapters.flatMap((chapter) =>
-    listRehearsals(bookDir, chapter).flatMap(({ name, basisId, steps, result }) => {
+    listRehearsedRunbooks(chapter).flatMap(({ name, basisId, steps, result }) => {
       const { blocks } = listRunbooks(chapter).find((runbook) => runbook.basisId === basisId)!;
       const order = blocks.flatMap((block) => {
         if (getStepNumber(block) !== undefined) return "lead";

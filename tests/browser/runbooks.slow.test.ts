@@ -7,8 +7,9 @@ import { narrow, useSite, wide } from "./site-visits.ts";
 
 // One test posts a thread, so these get their own server.
 const site = useSite({});
+// `checkout` runs a worked solution, so the pages that offer it have no scripts to lay out.
 const rehearsed = globSync("answers/*.md", { cwd: bookDir })
-  .filter((file) => /^::runbook.*rehearsal=/m.test(readFileSync(join(bookDir, file), "utf8")))
+  .filter((file) => /^::runbook.*rehearsal="(?!checkout")/m.test(readFileSync(join(bookDir, file), "utf8")))
   .map((file) => `/${file.replace(/\.md$/, "")}/`);
 const failover = "/answers/a-manual-failover/";
 

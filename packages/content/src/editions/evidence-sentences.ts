@@ -15,6 +15,7 @@ export type EvidenceMatcher = (label: string, sentence: string) => boolean;
 const generatedResults = [
   /^Restored service in (?:all \d+ complications|\d+ of \d+ complications, and stopped safely in \d+)\.$/,
   /^Dienst bei (?:allen \d+ Komplikationen wiederhergestellt|\d+ von \d+ Komplikationen wiederhergestellt, bei \d+ sicher angehalten)\.$/,
+  /^(?:This result is for the worked solution|Dieses Ergebnis gilt für die Musterlösung)\.$/,
   /^(?:To rehearse it on Linux, run|Zum Proben unter Linux:) (?:npx )?fieldbook rehearse [a-z-]+\.$/,
   /^Drafted and checked by a model; not yet reviewed by a person\.$/,
 ];

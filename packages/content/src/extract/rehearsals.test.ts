@@ -81,6 +81,14 @@ it.each([
   expect(readBasis()).toBe("Basis: The handbook's tests don't cover this version.");
 });
 
+it("never takes a worked solution's result for the page's, and drops it when an edition changes a step", () => {
+  const stored = { of: "solution", isWorkedSolution: true };
+  write("tried/rehearsals/outage.json", JSON.stringify(stored), paths.book);
+  expect(read()).toMatchObject({ steps: [], result: undefined, solutionResult: stored });
+  override("replace", "restart", sh("restart --force"));
+  expect(read()).toMatchObject({ exists: true, result: undefined, solutionResult: undefined });
+});
+
 it.each(["missing", "constructor"])("has no result for the unknown rehearsal %s", (name) => {
   override("replace", "Basis:", basis.replace("outage", name));
   expect(read()).toMatchObject({ name, exists: false, result: undefined });

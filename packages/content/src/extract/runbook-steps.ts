@@ -138,6 +138,8 @@ export interface RehearsalResult {
   readonly on: string;
   /** The digest of the steps that were run. */
   readonly of: string;
+  /** Set if those steps are the incident's own worked solution, and aren't on any page. */
+  readonly isWorkedSolution?: true;
   readonly card: RehearsalCard;
   /** `stoppedAt` is the title of the step where the runbook stopped safely. Without it, service was restored. */
   readonly complications: readonly { readonly name: string; readonly reveal: string; readonly stoppedAt?: string }[];

@@ -14,6 +14,8 @@ export interface RehearsalOffer {
   readonly pageId: string;
   readonly url: string;
   readonly runbookUrl: string;
+  readonly runbookTitle: string;
+  readonly hasWorkedSolution: boolean;
   readonly card: RehearsalCard;
 }
 
@@ -43,13 +45,19 @@ export const listRehearsalOffers = (chapter: Chapter, book: Book): readonly Rehe
       pageId,
       url: `/${pageId}/`,
       runbookUrl: answer === undefined ? chapterUrl(chapter.id, basisId) : chapterUrl(answer.id),
+      runbookTitle: rehearsal.title,
+      hasWorkedSolution: rehearsal.hasWorkedSolution,
       card,
     };
   });
 
-/** Lists each rehearsal once, from easiest to hardest. In an edition, several runbooks can name the same one. */
+/** Lists an offer for every runbook that names a rehearsal. */
+export const listOffersByRunbook = (book: Book): readonly RehearsalOffer[] =>
+  book.parts.flatMap(({ chapters }) => chapters.flatMap((chapter) => listRehearsalOffers(chapter, book)));
+
+/** Lists each rehearsal once, from easiest to hardest. Several runbooks can name the same one. */
 export function listAllRehearsalOffers(book: Book): readonly RehearsalOffer[] {
-  const offers = book.parts.flatMap(({ chapters }) => chapters.flatMap((item) => listRehearsalOffers(item, book)));
+  const offers = listOffersByRunbook(book);
   return offers
     .filter((offer) => offer === offers.find(({ name }) => name === offer.name))
     .toSorted((a, b) => a.card.order - b.card.order);

@@ -62,7 +62,12 @@ it("links each question to a check that says what has to happen", () => {
 it("links to the rehearsals, including any on the same page as a check", () => {
   const offers = chapters.flatMap((chapter) => listRehearsalOffers(chapter, book));
   const linked = findLinks("Rehearse it");
-  expect(linked.map((link) => offers.find(({ url }) => url === link)?.name)).toEqual(["deleted-data", "disk-full"]);
+  expect(linked.map((link) => offers.find(({ url }) => url === link)?.name)).toEqual([
+    "deleted-data",
+    "checkout",
+    "disk-full",
+    "checkout",
+  ]);
   const checkPages = new Set(findLinks("How to check").map((url) => url.split("#")[0]));
   expect(
     offers.filter(({ url, runbookUrl }) => checkPages.has(runbookUrl.split("#")[0]) && !linked.includes(url)),

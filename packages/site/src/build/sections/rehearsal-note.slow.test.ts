@@ -1,5 +1,5 @@
 import { bookDir } from "@fieldbook/book/folder";
-import { renderChapter, renderOrdinaryPage } from "@fieldbook/content";
+import { listAnswerPages, renderChapter, renderOrdinaryPage } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import { listSearchEntries, readMarkdown, splitMarkdown } from "@fieldbook/content/internal";
 import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
@@ -7,10 +7,12 @@ import { computeStepsDigest, parseRunbookSteps } from "@fieldbook/content/intern
 import { expect, it } from "vitest";
 import { buildMarkdownPages } from "../data/markdown-files.ts";
 import { book } from "../data/site-book.fixture.ts";
+import { buildAnswerPage } from "../pages/answer-page.ts";
 import { buildRehearsalPages } from "../pages/rehearsal-pages.ts";
 import { listRehearsalPicks } from "./picks.ts";
 import { createRehearsalNoteRenderer, trimOutput } from "./rehearsal-note.ts";
 import { renderOptions } from "./render-options.ts";
+import { renderLessonEnd } from "./step-end.ts";
 
 const chapters = book.parts.flatMap((part) => part.chapters);
 const chapter = chapters.find(({ id }) => id === "physics/replication")!;
@@ -82,6 +84,21 @@ it("doesn't give away a cause or a step on the page that a card opens", () => {
   const spoilers = [...steps.map(({ title }) => title), ...result!.complications.map(({ reveal }) => reveal)];
   expect(spoilers.filter((spoiler) => html.includes(spoiler))).toEqual([]);
   expect(html).toMatch(/npx fieldbook rehearse failover.*stopped failing.*href="\/answers\/a-manual-failover\/"/su);
+});
+
+it("offers a worked solution once, from both of its answers, without saying that their text was run", () => {
+  const answers = listAnswerPages(book).filter(({ id }) => /the-cause-is-fixed|a-release-is-failing/u.test(id));
+  const pages = buildRehearsalPages(book).filter(({ id }) => id === "practice/rehearse-checkout");
+  const picks = listRehearsalPicks(book).filter((pick) => pick.includes("rehearse-checkout"));
+  expect([answers.length, pages.length, picks.length]).toEqual([2, 1, 1]);
+  expect(pages[0]!.html).not.toContain("the runbook");
+  for (const answer of answers) {
+    const { html } = buildAnswerPage(answer, book);
+    expect(html).toMatch(/for the worked solution.*Restored service.*fieldbook rehearse checkout/su);
+    expect(html).not.toMatch(/Rehearsed with|Not run:|Example output|runbook-toggle/u);
+    expect(pages[0]!.html).toContain(`href="${answer.url}"`);
+    expect(renderLessonEnd(book, answer.chapter)).toContain("/practice/rehearse-checkout/");
+  }
 });
 
 it("trims a long output, but keeps the line that the step expects", () => {

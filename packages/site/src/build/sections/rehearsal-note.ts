@@ -44,8 +44,14 @@ function describeOutcome({ complications }: RehearsalResult): string {
 
 const describeRun = (result: RehearsalResult): string => text.ranOn(result.on, result.with.join(", "));
 
-const describeResult = ({ result }: Rehearsal): string =>
-  result === undefined ? text.notRun : `${describeOutcome(result)} ${describeRun(result)}`;
+const describeSubject = ({ isWorkedSolution }: RehearsalResult): string =>
+  isWorkedSolution ? `${text.solution} ` : "";
+
+function describeResult(rehearsal: Rehearsal): string {
+  const result = rehearsal.result ?? rehearsal.solutionResult;
+  if (result === undefined) return text.notRun;
+  return `${describeSubject(result)}${describeOutcome(result)} ${describeRun(result)}`;
+}
 
 const renderList = (title: string, items: readonly string[]): string =>
   items.length === 0 ? "" : `<p>${title}</p><ul>${items.map((item) => `<li>${item}</li>`).join("")}</ul>`;
@@ -62,7 +68,7 @@ function renderResult(result: RehearsalResult): string {
     ({ name, saw }) =>
       `<strong>${escapeHtml(name.charAt(0).toUpperCase() + name.slice(1))}:</strong> ${escapeHtml(saw)}`,
   );
-  return `<p><strong>${describeOutcome(result)}</strong> ${escapeHtml(describeRun(result))}</p>
+  return `<p>${describeSubject(result)}<strong>${describeOutcome(result)}</strong> ${escapeHtml(describeRun(result))}</p>
 <details><summary>${text.spoilers}</summary>${renderList(text.restored, restored)}${renderList(text.stopped, stopped)}${renderList(text.wrongFixes, wrongFixes)}</details>`;
 }
 
@@ -73,7 +79,8 @@ function renderOffer(rehearsal: Rehearsal): string {
 }
 
 function renderBasisNote(rehearsal: Rehearsal, medium: "page" | "paper"): string {
-  const { result, exists } = rehearsal;
+  const { exists } = rehearsal;
+  const result = rehearsal.result ?? rehearsal.solutionResult;
   if (medium === "paper") {
     const offer = exists ? ` ${text.command(`<code>${escapeHtml(getRehearsalCommand(rehearsal))}</code>`)}` : "";
     return `<span>${escapeHtml(describeResult(rehearsal))}${offer}</span>`;

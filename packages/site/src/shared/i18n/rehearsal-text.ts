@@ -13,6 +13,7 @@ const english = {
     restored === total
       ? `Restored service in all ${total} complications.`
       : `Restored service in ${restored} of ${total} complications, and stopped safely in ${total - restored}.`,
+  solution: "This result is for the worked solution.",
   spoilers: "Complications and wrong fixes (spoilers)",
   restored: "It restored service when:",
   stopped: "It stopped safely when:",
@@ -37,6 +38,7 @@ const german: typeof english = {
     restored === total
       ? `Dienst bei allen ${total} Komplikationen wiederhergestellt.`
       : `Dienst bei ${restored} von ${total} Komplikationen wiederhergestellt, bei ${total - restored} sicher angehalten.`,
+  solution: "Dieses Ergebnis gilt für die Musterlösung.",
   spoilers: "Komplikationen und falsche Lösungen (Spoiler)",
   restored: "Dienst wiederhergestellt:",
   stopped: "Sicher angehalten:",
