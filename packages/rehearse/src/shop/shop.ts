@@ -6,6 +6,7 @@ import { quote } from "../sandbox/quote.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { Baseline } from "./rules/baseline.ts";
+import { selectDiscardedWrites } from "./rules/queries.ts";
 
 export interface ShopOptions {
   /** Every host with PostgreSQL installed. The primary is db1. */
@@ -44,6 +45,17 @@ const formatQuery = (host: string, sql: string): string =>
 
 const splitRows = (output: string): readonly string[] => (output === "" ? [] : output.split("\n"));
 
+/** Returns the rows, or `undefined` if the query fails or hangs. */
+export async function runQuery(
+  sandbox: Sandbox,
+  host: string,
+  sql: string,
+  timeoutSeconds = 20,
+): Promise<readonly string[] | undefined> {
+  const { ok, output } = await sandbox.run(`${formatQuery(host, sql)} 2> /run/query.error`, timeoutSeconds);
+  return ok ? splitRows(output) : undefined;
+}
+
 export class Shop {
   readonly sandbox: Sandbox;
   readonly options: ShopOptions;
@@ -57,7 +69,7 @@ export class Shop {
     this.sandbox = sandbox;
     this.options = options;
     this.client = client;
-    this.baseline = new Baseline(this, client);
+    this.baseline = new Baseline(this, client, selectDiscardedWrites);
   }
 
   /** Starts the shop with 1,000 orders from customers 0 to 49. New orders are from customers 0 to 4. */
@@ -101,9 +113,8 @@ export class Shop {
   }
 
   /** Returns the rows, or `undefined` if the query fails or hangs. */
-  async query(host: string, sql: string, timeoutSeconds = 20): Promise<readonly string[] | undefined> {
-    const { ok, output } = await this.sandbox.run(`${formatQuery(host, sql)} 2> /run/query.error`, timeoutSeconds);
-    return ok ? splitRows(output) : undefined;
+  query(host: string, sql: string, timeoutSeconds?: number): Promise<readonly string[] | undefined> {
+    return runQuery(this.sandbox, host, sql, timeoutSeconds);
   }
 
   /** Polls until a query returns a row, and reports whether it did in time. */
