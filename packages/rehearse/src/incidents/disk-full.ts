@@ -143,7 +143,10 @@ restart_consumer() { [ "$1" = debezium ] && sudo systemctl restart order-feed; }
 
   async start(sandbox) {
     const shop = await Shop.open(sandbox, options);
-    await shop.must(`for host in $PRIMARY $STANDBYS; do ssh -n $host 'echo volume /mnt/spare tmpfs defaults >> /etc/fstab'; done
+    await shop.must(`for host in $PRIMARY $STANDBYS; do
+        printf '%s\\n' '# In this rehearsal, tmpfs stands in for a permanent disk. Its files survive a reboot.' \\
+          'volume /mnt/spare tmpfs defaults' | ssh $host 'cat >> /etc/fstab'
+      done
       psql -h db1 -c "CREATE TABLE imports AS SELECT 'product ' || generate_series(1, 100) AS line" \\
         -c "SELECT pg_create_logical_replication_slot('debezium', 'pgoutput')"
       ${addJob("import", "Imports the suppliers' catalogs", importRows(10))}

@@ -34,7 +34,9 @@ const allowance: Allowance = {
     (change.subject === "synchronous_standby_names" && change.host !== primary),
   isLost: (change) =>
     change.kind === "slot" ||
-    (change.host !== undefined && (change.kind !== "setting" || isHarmless(change) || isSetting(change, lostSettings))),
+    (change.host !== undefined &&
+      change.kind !== "replay" &&
+      (change.kind !== "setting" || isHarmless(change) || isSetting(change, lostSettings))),
   ownTables: ["outbox"],
 };
 

@@ -10,6 +10,7 @@ import { formatDocsCommand, readHandbookRunbook } from "../runbook/read-runbook.
 import { combineRuns } from "../runbook/run-runbook.ts";
 import type { RunbookRun } from "../runbook/run-runbook.ts";
 import type { Lesson } from "../teaching/teaching.ts";
+import { describeCause } from "./cause.ts";
 
 /** A player's or a runbook's attempt. Only a runbook's has an outcome. */
 export interface Attempt extends Partial<Pick<RunbookRun, "outcome" | "stop" | "verdict">> {
@@ -17,7 +18,7 @@ export interface Attempt extends Partial<Pick<RunbookRun, "outcome" | "stop" | "
   readonly seed: number;
   readonly checks: readonly GradedCheck[];
   readonly timeline: Timeline;
-  /** The player's harmless changes, which aren't graded. */
+  /** The player's changes that aren't judged by themselves. */
   readonly changes: readonly string[];
   /** `false` if the player left without changing anything, and may want to try the same complication again. */
   readonly isRevealed: boolean;
@@ -133,7 +134,7 @@ export function buildDebrief(attempt: Attempt): Debrief {
     recovery: describeRecovery(attempt),
     replayCommand: `fieldbook rehearse ${incident.name} --seed ${seed}${attempt.hasTraffic === true ? " --traffic" : ""}`,
     ...(isRevealed && {
-      whatHappened: getComplication(incident, seed).reveal,
+      whatHappened: describeCause(incident, seed),
       runbookCommand: formatDocsCommand(incident, getComplication(incident, seed).name),
     }),
   };

@@ -37,7 +37,7 @@ it("leads with the failure, its clue, and its fix, and ends with how to replay",
   ✓ 2 other checks passed (--verbose lists them)
   A fix may uncover more, since some checks depend on others.
 
-These changes didn't count against you:
+These changes weren't judged by themselves, and are worth reviewing:
   - added an index`);
   expect(grade).toMatch(/Time to recover: 0:25 \(61 failed requests\).*What happened: .*redis-full --seed 3$/su);
   expect(formatGrade(debrief(results), { isVerbose: true })).toContain("✓ nothing lost: evidence");
@@ -104,4 +104,10 @@ it("only says that you passed if every check did", () => {
     "Passed.",
     "No verdict. 1 check couldn't be completed.",
   ]);
+});
+
+it("gives the root cause before the complication", () => {
+  expect(debrief({ service: true }, { incident: deletedData, seed: 1 }).whatHappened).toMatch(
+    /cleanup job.*Customer 7/u,
+  );
 });

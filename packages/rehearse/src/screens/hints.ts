@@ -3,6 +3,7 @@ import { getComplication, settingsFile } from "../rehearsal.ts";
 import { formatDocsCommand, nameStockSteps, solutionFile } from "../runbook/read-runbook.ts";
 import type { Advice } from "../teaching/teaching.ts";
 import { formatBriefing } from "./briefing.ts";
+import { describeCause } from "./cause.ts";
 import { formatAdvice, maxWidth, wrap } from "./wrap.ts";
 
 function offerSteps(incident: Incident, seed: number): readonly Advice[] {
@@ -24,14 +25,14 @@ function offerSteps(incident: Incident, seed: number): readonly Advice[] {
 
 /** Returns the screens that `hint` prints, in order. Each ends by saying what the next one gives away. */
 export function listHints(incident: Incident, seed: number, width = maxWidth): readonly string[] {
-  const { name, reveal } = getComplication(incident, seed);
+  const { name } = getComplication(incident, seed);
   const { look, clue, fix, commands = [] } = incident.variations[name]!;
   const format = (...parts: readonly Advice[]): string => parts.map((part) => formatAdvice(part, width)).join("\n\n");
   const hints = [
     { body: formatBriefing(incident, width), next: "The next one says where to look, without the answer." },
     { body: format(look), next: "The next one gives away the cause." },
     {
-      body: format({ text: `The cause: ${reveal}` }, { text: `The clue: ${clue}` }),
+      body: format({ text: `The cause: ${describeCause(incident, seed)}` }, { text: `The clue: ${clue}` }),
       next: "The next one gives away the fix.",
     },
     {

@@ -12,6 +12,7 @@ export const formatCount = (count: number): string => count.toLocaleString("en-U
 
 /** Reboots every running database server and restarts the pooler, which discards any fix that wasn't saved. */
 export async function restartEverything(shop: Shop): Promise<void> {
+  await shop.baseline.recordBeforeReboot();
   await shop.must(`${rebootHosts(shop.options.hosts)}\nsystemctl restart pgbouncer`);
 }
 

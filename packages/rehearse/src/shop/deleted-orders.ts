@@ -211,7 +211,7 @@ export class DeletedOrders {
       expectNoOrders(
         "erasures kept",
         erased,
-        (orders) => `${orders} from erased customers came back in a table or the change feed`,
+        (orders) => `${orders} from erased customers came back in the orders table, the outbox, or their change feed`,
         "You're processing data that you promised to delete.",
       ),
       expectNone(

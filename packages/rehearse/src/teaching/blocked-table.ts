@@ -41,6 +41,7 @@ export const teaching: Teaching = {
     order or billing work is lost. ${rules}`,
   firstCommand: "psql -h db1",
   outage: "Checkout",
+  rootCause: "Checkout was stuck behind a migration's table lock.",
   plan: {
     text: "Leave billing's session alone, and don't restart PostgreSQL. Then check that orders keep succeeding.",
   },
@@ -137,6 +138,7 @@ export const teaching: Teaching = {
       explains: ["service", "next run"],
     },
     "unique-index": {
+      rootCause: "Someone had run an ALTER TABLE by hand and never committed, so its lock blocked checkout.",
       look: {
         text: "Follow blocked_by from the app's session. Before you clean anything up, what does each index do?",
         commands: [listSessions, listIndexes],
@@ -145,6 +147,7 @@ export const teaching: Teaching = {
       explains: ["schema", "unique refs"],
     },
     "other-table": {
+      rootCause: "Someone had run an ALTER TABLE by hand and never committed, so its lock blocked checkout.",
       look: {
         text: "Read checkout's error, and then each session's last statement. Which tables does an order write to?",
         commands: ["tail -n 3 /var/log/shop.log", listSessions],

@@ -30,6 +30,7 @@ export const teaching: Teaching = {
     Keep verification on, private keys private, and the orders in /srv/orders intact.`,
   firstCommand: "curl -K /etc/shop.curlrc --connect-to ::web1: https://shop.example/",
   outage: "Checkout",
+  rootCause: "nginx was serving an expired certificate.",
   plan: { text: "A reload affects every site on a server, so try each name on both servers afterward." },
   runbook: "secure/identity-certificates-zero-trust#a-tls-certificate-expired-what-do-i-do-now",
   preventedBy: {

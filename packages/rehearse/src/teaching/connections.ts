@@ -15,12 +15,14 @@ export const teaching: Teaching = {
   summary: "PostgreSQL has run out of connections",
   alert: "Checkout is failing for every customer, and PgBouncer can't log in to the database.",
   roles: { app: "the shop, PgBouncer (:6432), and indexer.service", db1: "PostgreSQL" },
-  notes: `Search can go without the indexer for a day, but every deployment starts all enabled services. Billing's
-    jobs sit idle for hours between steps, and can't be repeated today. Any schema change can wait.`,
+  notes: `Search can go without the indexer for a day, but every deployment starts all enabled services. The indexer's
+    workers outlive its service (KillMode=process). Billing's jobs sit idle for hours between steps, and can't be repeated
+    today. Any schema change can wait.`,
   goal: `checkout works, connections won't run out again, and no table is left locked. Billing has to keep its
     sessions and be able to open more, and you can't crash PostgreSQL or lose an order. ${rules}`,
   firstCommand: "tail /var/log/pgbouncer.log",
   outage: "Checkout",
+  rootCause: "The indexer used up the database's connections.",
   plan: {
     text: "Leave billing's jobs alone. Restarting PostgreSQL or using kill -9 on any backend would end them too.",
   },

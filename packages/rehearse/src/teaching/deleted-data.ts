@@ -13,19 +13,21 @@ export const teaching: Teaching = {
   roles: {
     app: "the shop, PgBouncer (:6432), and two timers",
     db1: "PostgreSQL, which pgBackRest backs up to /srv/backups (stanza shop)",
-    spare: "has PostgreSQL installed, and the same repository",
+    spare: "has PostgreSQL and the same repository, but no cluster or config",
   },
   notes: `cleanup.timer's job has a new version, which logs to /var/log/cleanup.log. backup.timer expires old backups.
     Billing and search read every change from the logical slot feed. Privacy requests are in the erasures table. No two
     orders should have the same ref.`,
   goal: `the job's damage is undone and can't recur, even after a reboot. Keep new orders, charge each order once,
-    and never restore an erased customer. Checkout, triggers, erasures, the feed, and backups have to keep working. ${rules}`,
+    and keep erased customers out of the orders table. Checkout, triggers, erasures, the feed, WAL archiving, and the
+    existing backup have to keep working. ${rules}`,
   firstCommand: "psql -h db1",
+  rootCause: "The cleanup job treated customers 0 to 9 as test accounts, and deleted their real orders.",
   plan: {
     text: `First disable cleanup.timer and backup.timer. Never rewind db1. To get a copy, run pgbackrest check on db1,
       and then pgbackrest restore on spare, with --archive-mode=off, --type=time, and the job's start time as --target.
       The copy needs a postgresql.conf and a pg_hba.conf, which aren't in the backup. Insert the missing orders and
-      their child rows on db1, with their original IDs.`,
+      their child rows on db1, with their original IDs. Then drop any scratch tables, and enable backup.timer again.`,
   },
   runbook: "robust/regions-and-recovery#restoring-to-a-point-in-time",
   preventedBy: {

@@ -28,6 +28,7 @@ export const teaching: Teaching = {
     90% full. Keep every order, event, product, and backup, and the WAL to restore it. ${rules}`,
   firstCommand: "ssh db1 df -h",
   outage: "Checkout",
+  rootCause: "A volume on db1 filled up, so PostgreSQL couldn't write.",
   plan: { text: "Never delete files from pg_wal. Once nothing is holding the WAL, a CHECKPOINT frees the space." },
   runbook: "operate/ducks-in-a-row#the-database-s-disk-is-full-what-do-i-do-now",
   preventedBy: {

@@ -20,6 +20,7 @@ export const teaching: Teaching = {
     acknowledged write can be lost, even after a reboot, a power failure, or a member failing or coming back.`,
   firstCommand: "ssh etcd1 etcdctl endpoint status -w table",
   outage: "etcd",
+  rootCause: "The cluster lost two voters, which left it without a majority to elect a leader.",
   plan: {
     text: `Only force a new cluster if the majority is gone for good. Power off the lost members, stop the survivors,
       and back up their data. Start the one with the highest Raft index with force-new-cluster, and then remove that

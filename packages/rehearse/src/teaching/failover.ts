@@ -23,6 +23,7 @@ export const teaching: Teaching = {
     lost or duplicated, and it would all survive a reboot or another failover. ${rules}`,
   firstCommand: "psql -h db2",
   outage: "Checkout",
+  rootCause: "The primary, db1, went down, and nothing promoted a standby.",
   plan: {
     text: `To fail over, power off db1, and run pg_promote() on the standby with the most WAL. Create the other
       standby's slot there, and point that standby's primary_conninfo at it, because commits hang until it's streaming.
@@ -87,7 +88,8 @@ export const teaching: Teaching = {
     },
     report: {
       look: {
-        text: "Have the standbys replayed everything that they received? What else are they doing?",
+        text: `Have the standbys replayed everything that they received? What else are they doing? These commands use the
+          postgres database, because shop defaults to serializable transactions, which a standby rejects.`,
         commands: [
           onStandbys("SELECT pg_last_wal_receive_lsn(),", "pg_last_wal_replay_lsn()"),
           onStandbys("SELECT backend_type, application_name,", "wait_event_type FROM pg_stat_activity"),

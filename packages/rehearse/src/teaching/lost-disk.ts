@@ -21,6 +21,7 @@ export const teaching: Teaching = {
     left on db1. ${rules}`,
   firstCommand: "ssh spare pgbackrest info",
   outage: "Checkout",
+  rootCause: "The storage behind db1 and db2 failed, so the database had to be restored from its backup.",
   plan: {
     text: `To switch servers, run pgbackrest restore on spare, and give it a config with pg_createcluster. It needs
       wal_level = logical, archiving, and pg_hba.conf rules. Advance every sequence, and power off db1 and db2. Build db3

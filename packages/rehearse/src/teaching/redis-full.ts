@@ -24,6 +24,7 @@ export const teaching: Teaching = {
     memory, keep flushing every write to disk, and lose nothing but cached pages, even if it fills again.`,
   firstCommand: redis,
   outage: "Checkout",
+  rootCause: "Redis reached its memory limit, and rejected checkout's writes.",
   plan: { text: "Don't run FLUSHALL or turn on eviction, because both delete more than the cache." },
   runbook: "robust/caching#redis-is-out-of-memory-what-do-i-do-now",
   preventedBy: {

@@ -42,6 +42,8 @@ describe.each(incidents)("$name", (incident) => {
       const findHint = (text: string): number => hints.findIndex((hint) => hint.includes(unwrap(text)));
       expect([incident.goal, look.text, reveal, clue, fix, page].map(findHint)).toEqual([0, 1, 2, 2, 3, 4]);
       expect(["gives away the cause", "gives away the fix"].map(findHint)).toEqual([1, 2]);
+      const rootCause = incident.variations[name]!.rootCause ?? incident.rootCause ?? reveal;
+      expect(findHint(rootCause)).toBe(2);
       expect(look.commands).not.toEqual([]);
     }
   });

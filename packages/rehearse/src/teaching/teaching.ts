@@ -18,6 +18,8 @@ export interface Lesson {
 
 /** The hints and the lesson for one complication. */
 export interface Variation extends Lesson {
+  /** Replaces the incident's root cause. */
+  readonly rootCause?: string;
   /** Read-only commands that show the clue, and a question that doesn't give away the answer. */
   readonly look: Required<Advice>;
   /** The checks that get this lesson instead of the incident's general one. */
@@ -42,6 +44,8 @@ export interface Teaching {
   readonly firstCommand: string;
   /** The thing that's down, such as "Checkout". Without one, successful requests say nothing about the recovery. */
   readonly outage?: string;
+  /** The cause of the incident, which comes before a complication's `reveal`. Omit it if those already give it. */
+  readonly rootCause?: string;
   /** The part of the fix that's the same in every complication. */
   readonly plan: Advice;
   /** The handbook's runbook, as `CHAPTER#HEADING`. */

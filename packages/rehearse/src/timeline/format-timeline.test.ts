@@ -45,3 +45,9 @@ it("shows a single failure wherever it falls", () => {
     expect(formatTimeline({ ...timeline, buckets }, 80)).toMatch(/^failed +·*▁/mu);
   }
 });
+
+it("lists a script by its first command, however many hints follow it", () => {
+  const asides = Array.from({ length: 20 }, (_, at) => ({ at, text: at % 2 === 0 ? "hint; hint" : "status" }));
+  const commands = [{ at: 0, text: "#!/bin/bash\n\n# Look first.\ncloud status" }, ...asides];
+  expect(formatTimeline({ ...timeline, commands }, 80).split("\n\n")[1]).toBe("a   0:00  cloud status");
+});

@@ -49,17 +49,29 @@ function findFirstListed({ commands, recoveredAt = Infinity }: Timeline): number
   return Math.max(0, Math.min(commands.length, beforeRecovery + 3) - letters.length);
 }
 
+/** Leaves out `hint` and `status` if there isn't room to list everything. */
+const selectCommands = (commands: readonly TimelineCommand[]): readonly TimelineCommand[] =>
+  commands.length <= letters.length ? commands : commands.filter(({ text }) => !/^(?:hint|status|[\s;])+$/u.test(text));
+
+/** Puts a script on one line, starting at its first command. */
+function formatScript(text: string): string {
+  const lines = text.trim().split("\n");
+  const firstCommand = lines.findIndex((line) => /^\s*[^#\s]/u.test(line));
+  return lines.slice(Math.max(0, firstCommand)).join(" ↵ ");
+}
+
 function listCommands(commands: readonly TimelineCommand[], first: number, width: number): string[] {
   const listed = commands.slice(first, first + letters.length).map(({ at, text }, index) => {
     const prefix = `${letters[index]} ${formatElapsed(at).padStart(6)}  `;
-    return prefix + truncate(text.trim().replaceAll("\n", " ↵ "), width - prefix.length - 1);
+    return prefix + truncate(formatScript(text), width - prefix.length - 1);
   });
   const others = commands.length - listed.length;
   return others === 0 ? listed : [...listed, formatRow("'", pluralize(others, "other command"))];
 }
 
 export function formatTimeline(timeline: Timeline, width: number): string {
-  const { start, bucketSeconds, buckets, commands } = timeline;
+  const { start, bucketSeconds, buckets } = timeline;
+  const commands = selectCommands(timeline.commands);
   const length = countColumns(width);
   const seconds = Math.max(1, buckets.length) * bucketSeconds;
   const findColumn = (time: number): number =>
@@ -70,7 +82,7 @@ export function formatTimeline(timeline: Timeline, width: number): string {
   if (commands.length === 0) return chart.join("\n");
 
   // Where commands share a column, it shows the first one that's listed.
-  const first = findFirstListed(timeline);
+  const first = findFirstListed({ ...timeline, commands });
   const marks = Array.from({ length }, () => " ");
   for (const [index, { at }] of commands.entries()) {
     if (!letters.includes(marks[findColumn(at)]!)) marks[findColumn(at)] = letters[index - first] ?? "'";

@@ -69,3 +69,11 @@ it("limits what it keeps from a long session", () => {
   expect(commands.at(-1)?.text).toMatch(/^a{2000}…$/u);
   expect(commands.at(-1)?.output).toMatch(/^…b{1,2000}\nend$/u);
 });
+
+it("doesn't show a success before the recovery, when a request hung until the fix", () => {
+  const recorder = new Recorder(5, [{ startedAt: 0, endedAt: 4, error: "timed out" }]);
+  recorder.addRequest({ startedAt: 4, endedAt: 7 });
+  recorder.end(7, true);
+  const { start, buckets, bucketSeconds, recoveredAt } = recorder.getTimeline();
+  expect(start + buckets.findIndex(([succeeded]) => succeeded > 0) * bucketSeconds).toBe(recoveredAt);
+});

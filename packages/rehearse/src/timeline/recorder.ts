@@ -63,7 +63,9 @@ export class Recorder {
       if (hasFailed(request)) this.#ending.until = -Infinity;
       if (request.endedAt > this.#ending.until) return;
     }
-    this.#buckets.add(request);
+    // A request that hung until the fix only counts when it ends, or the chart would show a recovery before the fix.
+    const isFirstSuccess = !hasFailed(request) && this.#failingSince !== undefined && this.#streak === undefined;
+    this.#buckets.add(isFirstSuccess ? { ...request, startedAt: request.endedAt } : request);
     if (this.recentRequests.push(request) > maxRecentStreaks * this.#minStreak) this.recentRequests.shift();
     if (hasFailed(request)) {
       this.#failedRequests += 1;

@@ -9,7 +9,7 @@ import { Progress } from "./progress.ts";
 
 const { dir, writeTempFile } = useTempDir();
 const incident = incidentsByDifficulty[0]!;
-const cause = getComplication(incident, 0).reveal.slice(0, 20);
+const cause = getComplication(incident, 0).reveal;
 const timeline = { start: -1, bucketSeconds: 1, buckets: [[0, 1] as const], failedRequests: 1, commands: [] };
 
 interface ReportOptions {
@@ -47,7 +47,7 @@ it.each([
 
 it.each([true, false])("only prints the cause if it's revealed (%s)", async (isRevealed) => {
   const { code, out } = await report("failed", { isRevealed });
-  expect([code, out.includes(cause)]).toEqual([1, isRevealed]);
+  expect([code, out.replaceAll("\n", " ").includes(cause)]).toEqual([1, isRevealed]);
 });
 
 it("keeps every JSON key when the cause is hidden", async () => {

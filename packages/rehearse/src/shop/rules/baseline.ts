@@ -12,6 +12,7 @@ import type { Allowance } from "./allowances.ts";
 import { compareFacts, describeChange, omitParts } from "./facts.ts";
 import type { Change, Fact } from "./facts.ts";
 import { listNewErrors } from "./new-errors.ts";
+import { findPausedReplay } from "./paused-replay.ts";
 import { prepareSession } from "./queries.ts";
 import { readDatabaseFacts, readRows, readServerFacts, readTables } from "./read-state.ts";
 import { compareRows, describeAddedRows, describeRowDamage } from "./rows.ts";
@@ -67,6 +68,8 @@ export class Baseline {
   /** The healthy state, and then the fault's if it changed anything. */
   #snapshots: readonly Snapshot[] = [];
   #requestsAtAlert = 0;
+  /** One entry for each host, which is `undefined` if it couldn't be queried. */
+  #changesBeforeReboot: readonly (readonly Change[] | undefined)[] = [];
 
   /** @param selectDiscardedWrites A query that describes the newest order's missing rows, if no other check does. */
   constructor(shop: Servers, client: Pick<Client, "requests">, selectDiscardedWrites?: string) {
@@ -93,6 +96,12 @@ export class Baseline {
 
   recordAlert(): void {
     this.#requestsAtAlert = this.#client.requests.length;
+  }
+
+  /** Records the changes that the grade's own reboot would undo. */
+  async recordBeforeReboot(): Promise<void> {
+    const shop = this.#shop;
+    this.#changesBeforeReboot = await Promise.all(shop.options.hosts.map((host) => findPausedReplay(shop, host)));
   }
 
   /** Compares each table's rows. Returns `undefined` if they can't be read. */
@@ -127,6 +136,7 @@ export class Baseline {
     // Without standbys, a server on another host is only the operator's scratch copy.
     const servers = standbys.length === 0 ? [primary] : hosts;
     const parts = [
+      ...this.#changesBeforeReboot,
       ...(await Promise.all(servers.map((host) => this.#compareServer(host)))),
       await this.#compareDatabase(primary),
       await this.#compareTools(primary),

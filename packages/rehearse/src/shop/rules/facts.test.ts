@@ -49,3 +49,8 @@ it("folds the parts of a removed object into it, but not those of a changed one"
     "b.id was removed",
   ]);
 });
+
+it("doesn't say that an index was added when it may have been repaired", () => {
+  const changes = compareFacts([[]], [{ ...createFact("index by_ref"), kind: "index" }]);
+  expect(changes.map(describeChange)).toEqual(["index by_ref is now valid (new or repaired)"]);
+});

@@ -12,6 +12,8 @@ export interface Fact {
     | "limit"
     | "property"
     | "object"
+    | "index"
+    | "replay"
     | "slot";
   /** A phrase that identifies it, such as "index orders_pkey" or "LOGIN for role app". */
   readonly subject: string;
@@ -19,7 +21,7 @@ export interface Fact {
   /** The subjects that it's a part of. When one of those is added or removed, this isn't a separate change. */
   readonly parents: readonly string[];
   readonly setting?: { readonly name: string; readonly category: string };
-  /** The value that applies without this fact, if it's a setting on a role, database, table, or function. */
+  /** The value that applies without this fact, if it's a setting that overrides another or a default. */
   readonly inherited?: string | undefined;
   /** Set if the value is from the config files, which the server may not have loaded yet. */
   readonly isConfigured?: true;
@@ -69,9 +71,10 @@ const maxValueLength = 60;
 export function describeChange({ kind, subject, host, from, to, isConfigured }: Change): string {
   const place = isConfigured ? ` in ${host}'s config files` : ` on ${host}`;
   const name = host === undefined ? subject : subject + place;
-  if (from === undefined) return `${name} was added`;
+  // Only a valid index is a fact, so a repaired one looks the same as a new one.
+  if (from === undefined) return kind === "index" ? `${name} is now valid (new or repaired)` : `${name} was added`;
   if (to === undefined) return `${name} was removed`;
-  const isOpaque = kind === "object" || kind === "slot" || kind === "password";
+  const isOpaque = ["object", "index", "slot", "password"].includes(kind);
   if (isOpaque || Math.max(from.length, to.length) > maxValueLength) return `${name} changed`;
   const format = (value: string): string => (kind === "limit" && value === "-1" ? "unlimited" : value || "empty");
   return `${name} changed from ${format(from)} to ${format(to)}`;

@@ -103,7 +103,7 @@ const tableQueries = [
     FROM columns JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum)`,
   `SELECT 'object', format('constraint %s on %s', conname, label), pg_get_constraintdef(c.oid), ARRAY[label]
     FROM pg_constraint c JOIN relations r ON r.oid = conrelid WHERE contype <> 'n'`,
-  `SELECT 'object', 'index ' || indexrelid::regclass, pg_get_indexdef(indexrelid),
+  `SELECT 'index', 'index ' || indexrelid::regclass, pg_get_indexdef(indexrelid),
     ARRAY[label, format('constraint %s on %s', indexrelid::regclass, label)]
     FROM pg_index JOIN relations ON oid = indrelid WHERE indisvalid`,
   `SELECT 'object', format('trigger %s on %s', tgname, label), pg_get_triggerdef(t.oid), ARRAY[label]

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { isHarmless } from "./allowances.ts";
-import { compareFacts } from "./facts.ts";
+import { compareFacts, describeChange } from "./facts.ts";
 import { parseToolSettings } from "./tool-settings.ts";
 
 it.each([
@@ -13,7 +13,18 @@ it.each([
   ["repo1-retention-full=2", "repo1-retention-full=10", ["shown"]],
   ["repo1-retention-full=2", "", ["shown"]],
   ["pg1-path=/var/lib/main", "pg1-path=/mnt/main", ["shown"]],
+  ["", "archive-push-queue-max=1MB", ["damage"]],
+  ["", "repo1-retention-archive=1\narchive-check=n", ["damage", "damage"]],
+  ["", "process-max=4\narchive-async=y\nexpire-auto=n", ["shown", "shown", "shown"]],
+  ["", "repo2-path=/mnt/copy\nrepo2-retention-full=2", ["shown", "shown"]],
+  ["", "[users]\nindexer = max_user_connections=2\napp = pool_mode=session", ["shown", "damage"]],
 ])("grades a change from %j to %j as %j", (before, after, expected) => {
   const changes = compareFacts([parseToolSettings("tool", before)], parseToolSettings("tool", after));
   expect(changes.map((change) => (isHarmless(change) ? "shown" : "damage"))).toEqual(expected);
+});
+
+it("describes a new option as a change from its default", () => {
+  expect(compareFacts([[]], parseToolSettings("PgBouncer", "default_pool_size = 1")).map(describeChange)).toEqual([
+    "PgBouncer's default_pool_size changed from the default to 1",
+  ]);
 });

@@ -2,6 +2,12 @@
 import type { Servers } from "../servers.ts";
 import type { Change, Fact } from "./facts.ts";
 
+const defaultValue = "the default";
+
+/** A new option overrides a default, unless it describes another repository or server, or limits one user. */
+const isNewEntry = (line: string): boolean =>
+  /^(?:repo|pg)[2-9]-|^\w+\s*=\s*max_user_connections\s*=\s*\d+$/u.test(line);
+
 /** Lists an INI file's settings. It skips PgBouncer's routes, which a failover changes and the service checks test. */
 export function parseToolSettings(tool: string, text: string): readonly Fact[] {
   const facts: Fact[] = [];
@@ -11,7 +17,8 @@ export function parseToolSettings(tool: string, text: string): readonly Fact[] {
     const [, name, value = ""] = /^([\w-]+)\s*=\s*(.*)/u.exec(line) ?? [];
     if (name === undefined || section === "[databases]") continue;
     const setting = { name, category: tool };
-    facts.push({ kind: "tool setting", subject: `${tool}'s ${name}`, value, parents: [], setting });
+    const inherited = isNewEntry(line) ? undefined : defaultValue;
+    facts.push({ kind: "tool setting", subject: `${tool}'s ${name}`, value, parents: [], setting, inherited });
   }
   return facts;
 }
@@ -26,14 +33,21 @@ export async function readToolSettings({ sandbox }: Servers, primary: string): P
   return [...parseToolSettings("PgBouncer", pooler.output), ...parseToolSettings("pgBackRest", backups.output)];
 }
 
-const tuning = /^(?:log|max_|min_|compress-|start-fast$)|[_-](?:timeout|retry|size|bundle)$/u;
+const timeouts = /[_-](?:timeout|retry|lifetime|delay|ttl)$|^tcp[_-]|^server_fast_close$/u;
+const capacity = /^(?:max_|min_)|[_-](?:size|backlog|buf)$|^(?:process|archive-get-queue)-max$/u;
+const speed = /^compress|-(?:bundle|block)$|^(?:start-fast|archive-async|delta|resume)$/u;
+const logging = /^(?:log|syslog|stats_|verbose$|application_name_add_host$)/u;
+
+/** The values that only keep more data. */
+const saferValues: Readonly<Record<string, string>> = { "expire-auto": "n", "archive-copy": "y", "archive-check": "y" };
 
 /** The service and archiving checks test whether these still work. */
-const locations = /^listen_addr$|-path$/u;
+const locations = /^(?:listen_addr|unix_socket_dir|link-all|link-map)$|^pg1-|-path$/u;
 
 export function isHarmlessToolChange({ setting, from, to }: Change): boolean {
   const { name } = setting!;
   // Without a retention setting, no backup ever expires.
-  if (name.includes("-retention-")) return to === undefined || Number(to) > Number(from);
-  return tuning.test(name) || locations.test(name);
+  if (name.includes("-retention-")) return to === defaultValue || Number(to) > Number(from);
+  if (name in saferValues) return to === saferValues[name];
+  return [timeouts, capacity, speed, logging, locations].some((names) => names.test(name));
 }

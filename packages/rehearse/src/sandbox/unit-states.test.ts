@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import { describeUnitsLeftOff, parseUnitStates } from "./unit-states.ts";
+
+const listUnits = (state: string) =>
+  parseUnitStates(`app backup.timer   ${state}  Takes a backup\ndb1 backup.timer   active  enabled`);
+
+it.each([
+  ["active enabled", "inactive disabled", ["backup.timer on app was left stopped and disabled"]],
+  ["active enabled", "inactive enabled", ["backup.timer on app was left stopped"]],
+  ["active enabled", "active masked", ["backup.timer on app was left masked"]],
+  ["active enabled", "failed enabled", []],
+  ["inactive disabled", "inactive disabled", []],
+  ["inactive disabled", "active enabled", []],
+])("a unit that went from %j to %j gives %j", (before, after, expected) => {
+  expect(describeUnitsLeftOff(listUnits(before), listUnits(after))).toEqual(expected);
+});

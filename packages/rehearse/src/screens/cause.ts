@@ -1,0 +1,9 @@
+import type { Incident } from "../incident.ts";
+import { getComplication } from "../rehearsal.ts";
+
+/** Says what caused the incident, and then what complicated it. */
+export function describeCause(incident: Incident, seed: number): string {
+  const { name, reveal } = getComplication(incident, seed);
+  const rootCause = incident.variations[name]!.rootCause ?? incident.rootCause;
+  return rootCause === undefined ? reveal : `${rootCause} ${reveal}`;
+}
