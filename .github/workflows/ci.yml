@@ -63,7 +63,7 @@ jobs:
         shell: bash
         run: |
           podman build -t rehearse -f node_modules/fieldbook/deploy/rehearse.Containerfile node_modules/fieldbook
-          incidents=$(node_modules/.bin/fieldbook rehearse --json | jq -er '.incidents[].name')
+          incidents=$(podman run --rm rehearse fieldbook rehearse --json | jq -er '.incidents[].name')
           for incident in $incidents; do
             podman run --rm -v rehearse:/home/node \
               --network none --cap-drop ALL --read-only --security-opt no-new-privileges \

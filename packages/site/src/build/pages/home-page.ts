@@ -135,12 +135,14 @@ function renderChapterList(groups: readonly ChapterGroup[], book: SiteBook): str
 }
 
 function renderRehearsalSection(book: SiteBook): string {
-  const [easiest] = listAllRehearsalOffers(book);
+  const offers = listAllRehearsalOffers(book);
+  const [easiest] = offers;
   if (easiest === undefined) return "";
+  const [worstOutage] = offers.map(({ card }) => card.timeline).toSorted((a, b) => b.failedRequests - a.failedRequests);
   return `<section><div class="section-header"><h2 id="rehearse">Rehearse an outage on real servers</h2>${renderArrowLink("/practice/#rehearsals", "All rehearsals")}</div>
 <div class="front-probe" data-search-ignore><div><p><code>fieldbook rehearse</code> breaks PostgreSQL, Redis, etcd, or nginx in a sandbox, and pages you. You get a shell, hints if you want them, and a grade.</p>
 <p class="front-links">${renderArrowLink(easiest.url, "Start with the easiest")}</p></div>
-${drawTimeline(easiest.card.timeline).toString()}</div></section>`;
+${drawTimeline(worstOutage!).toString()}</div></section>`;
 }
 
 const probeGuide = "/docs/guides/probe/";
