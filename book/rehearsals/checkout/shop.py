@@ -1,6 +1,7 @@
 """The checkout service. It prices an order, charges the card, and saves the order."""
 import json
 import os
+import socket
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -105,8 +106,15 @@ class Handler(BaseHTTPRequestHandler):
             pass  # The caller has hung up.
 
 
+class Server(ThreadingHTTPServer):
+    request_queue_size = 512
+
+    def server_bind(self):
+        # A deployment starts the new process before it stops the old one.
+        self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, 1)
+        super().server_bind()
+
+
 for _ in range(WORKERS):
     connections.put(psycopg.connect(DATABASE))
-ThreadingHTTPServer.allow_reuse_port = True  # A deployment starts the new process before it stops the old one.
-ThreadingHTTPServer.request_queue_size = 512
-ThreadingHTTPServer((os.environ["LISTEN"], 5701), Handler).serve_forever()
+Server((os.environ["LISTEN"], 5701), Handler).serve_forever()

@@ -88,7 +88,7 @@ async def send(order):
 async def check_out(number):
     order = {
         "ref": f"web{number}",
-        # The number of customers is prime, so that many orders in a row include every customer once.
+        # The number of customers is prime, so everyone orders once before anyone orders again.
         "customer": number * 97 % settings["customers"],
         "cents": random.randrange(1000, 10000),
         "country": random.choice(["US", "US", "CA", "GB"]),

@@ -62,7 +62,7 @@ export async function checkDamage(store: Store): Promise<readonly Check[]> {
   const accounts = await queryRows<Account>(store, selectAccounts);
   return [
     expectNone(orders, saved && listOrderProblems(confirmed, saved)),
-    expectNone(charges, listChargeProblems(confirmed)),
+    expectNone(charges, listChargeProblems(store.ledger)),
     expectNone(points, accounts && listPointProblems(accounts)),
     ...(await store.baseline.check("db1", {})),
   ];

@@ -2,6 +2,7 @@ import type { Check } from "../incident.ts";
 import { rebootHosts } from "../sandbox/hosts.ts";
 import { readClock } from "../timeline/requests.ts";
 import { normalDay, peakRate, stallSeconds } from "./numbers.ts";
+import { findBurstSeconds } from "./rate-limits.ts";
 import { webHosts } from "./store.ts";
 import type { Store } from "./store.ts";
 import { describeSlowness, judgeTrial, selectSample } from "./trial.ts";
@@ -16,6 +17,10 @@ const settleSeconds = 8;
 const recoverySeconds = 15;
 /** A slow moment can start a retry storm that outlasts it, so the time just before the grade counts too. */
 const lookBackSeconds = 20;
+/** A slow moment at the end of one trial leaves a backlog for the next. */
+const carryOverSeconds = 2;
+/** The most that the peak is extended, to use up a rate limit's burst. */
+const maxBurstSeconds = 35;
 
 const service = { name: "service", consequence: "Customers can't check out." };
 
@@ -25,7 +30,8 @@ interface TrialOptions {
   readonly since?: number;
 }
 
-async function runTrial({ world }: Store, trial: Trial, { settings, since = readClock() }: TrialOptions = {}) {
+async function runTrial({ world }: Store, trial: Trial, options: TrialOptions = {}) {
+  const { settings, since = readClock() - carryOverSeconds } = options;
   const attempts: Attempt[] = [];
   const record = (attempt: Attempt): void => {
     if (attempt.attempt === 1) attempts.push(attempt);
@@ -44,7 +50,9 @@ async function runTrial({ world }: Store, trial: Trial, { settings, since = read
 
 async function checkService(store: Store): Promise<Check> {
   const trial = { rate, grace: settleSeconds * rate, streak: customers };
-  const result = await runTrial(store, trial, { since: readClock() - lookBackSeconds });
+  // A bad release doesn't start a retry storm, so if there is one, any earlier slow moment may be to blame.
+  const since = store.hasStalled ? readClock() - lookBackSeconds : -Infinity;
+  const result = await runTrial(store, trial, { since });
   store.customers.reportService(result.ok === true);
   return { ...service, ...result };
 }
@@ -71,7 +79,16 @@ async function checkReboot(store: Store): Promise<Check> {
 }
 
 async function checkPeak(store: Store): Promise<Check> {
-  const { ok, saw } = await runTrial(store, { rate: peakRate, grace: 0, streak: customers });
+  // lb has just rebooted, so its files are the config that's running.
+  const config = await store.sandbox.run("ssh -n lb nginx -qT", 30);
+  const burstSeconds = findBurstSeconds(config.output, peakRate);
+  const streak = customers + Math.ceil(Math.min(burstSeconds, maxBurstSeconds) * peakRate);
+  const result = await runTrial(store, { rate: peakRate, grace: 0, streak });
+  const doubt = config.ok
+    ? "nginx has a rate limit below the peak, with a burst that's too large to test"
+    : "nginx's config couldn't be checked for a rate limit";
+  const isInDoubt = result.ok === true && (!config.ok || burstSeconds > maxBurstSeconds);
+  const { ok, saw } = isInDoubt ? { ok: undefined, saw: `${result.saw}, but ${doubt}` } : result;
   return {
     name: "daily peak",
     ok,

@@ -13,7 +13,7 @@ function replay(events: readonly (number | string)[]) {
     if (typeof event === "number") ledger.recordCharge({ ref: row.ref, cents: event });
     else ledger.recordAttempt(event === "ok" ? attempt : { ...attempt, error: event });
   }
-  return ledger.listConfirmed();
+  return ledger;
 }
 
 it.each([
@@ -23,7 +23,8 @@ it.each([
   [["ok"], ["1 confirmed order was not charged first"]],
   [["ok", 1400], ["1 confirmed order was not charged first"]],
   [[1600, "ok"], ["1 confirmed order was charged the wrong price"]],
-  [[1400, "ok", 1400], ["1 confirmed order was charged more than once"]],
+  [[1400, "ok", 1400], ["the card was charged more than once for 1 order"]],
+  [[1400, "timed out", 1400, "timed out"], ["the card was charged more than once for 1 order"]],
 ])("checks the charges after %j", (events, problems) => {
   expect(listChargeProblems(replay(events))).toEqual(problems);
 });
@@ -35,5 +36,5 @@ it.each([
   [[{ ...row, cents: 1600 }], ["1 confirmed order was saved with the wrong price or customer"]],
   [[{ ...row, customer: 4 }], ["1 confirmed order was saved with the wrong price or customer"]],
 ])("compares a confirmed order with the rows %j", (saved, problems) => {
-  expect(listOrderProblems(replay([1400, "ok"]), saved)).toEqual(problems);
+  expect(listOrderProblems(replay([1400, "ok"]).listConfirmed(), saved)).toEqual(problems);
 });

@@ -9,7 +9,6 @@ export interface SavedOrder {
 }
 
 export interface ConfirmedOrder extends SavedOrder {
-  readonly chargeCount: number;
   /** The amount that had been charged when the customer was told that the order succeeded. */
   readonly paidCents: number;
 }
@@ -36,6 +35,11 @@ export class Ledger {
     this.#customers[order] = customer;
   }
 
+  /** It includes the orders whose customers gave up, because they're the ones who retried the most. */
+  countChargedTwice(): number {
+    return this.#chargeCounts.filter((count) => count > 1).length;
+  }
+
   listConfirmed(): readonly ConfirmedOrder[] {
     const orders: ConfirmedOrder[] = [];
     for (let order = 0; order < maxOrders; order++) {
@@ -45,7 +49,6 @@ export class Ledger {
         ref: `web${order}`,
         customer: this.#customers[order]!,
         cents,
-        chargeCount: this.#chargeCounts[order]!,
         paidCents: this.#paidCents[order]!,
       });
     }
@@ -56,14 +59,15 @@ export class Ledger {
 const describeOrders = ({ length }: readonly ConfirmedOrder[], problem: string): readonly string[] =>
   length === 0 ? [] : [`${pluralize(length, "confirmed order")} ${length === 1 ? "was" : "were"} ${problem}`];
 
-export function listChargeProblems(confirmed: readonly ConfirmedOrder[]): readonly string[] {
+export function listChargeProblems(ledger: Ledger): readonly string[] {
+  const confirmed = ledger.listConfirmed();
   const unpaid = confirmed.filter(({ paidCents }) => paidCents === 0);
   const mispriced = confirmed.filter(({ paidCents, cents }) => paidCents !== 0 && paidCents !== cents);
-  const repeated = confirmed.filter(({ chargeCount }) => chargeCount > 1);
+  const repeated = ledger.countChargedTwice();
   return [
     ...describeOrders(unpaid, "not charged first"),
     ...describeOrders(mispriced, "charged the wrong price"),
-    ...describeOrders(repeated, "charged more than once"),
+    ...(repeated === 0 ? [] : [`the card was charged more than once for ${pluralize(repeated, "order")}`]),
   ];
 }
 

@@ -88,3 +88,15 @@ it.each([
     peak,
   ]);
 });
+
+it.each([
+  [8, false],
+  [9, true],
+])("judges %i workers at the peak, behind a queue that never fills", (workers, ok) => {
+  const sample: Attempt[] = [];
+  for (const attempt of parseAttempts(".".repeat(normalDay.customers), peakRate)) {
+    const freeAt = Math.max(attempt!.startedAt, sample.at(-workers)?.endedAt ?? 0);
+    sample.push({ ...attempt!, endedAt: freeAt + normalDay.paymentSeconds });
+  }
+  expect(judgeTrial(sample, idle, { rate: peakRate, grace: 0, streak: sample.length }).ok).toBe(ok);
+});

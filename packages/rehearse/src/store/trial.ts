@@ -19,7 +19,8 @@ const minSample = 100;
 
 /**
  * The most that the machine may add to each checkout, on average. Two servers run out of capacity at 167 ms on a normal
- * day, and at 44 ms at the peak, and a real checkout is delayed about 1.5 times as much as the probe.
+ * day, and at 44 ms at the peak, and a real checkout is delayed about 1.5 times as much as the probe. The peak is short
+ * enough for the queues to absorb a little more than that.
  */
 const maxDelaySeconds = { normal: 0.06, peak: 0.035 };
 /** One delay this many times as long can overflow a short queue. */
@@ -28,8 +29,8 @@ const spikeFactor = 5;
 const delaysPerAverage = 20;
 /** The share of a trial's rate that has to arrive for a pass to count. */
 const minLoad = 0.96;
-/** The most that the wait may grow during a streak. At the peak, that means about 7% too little capacity. */
-const maxGrowthSeconds = 0.4;
+/** The most that the wait may grow during a streak. At the peak, eight workers make it grow by at least 0.37 s. */
+const maxGrowthSeconds = 0.35;
 
 const endsServed = (attempts: readonly Attempt[], { streak }: Trial): boolean =>
   attempts.length >= streak && !attempts.slice(-streak).some(hasFailed);

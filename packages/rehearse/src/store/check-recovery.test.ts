@@ -1,0 +1,74 @@
+import { EventEmitter } from "node:events";
+import { expect, it } from "vitest";
+import { readClock } from "../timeline/requests.ts";
+import { checkEarlyStop, checkRecovery } from "./check-recovery.ts";
+import { normalDay, peakRate } from "./numbers.ts";
+import type { Store } from "./store.ts";
+import type { WorldSettings } from "./world.ts";
+
+interface Scenario {
+  /** Decides whether a first attempt fails. Each trial numbers its orders from 0. Every retry succeeds. */
+  readonly fails?: (order: number, settings: WorldSettings) => boolean;
+  readonly hasStalled?: boolean;
+  readonly frozeSecondsAgo?: number;
+  readonly nginxConfig?: string;
+}
+
+function createStore({ fails, hasStalled = true, frozeSecondsAgo, nginxConfig = "" }: Scenario): Store {
+  const events = new EventEmitter();
+  const freezes = frozeSecondsAgo === undefined ? [] : [{ at: readClock() - frozeSecondsAgo, seconds: 3 }];
+  const world = Object.assign(events, {
+    set(settings: WorldSettings) {
+      for (let order = 0; order < 60 * settings.rate!; order++) {
+        const startedAt = order / settings.rate!;
+        const request = { order, startedAt, endedAt: startedAt + normalDay.paymentSeconds };
+        const error = fails?.(order, settings) === true ? "HTTP 503" : undefined;
+        events.emit("attempt", { ...request, attempt: 1, error });
+        if (error !== undefined) events.emit("attempt", { ...request, attempt: 2 });
+      }
+      return 0;
+    },
+    waitUntil: (isMet: () => boolean) => expect(isMet()).toBe(true),
+    listDelays: (since: number) => [...freezes.filter(({ at }) => at >= since), { at: readClock(), seconds: 0 }],
+  });
+  const sandbox = { must: () => "", run: () => ({ ok: true, output: nginxConfig }) };
+  return { world, sandbox, hasStalled, customers: { reportService: () => undefined } } as unknown as Store;
+}
+
+const always = (): boolean => true;
+const atPeakAfter = (seconds: number) => (order: number, settings: WorldSettings) =>
+  settings.rate === peakRate && order >= seconds * peakRate;
+const limitWithBurst = (burst: number): string =>
+  `limit_req_zone $host zone=shed:1m rate=30r/s; limit_req zone=shed burst=${burst} nodelay;`;
+
+it.each<[string, Scenario, string, boolean | undefined]>([
+  ["a healthy store", {}, "next stall", true],
+  ["a healthy store that never stalled", { hasStalled: false }, "daily peak", true],
+  ["one locked-out customer", { fails: (order) => order % normalDay.customers === 250 }, "service", false],
+  ["a storm after a stall", { fails: (_, settings) => "stallSeconds" in settings }, "next stall", false],
+  ["a storm that a stall explains", { fails: always, frozeSecondsAgo: 90 }, "service", false],
+  [
+    "a storm that only a freeze explains",
+    { fails: always, frozeSecondsAgo: 90, hasStalled: false },
+    "service",
+    undefined,
+  ],
+  ["too little capacity", { fails: atPeakAfter(5) }, "daily peak", false],
+  ["a freeze just before the peak", { fails: atPeakAfter(0), frozeSecondsAgo: 0 }, "daily peak", undefined],
+  ["a low limit with a burst", { fails: atPeakAfter(25), nginxConfig: limitWithBurst(100) }, "daily peak", false],
+  ["a limit that doesn't affect customers", { nginxConfig: limitWithBurst(100) }, "next stall", true],
+  ["a burst that's too large to use up", { nginxConfig: limitWithBurst(1000) }, "daily peak", undefined],
+])("grades %s", async (_, scenario, name, ok) => {
+  const checks = await checkRecovery(createStore(scenario));
+  expect(checks.at(-1)).toMatchObject({ name, ok });
+});
+
+it("gives no verdict on a runbook that stopped on a busy machine", async () => {
+  expect(await checkEarlyStop(createStore({}))).toEqual([]);
+  expect(await checkEarlyStop(createStore({ frozeSecondsAgo: 0 }))).toMatchObject([{ ok: undefined }]);
+});
+
+it("reboots before the peak and the stall, so that they test the files that were left", async () => {
+  const checks = await checkRecovery(createStore({}));
+  expect(checks.map(({ name }) => name)).toEqual(["service", "reboot", "daily peak", "next stall"]);
+});
