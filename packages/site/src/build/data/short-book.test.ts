@@ -29,7 +29,12 @@ it("puts a bridge above each Next, the company at the end of each part, and a cl
 
 it("offers the questions, the rehearsal, the drill, and deeper chapters below Next", () => {
   const below = ends[12]!.split('rel="next"')[1]!;
-  for (const link of ["#practice", "-rehearse", "cannot-reach-its-database/", "partitioning-and-rebalancing/"]) {
+  for (const link of [
+    "#practice",
+    "/practice/rehearse-failover/",
+    "cannot-reach-its-database/",
+    "partitioning-and-rebalancing/",
+  ]) {
     expect(below).toContain(`${link}"`);
   }
 });

@@ -6,7 +6,7 @@ const [lead, ...tables] = buildToolsPage(book, []).html.split("<table");
 
 it("leads with the incidents that you can rehearse", () => {
   expect(lead!.match(/(?<=<figcaption>\$ fieldbook )\w+/g)).toEqual(["rehearse"]);
-  expect(lead).toMatch(/href="\/docs\/guides\/rehearse\/".*>blocked-table .*>failover /s);
+  expect(lead).toMatch(/href="\/docs\/guides\/rehearse\/".*>blocked-table .*>checkout /s);
 });
 
 it("fits every other tool into one table, under the released anchors", () => {
