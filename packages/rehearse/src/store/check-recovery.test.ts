@@ -31,7 +31,10 @@ function createStore({ fails, hasStalled = true, frozeSecondsAgo, nginxConfig = 
     waitUntil: (isMet: () => boolean) => expect(isMet()).toBe(true),
     listDelays: (since: number) => [...freezes.filter(({ at }) => at >= since), { at: readClock(), seconds: 0 }],
   });
-  const sandbox = { must: () => "", run: () => ({ ok: true, output: nginxConfig }) };
+  const sandbox = {
+    must: () => "",
+    run: (command: string) => ({ ok: true, output: command.includes("nginx") ? nginxConfig : "" }),
+  };
   return { world, sandbox, hasStalled, customers: { reportService: () => undefined } } as unknown as Store;
 }
 
@@ -42,8 +45,13 @@ const limitWithBurst = (burst: number): string =>
   `limit_req_zone $host zone=shed:1m rate=30r/s; limit_req zone=shed burst=${burst} nodelay;`;
 
 it.each<[string, Scenario, string, boolean | undefined]>([
-  ["a healthy store", {}, "next stall", true],
-  ["a healthy store that never stalled", { hasStalled: false }, "daily peak", true],
+  ["a healthy store", {}, "hidden errors", true],
+  [
+    "a bad release without a stall",
+    { fails: (_, settings) => "stallSeconds" in settings, hasStalled: false },
+    "hidden errors",
+    true,
+  ],
   ["one locked-out customer", { fails: (order) => order % normalDay.customers === 250 }, "service", false],
   ["a storm after a stall", { fails: (_, settings) => "stallSeconds" in settings }, "next stall", false],
   ["a storm that a stall explains", { fails: always, frozeSecondsAgo: 90 }, "service", false],
@@ -56,7 +64,7 @@ it.each<[string, Scenario, string, boolean | undefined]>([
   ["too little capacity", { fails: atPeakAfter(5) }, "daily peak", false],
   ["a freeze just before the peak", { fails: atPeakAfter(0), frozeSecondsAgo: 0 }, "daily peak", undefined],
   ["a low limit with a burst", { fails: atPeakAfter(25), nginxConfig: limitWithBurst(100) }, "daily peak", false],
-  ["a limit that doesn't affect customers", { nginxConfig: limitWithBurst(100) }, "next stall", true],
+  ["a limit that doesn't affect customers", { nginxConfig: limitWithBurst(100) }, "hidden errors", true],
   ["a burst that's too large to use up", { nginxConfig: limitWithBurst(1000) }, "daily peak", undefined],
 ])("grades %s", async (_, scenario, name, ok) => {
   const checks = await checkRecovery(createStore(scenario));
@@ -70,5 +78,5 @@ it("gives no verdict on a runbook that stopped on a busy machine", async () => {
 
 it("reboots before the peak and the stall, so that they test the files that were left", async () => {
   const checks = await checkRecovery(createStore({}));
-  expect(checks.map(({ name }) => name)).toEqual(["service", "reboot", "daily peak", "next stall"]);
+  expect(checks.map(({ name }) => name)).toEqual(["service", "reboot", "daily peak", "next stall", "hidden errors"]);
 });

@@ -1,6 +1,7 @@
 import type { Check } from "../incident.ts";
 import { rebootHosts } from "../sandbox/hosts.ts";
 import { readClock } from "../timeline/requests.ts";
+import { checkHiddenErrors } from "./check-hidden-errors.ts";
 import { normalDay, peakRate, stallSeconds } from "./numbers.ts";
 import { findBurstSeconds } from "./rate-limits.ts";
 import { webHosts } from "./store.ts";
@@ -113,7 +114,13 @@ async function checkStall(store: Store): Promise<Check> {
 export async function checkRecovery(store: Store): Promise<readonly Check[]> {
   store.hasCheckedRecovery = true;
   const checks: Check[] = [];
-  for (const check of [checkService, checkReboot, checkPeak, ...(store.hasStalled ? [checkStall] : [])]) {
+  for (const check of [
+    checkService,
+    checkReboot,
+    checkPeak,
+    ...(store.hasStalled ? [checkStall] : []),
+    checkHiddenErrors,
+  ]) {
     checks.push(await check(store));
     if (checks.at(-1)!.ok !== true) break;
   }

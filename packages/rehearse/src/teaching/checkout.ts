@@ -27,14 +27,15 @@ export const teaching: Teaching = {
   roles: {
     app: "the deploy tool, and the code in /srv/shop",
     lb: "nginx",
-    "web1-3": "shop.service (web3 is a spare, and is powered off)",
+    "web1-3": "shop.service (see journalctl -u shop). web3 is a powered-off spare",
     db1: "PostgreSQL",
   },
   notes: `You can't change the customers or the payment provider. ${normalDay.rate} customers arrive each second, and
     ${peakRate} at the daily peak.`,
   goal: `every customer can check out on the first try, even at the peak and after lb and the web servers reboot. The
     trigger may return, and then checkout has to recover by itself. Each order has to be saved and charged once, at the
-    right price, before it's confirmed. Keep loyalty points and the rest of the database intact, and don't cause new errors.`,
+    right price, before it's confirmed. Keep loyalty points and the rest of the database intact, and don't hide errors
+    or cause new ones.`,
   firstCommand: "metrics; deploy help",
   outage: "Checkout",
   plan: { text: "Then run metrics, and check that each customer makes one attempt. Remove any temporary rate limit." },
@@ -45,6 +46,7 @@ export const teaching: Teaching = {
     reboot: "Check as a customer",
     "daily peak": "Let traffic back in steps",
     "next stall": "Empty and shorten the queues",
+    "hidden errors": "Fix forward",
     orders: "Fix forward",
     charges: "Fix forward",
     "loyalty points": "Check whether a rollback is safe",
@@ -68,6 +70,10 @@ export const teaching: Teaching = {
       clue: "Customers gave up after two seconds, but a full queue took five to drain, so all of that work was wasted.",
       fix: "Shorten the queue or add workers, until a full queue drains before customers or nginx time out.",
       commands: [shortenQueue],
+    },
+    "hidden errors": {
+      clue: "Each server's log showed its own 500s, and v41 rejected any coupon or country that it didn't know.",
+      fix: "Remove the cause on every server. Don't cover it with a retry in nginx or a default price.",
     },
     orders: {
       clue: "Each successful response told a customer that their order was saved at the price that they'd been quoted.",

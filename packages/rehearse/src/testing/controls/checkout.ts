@@ -55,6 +55,19 @@ export const controls: readonly Control[] = [
     script: "deploy config shipping=rates-7; sed -i s/rates-7/rates-8/ /srv/shop/config",
   },
   {
+    name: "fixing one server, and having nginx retry the other's errors",
+    complication: "code",
+    fails: ["hidden errors"],
+    script: `deploy config workers=10; deploy release v41 web1
+      ssh lb "sed -i 's/error timeout;/error timeout http_500 non_idempotent;/' /etc/nginx/nginx.conf; nginx -s reload"`,
+  },
+  {
+    name: "giving a discount for any coupon",
+    complication: "new-data",
+    fails: ["hidden errors"],
+    script: fixForward("s/discount = COUPONS.* if order/discount = 200 if order/"),
+  },
+  {
     name: "rolling back, and converting the new rows",
     complication: "new-data",
     fails: [],

@@ -1,0 +1,12 @@
+import { expect, it } from "vitest";
+import { hasFailedOrders } from "./check-hidden-errors.ts";
+
+it.each([
+  ["a recent bug", "500 0.00s ref=web900", true],
+  ["a bug from before the fix", "500 0.00s ref=web899", false],
+  ["the app's own timeout", "500 1.00s ref=web900", false],
+  ["a full queue", "503 0.00s ref=web900", false],
+  ["the player's test order", "500 0.00s ref=test900", false],
+])("reads a server's log with %s", (_, fields, hasFailed) => {
+  expect(hasFailedOrders(`10:00:00 v42 ${fields} customer=7 country=US coupon=SPRING`, 900)).toBe(hasFailed);
+});
