@@ -1,6 +1,7 @@
 """The checkout service. It prices an order, charges the card, and saves the order."""
 import json
 import os
+import signal
 import socket
 import threading
 import time
@@ -113,6 +114,12 @@ class Server(ThreadingHTTPServer):
         # A deployment starts the new process before it stops the old one.
         self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, 1)
         super().server_bind()
+        signal.signal(signal.SIGUSR1, self.drain)
+
+    def drain(self, *_):
+        """Stops taking orders. The workers go on until the deployment kills the process."""
+        self.socket.close()
+        threading.Event().wait()
 
 
 for _ in range(WORKERS):

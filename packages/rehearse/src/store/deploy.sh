@@ -36,7 +36,10 @@ replace_process() {
         if [[ $(ss -Hltnp) = *"pid=$new,"* ]]; then break; fi
       done
     fi
-    kill -9 "$old"
+    # Orders in progress get a moment to finish, but a backlog is dropped.
+    kill -USR1 "$old"
+    sleep 0.5
+    if [ -e "/proc/$old" ]; then kill -9 "$old"; fi
   fi
   systemctl start shop
 }
