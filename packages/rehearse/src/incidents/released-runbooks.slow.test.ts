@@ -1,4 +1,4 @@
-// People may have copied a released runbook, so it has to keep its verdict. Set FIELDBOOK_ALL_SEEDS=1 to run every seed.
+// People may have copied a released runbook, so it has to keep its verdict. Set REHEARSE_ALL_SEEDS=1 to run every seed.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { formatRun } from "../format.ts";
@@ -45,7 +45,7 @@ const released = [
 
 describe.each(released)("0.7.0's $name runbook", { concurrent: true, timeout: 600_000 }, (release) => {
   const incident = incidents.find(({ name }) => name === release.name)!;
-  const seeds = process.env["FIELDBOOK_ALL_SEEDS"] === "1" ? [...incident.complications.keys()] : [0];
+  const seeds = process.env["REHEARSE_ALL_SEEDS"] === "1" ? [...incident.complications.keys()] : [0];
 
   it("gets the same complication at each seed, and may still stop where it did", () => {
     expect(incident.complications.map(({ name }) => name).join(" ")).toBe(release.complications);
