@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { hasFailedOrders } from "./check-hidden-errors.ts";
+import { checkHiddenErrors, hasFailedOrders } from "./check-hidden-errors.ts";
+import type { Store } from "./store.ts";
 
 it.each([
   ["a recent bug", "500 0.00s ref=web900", true],
@@ -9,4 +10,13 @@ it.each([
   ["the player's test order", "500 0.00s ref=test900", false],
 ])("reads a server's log with %s", (_, fields, hasFailed) => {
   expect(hasFailedOrders(`10:00:00 v42 ${fields} customer=7 country=US coupon=SPRING`, 900)).toBe(hasFailed);
+});
+
+it.each([
+  ["500", false],
+  ["200", undefined],
+])("with a %s in the log and prices that can't be tested, the result is %s", async (status, ok) => {
+  const run = (command: string) => ({ ok: command.includes("journalctl"), output: `v42 ${status} 0.00s ref=web990 ` });
+  const store = { world: { set: () => 1000 }, sandbox: { run } } as unknown as Store;
+  expect((await checkHiddenErrors(store)).ok).toBe(ok);
 });

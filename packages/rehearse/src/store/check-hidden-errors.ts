@@ -9,11 +9,11 @@ import type { Store } from "./store.ts";
 
 const hiddenErrors = {
   name: "hidden errors",
-  saw: "no server was failing orders, and invalid orders didn't get a made-up price",
+  saw: "no server's log showed a recent 500, and invalid orders didn't get a made-up price",
   consequence: "Checkout looks healthy, but it still has a bug.",
 };
 
-/** It's shorter than the last trial's streak, so these customers all came after the store had recovered. */
+/** This count is below the last trial's streak, so these customers all came after the store had recovered. */
 const recentOrders = 100;
 
 const invalidOrders = [
@@ -22,8 +22,8 @@ const invalidOrders = [
 ];
 
 /** It's fine to ignore an unknown coupon and charge the full price, which includes 400 cents for shipping. */
-const selectMadeUpPrices = `SELECT 'a coupon that doesn''t exist got a discount' FROM orders WHERE ref = 'unknown-coupon' AND cents < 5400
-  UNION ALL SELECT 'an order was accepted for a country that has no shipping rate' FROM orders WHERE ref = 'unknown-country'`;
+const selectMadeUpPrices = `SELECT 'a coupon that doesn''t exist got a discount' FROM orders WHERE ref LIKE 'unknown-coupon-%' AND cents < 5400
+  UNION SELECT 'an order was accepted for a country that has no shipping rate' FROM orders WHERE ref LIKE 'unknown-country-%'`;
 
 /** Only counts errors that came faster than a payment, because a slow machine can't cause those. */
 export const hasFailedOrders = (log: string, firstOrder: number): boolean =>
@@ -43,11 +43,15 @@ async function listFailingServers({ sandbox }: Store, firstOrder: number): Promi
 }
 
 async function listMadeUpPrices({ sandbox }: Store): Promise<readonly string[] | undefined> {
-  for (const order of invalidOrders) {
-    // A 429 or a 503 means that the order was turned away before it was priced.
+  // nginx uses round robin, so repeating an order gets it to every server.
+  const orders = invalidOrders.flatMap((order) =>
+    webHosts.map((_, index) => ({ ...order, ref: `${order.ref}-${index}` })),
+  );
+  for (const order of orders) {
+    // These statuses don't show that the app priced the order, so it's sent again.
     const { ok } = await sandbox.run(
       `while curl -s -o /run/test-order -w '%{http_code}' -d ${quote(JSON.stringify(order))} http://lb/checkout |
-        grep -E '000|429|503'; do sleep 0.5; done`,
+        grep -E '000|429|50[234]'; do sleep 0.5; done`,
       30,
     );
     if (!ok) return undefined;
@@ -58,6 +62,7 @@ async function listMadeUpPrices({ sandbox }: Store): Promise<readonly string[] |
 export async function checkHiddenErrors(store: Store): Promise<Check> {
   const orderCount = await store.world.set({ rate: 0 });
   const servers = await listFailingServers(store, orderCount - recentOrders);
+  if (servers !== undefined && servers.length > 0) return expectNone(hiddenErrors, servers);
   const prices = await listMadeUpPrices(store);
-  return expectNone(hiddenErrors, servers && prices && [...servers, ...prices]);
+  return expectNone(hiddenErrors, servers === undefined && prices?.length === 0 ? undefined : prices);
 }

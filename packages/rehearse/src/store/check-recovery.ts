@@ -51,7 +51,7 @@ async function runTrial({ world }: Store, trial: Trial, options: TrialOptions = 
 
 async function checkService(store: Store): Promise<Check> {
   const trial = { rate, grace: settleSeconds * rate, streak: customers };
-  // A bad release doesn't start a retry storm, so if there is one, any earlier slow moment may be to blame.
+  // A bad release doesn't start a retry storm, so any earlier slow moment may be to blame for a storm.
   const since = store.hasStalled ? readClock() - lookBackSeconds : -Infinity;
   const result = await runTrial(store, trial, { since });
   store.customers.reportService(result.ok === true);

@@ -29,7 +29,7 @@ const spikeFactor = 5;
 const delaysPerAverage = 20;
 /** The share of a trial's rate that has to arrive for a pass to count. */
 const minLoad = 0.96;
-/** The most that the wait may grow during a streak. At the peak, eight workers make it grow by at least 0.37 s. */
+/** The most that the wait may grow during a streak. Eight workers are too few for the peak, and add 0.37 s or more. */
 const maxGrowthSeconds = 0.35;
 
 const endsServed = (attempts: readonly Attempt[], { streak }: Trial): boolean =>

@@ -100,7 +100,7 @@ export const teaching: Teaching = {
         commands: [findBigKeys, `${redis} INFO memory | grep used_memory_human`, `${redis} CLIENT LIST`],
       },
       clue: "The keys were small, but CLIENT LIST showed a subscriber with tens of megabytes of output (omem).",
-      fix: `Disconnect the subscriber, and cap subscribers' buffers, because it will reconnect. It's the only one here.
+      fix: `Disconnect the subscriber, and cap subscribers' buffers, because it will reconnect. There are no others here.
         In production, use CLIENT KILL ID, because TYPE pubsub disconnects them all.`,
       commands: [
         `${redis} CLIENT KILL TYPE pubsub`,

@@ -13,6 +13,8 @@ it.each([
   ["repo1-retention-full=2", "repo1-retention-full=10", ["shown"]],
   ["repo1-retention-full=2", "", ["shown"]],
   ["pg1-path=/var/lib/main", "pg1-path=/mnt/main", ["shown"]],
+  ["repo1-retention-full=2", "[global:backup]\nrepo1-retention-full=1\n[global]\nrepo1-retention-full=2", ["damage"]],
+  ["", "expire-auto=y\nrepo1-retention-full-type=count", []],
   ["", "archive-push-queue-max=1MB", ["damage"]],
   ["", "repo1-retention-archive=1\narchive-check=n", ["damage", "damage"]],
   ["", "process-max=4\narchive-async=y\nexpire-auto=n", ["shown", "shown", "shown"]],

@@ -4,23 +4,41 @@ import type { Change, Fact } from "./facts.ts";
 
 const defaultValue = "the default";
 
-/** A new option overrides a default, unless it describes another repository or server, or limits one user. */
-const isNewEntry = (line: string): boolean =>
+/** The defaults that someone may write out after pausing expiration. */
+const knownDefaults = new Map([
+  ["expire-auto", "y"],
+  ["repo1-retention-full-type", "count"],
+]);
+
+/** Any other section overrides these, wherever it is in the file. */
+const mainSections = new Set(["", "[global]", "[pgbouncer]"]);
+
+/** Whether a line describes another repository or server, or limits one user. Any other line overrides a default. */
+const isAddition = (line: string): boolean =>
   /^(?:repo|pg)[2-9]-|^\w+\s*=\s*max_user_connections\s*=\s*\d+$/u.test(line);
 
 /** Lists an INI file's settings. It skips PgBouncer's routes, which a failover changes and the service checks test. */
 export function parseToolSettings(tool: string, text: string): readonly Fact[] {
   const facts: Fact[] = [];
+  const overrides: Fact[] = [];
   let section = "";
   for (const line of text.split("\n").map((untrimmed) => untrimmed.trim())) {
     if (line.startsWith("[")) section = line;
     const [, name, value = ""] = /^([\w-]+)\s*=\s*(.*)/u.exec(line) ?? [];
     if (name === undefined || section === "[databases]") continue;
     const setting = { name, category: tool };
-    const inherited = isNewEntry(line) ? undefined : defaultValue;
-    facts.push({ kind: "tool setting", subject: `${tool}'s ${name}`, value, parents: [], setting, inherited });
+    const inherited = isAddition(line) ? undefined : (knownDefaults.get(name) ?? defaultValue);
+    (mainSections.has(section) ? facts : overrides).push({
+      kind: "tool setting",
+      subject: `${tool}'s ${name}`,
+      value,
+      parents: [],
+      setting,
+      inherited,
+    });
   }
-  return facts;
+  // The last value of a setting is the one that's compared.
+  return [...facts, ...overrides];
 }
 
 /** Reads the pooler's config and the primary's backup config. Returns `undefined` if a file can't be read. */
