@@ -18,7 +18,7 @@ export const listSetupFiles = (suite: string): string[] =>
 
 /** Reports whether an environment variable can change what a test does, such as its number of cases. */
 export const isTestSetting = (name: string): boolean =>
-  /^(FIELDBOOK_|EXERCISE_|BLIND_|MOVE_|UPDATE_|SEED$|NODE_OPTIONS$)/.test(name);
+  /^(FIELDBOOK_|EXERCISE_|BLIND_|MOVE_|REHEARSE_|UPDATE_|SEED$|NODE_OPTIONS$)/.test(name);
 
 const ciLocale: Readonly<Record<string, string>> = { LANG: "C.UTF-8", TZ: "UTC" };
 
@@ -69,7 +69,9 @@ export const declaredPaths: Readonly<Record<string, DeclaredPaths>> = {
   // It also reads the commit's hash, which is only printed.
   "packages/lab/src/node/release.ts": { reads: ["package.json"] },
   "packages/lab/src/node/sources.ts": { reads: simulationPackages.map((name) => `packages/${name}/src`) },
-  "packages/rehearse/src/runbook/read-runbook.ts": { reads: ["book/answers"] },
+  "packages/rehearse/src/runbook/read-runbook.ts": { reads: ["book/answers", "book/rehearsals"] },
+  // It only prints a path in the book.
+  "packages/rehearse/src/format.ts": {},
   // Its paths are all in `node_modules`.
   "packages/trials/src/start-postgres.ts": {},
   "tools/book/snippets.ts": { reads: ["book"], runs: ["book/**/*.trial.ts"] },
