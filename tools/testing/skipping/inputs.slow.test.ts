@@ -14,7 +14,7 @@ const snippets = "tests/book/snippets.slow.test.ts";
 
 it.each([
   [rehearsals, "packages/rehearse/src/{etcd,sandbox,shop,store,web}/**/*.sh"],
-  ["packages/rehearse/src/play/game.slow.test.ts", "packages/rehearse/src/**/*.sh"],
+  ["packages/rehearse/src/play/game.slow.test.ts", "packages/rehearse/src/play/**/*.sh"],
   ["packages/rehearse/src/incidents/checkout.slow.test.ts", "book/rehearsals"],
   [rehearsals, "packages/rehearse/src/testing/controls"],
   [rehearsals, "book/answers"],
