@@ -1,0 +1,55 @@
+import { getFileName, joinPhrasalVerbs } from "./company-rank.ts";
+import { Compounds } from "./compounds.ts";
+import { ErrorIndex, removeVariables } from "./error-index.ts";
+import type { SearchEntry } from "./sections.ts";
+import { TermIndex } from "./term-index.ts";
+
+const codeWeight = 0.25;
+const headingWeight = 3;
+
+/** Everything that a search computes before it has a query. */
+export class SectionIndex {
+  readonly entries: SearchEntry[] = [];
+  readonly compounds = new Compounds();
+  readonly errors = new ErrorIndex<SearchEntry>();
+  readonly texts = new TermIndex();
+  /** Each question and heading on its own, so that words count more when they appear in the same one. */
+  readonly prompts = new TermIndex();
+  /** The position of each prompt's entry. */
+  readonly promptOwners: number[] = [];
+  /** Each company section's subject: its page's title, its heading, and its questions. Empty for the others. */
+  readonly subjects = new TermIndex();
+  /** Each company section's page title and file name. */
+  readonly pageNames = new TermIndex();
+
+  add(entries: readonly SearchEntry[]): this {
+    for (const entry of entries) {
+      const { title, heading, text, lead = "", warning = "", code = "", errors = [] } = entry;
+      for (const error of errors) this.errors.add(entry, error);
+      // Another version of a program may word its error a little differently.
+      const questions = [...(entry.questions ?? []), ...errors.map(removeVariables)];
+      const isOwn = entry.company !== undefined;
+      const pageName = isOwn ? [title, getFileName(entry), ...joinPhrasalVerbs(title)] : [title];
+      const nouns = isOwn ? joinPhrasalVerbs(heading) : [];
+      // The page's title gives a heading such as "Troubleshooting" its subject.
+      this.texts.add([
+        [[...pageName, ...questions, text].join("\n"), 1],
+        [[heading, ...nouns].join("\n"), headingWeight],
+        // An answer's opening is also in its text, so it counts twice. The rest is mostly exceptions.
+        [`${lead}\n${warning}`, 1],
+        [code, codeWeight],
+      ]);
+      for (const prompt of [heading, ...questions]) {
+        this.prompts.add([[prompt, 1]]);
+        this.promptOwners.push(this.entries.length);
+      }
+      this.subjects.add(isOwn ? [[[...pageName, heading, ...nouns, ...questions].join("\n"), 1]] : []);
+      // A chapter's title says little about one changed passage.
+      const isWholePage = isOwn && entry.isOverride !== true;
+      this.pageNames.add(isWholePage ? [[pageName.join("\n"), 1]] : []);
+      this.compounds.add(heading);
+      this.entries.push(entry);
+    }
+    return this;
+  }
+}
