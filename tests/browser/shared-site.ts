@@ -3,7 +3,7 @@ import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestProject } from "vitest/node";
 import { getResultsPath, hashHandbook } from "../../packages/site/src/build/builder/previous-build.ts";
-import { getShippedResultsDir } from "../../packages/site/src/build/data/stored-results.ts";
+import { getShippedResultsDir } from "../../packages/site/src/build/result-store/stored-results.ts";
 import { isSiteBuilt, siteDir } from "../../tools/serving/site.mjs";
 import { repoPath } from "../../tools/shared/paths.mjs";
 import { serveSite } from "./serve-site.ts";

@@ -13,7 +13,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { shopDrillYaml } from "../../packages/drills/src/drill.fixture.ts";
 import { readEditionDrills } from "../../packages/site/src/build/data/drills.ts";
-import { shareResults } from "../../packages/site/src/build/data/stored-results.fixture.ts";
+import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { buildAnswerPage } from "../../packages/site/src/build/pages/answer-page.ts";
 import { buildChapterPage } from "../../packages/site/src/build/pages/chapter-page.ts";
 import { buildSummaryPage } from "../../packages/site/src/build/pages/summary-pages.ts";

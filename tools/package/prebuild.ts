@@ -18,7 +18,7 @@ import { prepareContent, readBookForBuild } from "../../packages/site/src/build/
 import type { SiteContent } from "../../packages/site/src/build/builder/site-content.ts";
 import { listJobs, listWorkerJobs } from "../../packages/site/src/build/builder/site-jobs.ts";
 import { bundlePageScripts } from "../../packages/site/src/build/bundles/bundle-scripts.ts";
-import { getShippedResultsDir, StoredResults } from "../../packages/site/src/build/data/stored-results.ts";
+import { getShippedResultsDir, StoredResults } from "../../packages/site/src/build/result-store/stored-results.ts";
 import { drawPreviewFrame } from "../../packages/site/src/build/sections/standalone-claim.ts";
 import { repoPath } from "../shared/paths.mjs";
 import { optionalPackages } from "./libraries.ts";

@@ -9,7 +9,7 @@ import type { Clues } from "../../features/drill/drill-text.ts";
 import { sortByCourseOrder } from "./course.ts";
 import { listDrills } from "./drill-files.ts";
 import type { DrillFile } from "./drill-files.ts";
-import { reuseRendered } from "./reuse-rendered.ts";
+import { reuseRendered } from "../result-store/reuse-rendered.ts";
 import type { SiteBook } from "./site-book.ts";
 
 function readStoredOutcomes(file: string): StoredOutcomes | undefined {

@@ -12,7 +12,7 @@ import { formatRedirects } from "./docs-redirects.ts";
 import { groupManuals } from "./manuals.ts";
 import type { Manual } from "./manuals.ts";
 import { formatRetiredMarkdown, listRetiredPages } from "./retired-pages.ts";
-import { reuseForChapter } from "./reuse-rendered.ts";
+import { reuseForChapter } from "../result-store/reuse-rendered.ts";
 import { getBookTitle, getEditionNumber } from "./site-book.ts";
 import type { SiteBook } from "./site-book.ts";
 

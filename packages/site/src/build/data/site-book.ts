@@ -36,7 +36,7 @@ import { findStaleFigure } from "./figure-data.ts";
 import { assertLeadersPagesHonest } from "./leader-checks.ts";
 import { readEditionClaims, readEditionBook } from "./read-edition.ts";
 import type { EditionClaim } from "./read-edition.ts";
-import { useShippedResults } from "./stored-results.ts";
+import { useShippedResults } from "../result-store/stored-results.ts";
 
 type PageFields =
   | "contents"

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import sharp from "sharp";
 import { escapeText } from "../../drawing/figures/svg.ts";
 import type { SceneFrame } from "../../drawing/scene/kind.ts";
-import { reuseForClaim } from "../data/reuse-rendered.ts";
+import { reuseForClaim } from "../result-store/reuse-rendered.ts";
 import { buildClaimPages } from "../pages/claim-pages.ts";
 import type { ClaimPage } from "../pages/claim-pages.ts";
 import { stillWidths } from "../../drawing/scene/player-markup.ts";

@@ -1,7 +1,7 @@
 import { listAnswerPages } from "@fieldbook/content";
 import { getDatabaseReports } from "../data/database-reports.ts";
 import type { Manual } from "../data/manuals.ts";
-import { reuseRendered } from "../data/reuse-rendered.ts";
+import { reuseRendered } from "../result-store/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { renderStepEnd } from "../sections/step-end.ts";
 import { aboutPage } from "./about-page.ts";

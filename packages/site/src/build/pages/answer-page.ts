@@ -12,7 +12,7 @@ import type { AnswerPage } from "@fieldbook/content";
 import { answerText as text } from "../../shared/i18n/answer-text.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
-import { reuseForChapter } from "../data/reuse-rendered.ts";
+import { reuseForChapter } from "../result-store/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderAnswerList, renderEditionMark } from "../sections/answer-html.ts";

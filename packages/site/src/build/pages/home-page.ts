@@ -11,7 +11,7 @@ import { groupChaptersByUnit, listCoreChapterSteps, renderPartAnchor } from "../
 import type { ChapterGroup, Unit } from "../data/course.ts";
 import { readFirstDrill } from "../data/drills.ts";
 import { listAllRehearsalOffers } from "../data/rehearsals.ts";
-import { reuseRendered } from "../data/reuse-rendered.ts";
+import { reuseRendered } from "../result-store/reuse-rendered.ts";
 import { escapeHtml } from "../html.ts";
 import { renderAnswerLink } from "../sections/answer-html.ts";
 import type { Page } from "./page.ts";

@@ -12,7 +12,7 @@ import {
   tellStory,
 } from "@fieldbook/lab";
 import type { Lesson, System, SystemRun } from "@fieldbook/lab";
-import { reuseRendered } from "../data/reuse-rendered.ts";
+import { reuseRendered } from "../result-store/reuse-rendered.ts";
 import { buildAnyLanguagePage } from "./any-language-page.ts";
 import { drawVisualization } from "../../drawing/figures/draw-visualization.ts";
 import type { SystemData } from "../../features/workbench/system-data.ts";

@@ -10,7 +10,7 @@ import { findAnswerEditUrl } from "../data/edit-links.ts";
 import { repositoryRoot } from "../data/manuals.ts";
 import { buildMarkdownPages } from "../data/markdown-files.ts";
 import { readSiteBook } from "../data/site-book.ts";
-import { shareResults } from "../data/stored-results.fixture.ts";
+import { shareResults } from "../result-store/stored-results.fixture.ts";
 import { buildAnswerPage } from "./answer-page.ts";
 
 shareResults();

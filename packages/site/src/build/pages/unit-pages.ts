@@ -5,7 +5,7 @@ import { renderGuess } from "../../features/guess/static-guess.ts";
 import { groupChaptersByUnit, listRequiredSteps } from "../data/course.ts";
 import type { Unit } from "../data/course.ts";
 import { findStepAfterUnit, findUnit } from "../data/reading-order.ts";
-import { reuseForChapter } from "../data/reuse-rendered.ts";
+import { reuseForChapter } from "../result-store/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderOptions } from "../sections/render-options.ts";

@@ -20,7 +20,7 @@ import { findCardChapter } from "../data/card-chapters.ts";
 import { getExerciseUrl } from "../data/course.ts";
 import { probeLab } from "../data/probe-lab.ts";
 import { listAllRehearsalOffers } from "../data/rehearsals.ts";
-import { reuseRendered } from "../data/reuse-rendered.ts";
+import { reuseRendered } from "../result-store/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { readExerciseCode } from "./exercise-section.ts";

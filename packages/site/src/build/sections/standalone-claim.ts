@@ -1,6 +1,6 @@
 import { renderScene } from "../../features/scene/static-scene.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
-import { reuseForClaim } from "../data/reuse-rendered.ts";
+import { reuseForClaim } from "../result-store/reuse-rendered.ts";
 import { findClaimView } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { renderPlaygroundLink } from "./playground-link.ts";

@@ -3,7 +3,7 @@ import { useResultStore } from "@fieldbook/content/internal";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { reuseForChapter, reuseForClaim } from "./reuse-rendered.ts";
-import type { SiteBook } from "./site-book.ts";
+import type { SiteBook } from "../data/site-book.ts";
 import { StoredResults } from "./stored-results.ts";
 
 // These have only the fields that are hashed, because loading the handbook takes seconds.

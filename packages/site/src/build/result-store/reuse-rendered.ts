@@ -3,9 +3,9 @@ import type { Chapter } from "@fieldbook/content";
 import { hasResultStore, reuse } from "@fieldbook/content/internal";
 import type { ResultGroup } from "@fieldbook/content/internal";
 import { uiText } from "../../shared/i18n/ui-text.ts";
-import { findFollowUp } from "./follow-ups.ts";
-import { findClaimView, getEditionNumber } from "./site-book.ts";
-import type { SiteBook } from "./site-book.ts";
+import { findFollowUp } from "../data/follow-ups.ts";
+import { findClaimView, getEditionNumber } from "../data/site-book.ts";
+import type { SiteBook } from "../data/site-book.ts";
 import { hashInputs } from "./stored-results.ts";
 
 /** Like `reuse`, for a result that can contain UI text. */
