@@ -12,7 +12,7 @@ import { findLastCommitDate } from "@fieldbook/site/static";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { readHandbook } from "../../packages/cli/src/commands/ready/read-handbook.ts";
-import { hashHandbook } from "../../packages/site/src/build/builder/previous-build.ts";
+import { hashHandbook } from "../../packages/site/src/build/builder/handbook-hash.ts";
 import { SiteBuild } from "../../packages/site/src/build/builder/site-build.ts";
 import { prepareContent, readBookForBuild } from "../../packages/site/src/build/builder/site-content.ts";
 import type { SiteContent } from "../../packages/site/src/build/builder/site-content.ts";

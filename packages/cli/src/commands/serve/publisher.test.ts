@@ -22,8 +22,15 @@ const [ours, theirs] = [join(dir, "ours"), join(dir, "theirs")];
 const invalid = new Error("b.md: A note.\na.md:1: warning: A broken link.\nedition.yaml:2: Unknown key.");
 const readSite = (site: string): string => readFileSync(join(site, "index.html"), "utf8");
 
+interface FakeEdition {
+  /** Without it, the inputs are unknown, so every start builds. */
+  inputsHash?: string;
+  warnings?: string;
+  duringBuild?: () => void;
+}
+
 /** Creates a data directory in which our edition has been served once, as "v1". */
-async function serveOnce() {
+async function serveOnce(fake: FakeEdition = {}) {
   const environment = { FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) };
   createStateDir(environment, []);
   const site = locateState(environment, "site");
@@ -40,8 +47,10 @@ async function serveOnce() {
       const result = results.shift()!;
       mkdirSync(output);
       if (result instanceof Error) throw result;
-      for (const name of ["_astro", "search-index.json", "index.html"]) writeFileSync(join(output, name), result);
-      return "";
+      for (const name of ["_astro", "search-index.json", "index.html", "page.html"])
+        writeFileSync(join(output, name), result);
+      fake.duringBuild?.();
+      return fake.warnings ?? "";
     };
     const listen = async () => {
       if (readSite(site) === "") throw new Error("The site is invalid.");
@@ -69,6 +78,7 @@ async function serveOnce() {
       terminal,
       signal,
       build,
+      hashInputs: () => fake.inputsHash,
       listen,
       watcher: { waitForChange },
     });
@@ -88,6 +98,38 @@ it("serves the last site before it builds, and retries a failed build with backo
   expect(await serve([new MissingInstallError("Reinstall"), "v3"])).toBe(
     "serve v2, build, Reinstall, wait 2 s, build, v2 to v3, ok",
   );
+});
+
+it("skips the build if its inputs are the same, repeats its warnings, and still publishes later edits", async () => {
+  const warnings = "a.md:1: warning: A broken link.\nb.md: A note.\n";
+  const { serve, printed, errors } = await serveOnce({ inputsHash: "a", warnings });
+  expect(await serve([])).toBe("serve v1, ok");
+  expect(printed.at(-1)).toBe("v1: Fieldbook is open at URL");
+  expect(errors).toEqual([warnings, warnings]);
+  expect(await serve(["v2"])).toBe("serve v1, ok, build, v1 to v2, ok");
+});
+
+it("builds at every start until an edit is published", async () => {
+  const fake = { inputsHash: "a" };
+  const { serve } = await serveOnce(fake);
+  fake.inputsHash = "b";
+  expect(await serve([invalid])).toMatch(/^serve v1, build, edition.yaml:2/);
+  expect(await serve(["v2"])).toBe("serve v1, build, v1 to v2, ok");
+  expect(await serve([])).toBe("serve v2, ok");
+});
+
+it("builds an edit that was made during the last build", async () => {
+  const fake: FakeEdition = { inputsHash: "a", duringBuild: () => void (fake.inputsHash = "b") };
+  const { serve } = await serveOnce(fake);
+  expect(await serve(["v2"])).toBe("serve v1, build, v1 to v2, ok");
+});
+
+it.each(["page.html", ".build-record"])("builds again if %s is truncated or missing", async (file) => {
+  const { site, serve } = await serveOnce({ inputsHash: "a" });
+  writeFileSync(join(site, file), "");
+  expect(await serve(["v2"])).toBe("serve v1, build, v1 to v2, ok");
+  rmSync(join(site, file));
+  expect(await serve(["v3"])).toBe("serve v2, build, v2 to v3, ok");
 });
 
 const outage = new Error("The database is down.");
@@ -144,7 +186,7 @@ it.each<[string, (stamp: string) => unknown]>([
   ["other settings", () => vi.stubEnv("FIELDBOOK_URL", "https://new.example.org")],
 ])("only serves a site from %s if the build fails", async (_, change) => {
   onTestFinished(() => void vi.unstubAllEnvs());
-  const { environment, serve, stamp } = await serveOnce();
+  const { environment, serve, stamp } = await serveOnce({ inputsHash: "a" });
   writeState(environment, "edition", ours);
   change(stamp);
   expect(await serve([invalid])).toMatch(/^build, serve v1, edition.yaml:2/);

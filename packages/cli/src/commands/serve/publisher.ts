@@ -5,6 +5,7 @@ import { createStaging, recoverFromCrash, removeStaging, swapIntoPlace } from ".
 import type { Staging } from "../../replace-dir.ts";
 import type { Terminal } from "../../terminal.ts";
 import { MissingInstallError } from "../edition/build-pages.ts";
+import { findBuild, recordBuild } from "./build-record.ts";
 import type { EditionWatcher } from "./edition-watcher.ts";
 import { assessLastSite, stampSite } from "./last-site.ts";
 import { locateState } from "./server-state.ts";
@@ -19,6 +20,8 @@ export interface PublisherOptions {
   readonly signal: AbortSignal;
   /** Builds the site in a directory, and returns the warnings. */
   readonly build: (dir: string) => Promise<string>;
+  /** Returns a hash of the build's inputs, or `undefined` if they can't be read. */
+  readonly hashInputs: () => string | undefined;
   readonly listen: () => Promise<Server>;
 }
 
@@ -57,9 +60,15 @@ export class Publisher {
     const lastSite = assessLastSite(environment, edition);
     let server = lastSite === "ready" ? await this.#tryToListen() : undefined;
     try {
-      if (server !== undefined) terminal.out(`Serving the last site at ${server.url} during the build.\n`);
       for (const staging of abandoned) await this.#cleanUp(staging);
-      await this.#build(server, lastSite !== "unusable");
+      const currentBuild = server === undefined ? undefined : this.#findCurrentBuild();
+      if (currentBuild === undefined) {
+        if (server !== undefined) terminal.out(`Serving the last site at ${server.url} during the build.\n`);
+        await this.#build(server, lastSite !== "unusable");
+      } else {
+        terminal.out(`Nothing has changed since the last build of ${this.#name}.\n`);
+        terminal.err(currentBuild.warnings);
+      }
       server ??= await listen();
       if (this.#failure !== undefined) terminal.err(fallbackNotice);
       await this.#reload(server);
@@ -69,6 +78,12 @@ export class Publisher {
     } finally {
       await server?.stop();
     }
+  }
+
+  /** Returns the last build, if another would give the same site. */
+  #findCurrentBuild(): ReturnType<typeof findBuild> {
+    const inputsHash = this.#options.hashInputs();
+    return inputsHash === undefined ? undefined : findBuild(this.#siteDir, inputsHash);
   }
 
   /** A power failure can damage the last site, which must not prevent the build that repairs it. */
@@ -141,14 +156,18 @@ export class Publisher {
 
   /** Builds the site, and moves it into place. */
   async #build(server: Server | undefined, hasFallback: boolean): Promise<void> {
-    const { edition, terminal, signal, build } = this.#options;
+    const { edition, terminal, signal, build, hashInputs } = this.#options;
     const isAwaitingInstall = this.#failure instanceof MissingInstallError;
     if (!isAwaitingInstall) terminal.out(`Building ${this.#name}...\n`);
     let staging: Staging | undefined;
     try {
       staging = createStaging(this.#siteDir);
-      terminal.err(await build(staging.next));
+      // This comes first, so that an edit during the build isn't recorded as built.
+      const inputsHash = hashInputs();
+      const warnings = await build(staging.next);
+      terminal.err(warnings);
       stampSite(staging.next, edition);
+      if (inputsHash !== undefined) recordBuild(staging.next, inputsHash, warnings);
       swapIntoPlace(staging, this.#siteDir, edition === undefined ? [] : [edition]);
     } catch (error) {
       if (staging !== undefined) await this.#cleanUp(staging);

@@ -10,6 +10,7 @@ import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { withUserErrors } from "../data/data-store.ts";
 import { runBuilder } from "../edition/build-pages.ts";
+import { hashBuildInputs } from "./build-inputs.ts";
 import { EditionWatcher } from "./edition-watcher.ts";
 import { untilAborted, withStopSignal } from "./lifetime.ts";
 import { Publisher } from "./publisher.ts";
@@ -116,6 +117,7 @@ async function runServer(plan: Plan, watcher: EditionWatcher, terminal: Terminal
     watcher,
     signal,
     build,
+    hashInputs: () => hashBuildInputs(edition),
     listen: () => listen(plan, terminal),
   }).run();
 }

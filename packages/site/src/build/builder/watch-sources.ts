@@ -8,7 +8,7 @@ const ignoredName = /^(?:\..*|node_modules|nohup\.out|4913|sed\w{6})$|~$|\.log$|
 const generatedName = /^(?:dist|dist\.building-.*|target|testdata)$/;
 
 /** If this process's output is redirected into a watched directory, every build would start the next. */
-const isOwnOutput = ({ dev, ino }: Stats): boolean =>
+export const isOwnOutput = ({ dev, ino }: Stats): boolean =>
   [fstatSync(1), fstatSync(2)].some((output) => output.dev === dev && output.ino === ino);
 
 /** Git can remove or replace a directory right after it's listed. The build reports a directory that it can't read. */

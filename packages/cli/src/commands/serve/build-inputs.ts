@@ -1,0 +1,45 @@
+/** Identifies everything that a site is built from, except for the release and settings, which its stamp lists. */
+import { queryGit } from "@fieldbook/content";
+import { hashHandbook, hasLinkPreviews, isOwnOutput } from "@fieldbook/site/builder";
+import { hash } from "node:crypto";
+import { lstatSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
+
+/** Git supplies each page's dates, renames, and edit link. */
+const gitQueries = [
+  ["rev-parse", "--show-toplevel", "HEAD"],
+  ["symbolic-ref", "HEAD"],
+  ["config", "remote.origin.url"],
+  // Deepening a shallow clone adds history without changing HEAD.
+  ["rev-list", "--count", "HEAD"],
+  ["ls-files", "--stage"],
+];
+
+/**
+ * Lists each file's path, size, and ctime, which a copy can't preserve. Every directory counts, because a page can use
+ * an image from any of them.
+ */
+function listFileStamps(dir: string): readonly string[] {
+  return readdirSync(dir).flatMap((name) => {
+    if (name === ".git" || name === "node_modules") return [];
+    const path = join(dir, name);
+    const stats = lstatSync(path);
+    if (stats.isDirectory()) return listFileStamps(path);
+    return isOwnOutput(stats) ? [] : `${path} ${stats.size} ${stats.ctimeMs}`;
+  });
+}
+
+/** Returns `undefined` if a file can't be read. The build then runs, and reports that file if it's needed. */
+export function hashBuildInputs(edition: string | undefined): string | undefined {
+  try {
+    const editions = listEditionDirs(edition).map((dir) => ({
+      files: listFileStamps(dir),
+      git: gitQueries.map((args) => queryGit(dir, ...args)),
+    }));
+    return hash("sha256", JSON.stringify([hashHandbook(), hasLinkPreviews(), editions]));
+  } catch (error) {
+    if (error instanceof Error && "syscall" in error) return undefined;
+    throw error;
+  }
+}

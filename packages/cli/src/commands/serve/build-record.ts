@@ -1,0 +1,28 @@
+/** Records what a site was built from, so that a restart can skip the build. */
+import { hash } from "node:crypto";
+import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join, relative } from "node:path";
+
+/** It's inside the site, so one rename publishes both. Its first line is a hash, and the rest is the build's warnings. */
+const recordFile = ".build-record";
+
+/** Includes the size of each of the site's files, so that a restart repairs any that a power failure truncated. */
+function hashBuild(siteDir: string, inputsHash: string): string {
+  const files = readdirSync(siteDir, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile() && entry.name !== recordFile)
+    .map(({ parentPath, name }) => join(parentPath, name))
+    .map((path) => `${relative(siteDir, path)} ${lstatSync(path).size}`);
+  return hash("sha256", JSON.stringify([inputsHash, files.toSorted()]));
+}
+
+export function recordBuild(siteDir: string, inputsHash: string, warnings: string): void {
+  writeFileSync(join(siteDir, recordFile), `${hashBuild(siteDir, inputsHash)}\n${warnings}`);
+}
+
+/** Returns the site's build, if it had these inputs and its files are complete. */
+export function findBuild(siteDir: string, inputsHash: string): { readonly warnings: string } | undefined {
+  const file = join(siteDir, recordFile);
+  if (!existsSync(file)) return undefined;
+  const [recordedHash, ...lines] = readFileSync(file, "utf8").split("\n");
+  return recordedHash === hashBuild(siteDir, inputsHash) ? { warnings: lines.join("\n") } : undefined;
+}
