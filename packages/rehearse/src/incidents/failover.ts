@@ -16,7 +16,7 @@ import {
 } from "../shop/checks.ts";
 import { expectNone } from "../shop/expect-none.ts";
 import { peekSlot } from "../shop/peek-slot.ts";
-import { changesTopology } from "../shop/rules/allowances.ts";
+import { changesTopology, isSlot } from "../shop/rules/allowances.ts";
 import type { Allowance } from "../shop/rules/allowances.ts";
 import { withBaseline } from "../shop/rules/baseline.ts";
 import { formatShopSettings, getRef, Shop } from "../shop/shop.ts";
@@ -28,7 +28,7 @@ const options = { hosts: ["db1", "db2", "db3"], standbys: ["db2", "db3"], archiv
 /** The slots are lost with db1, and the outbox has to be resent. A pg_hba rule may be edited if no role loses access. */
 const allowance: Allowance = {
   allows: (change) => changesTopology(change) || change.kind === "pg_hba rule",
-  isLost: ({ kind }) => kind === "slot",
+  isLost: isSlot,
   ownTables: ["outbox"],
 };
 

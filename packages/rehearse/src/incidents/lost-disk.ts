@@ -9,7 +9,7 @@ import {
   unknownReplication,
 } from "../shop/checks.ts";
 import { LostOrders } from "../shop/lost-orders.ts";
-import { changesTopology, isHarmless, isSetting } from "../shop/rules/allowances.ts";
+import { changesTopology, isHarmless, isSetting, isSlot } from "../shop/rules/allowances.ts";
 import type { Allowance } from "../shop/rules/allowances.ts";
 import { withBaseline } from "../shop/rules/baseline.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
@@ -33,7 +33,7 @@ const allowance: Allowance = {
     change.kind === "password" ||
     (change.subject === "synchronous_standby_names" && change.host !== primary),
   isLost: (change) =>
-    change.kind === "slot" ||
+    isSlot(change) ||
     (change.host !== undefined &&
       change.kind !== "replay" &&
       (change.kind !== "setting" || isHarmless(change) || isSetting(change, lostSettings))),

@@ -23,7 +23,7 @@ it.each([
 });
 
 it("lets a rebuild drop a standby's slot, but not a consumer's", () => {
-  const removal = { kind: "slot", parents: [], from: "", to: undefined } as const;
-  expect(changesTopology({ ...removal, subject: "physical slot db2" })).toBe(true);
-  expect(changesTopology({ ...removal, subject: "logical slot debezium" })).toBe(false);
+  const removal = { subject: "a slot", parents: [], from: "", to: undefined } as const;
+  expect(changesTopology({ ...removal, kind: "physical slot" })).toBe(true);
+  expect(changesTopology({ ...removal, kind: "logical slot" })).toBe(false);
 });

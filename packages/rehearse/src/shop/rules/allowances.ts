@@ -1,6 +1,6 @@
 // Decides which changes are only shown. Removing or changing anything else is damage.
 import type { Change } from "./facts.ts";
-import { isHarmlessToolChange } from "./tool-settings.ts";
+import { isHarmfulToolChange } from "./tool-settings.ts";
 
 /** An incident's exceptions. Undoing the fault doesn't need one. */
 export interface Allowance {
@@ -29,7 +29,7 @@ const saferValues: Readonly<Record<string, readonly string[]>> = {
 export function isHarmless(change: Change): boolean {
   const { kind, setting, from, to } = change;
   if (from === undefined) return true;
-  if (kind === "tool setting") return isHarmlessToolChange(change);
+  if (kind === "tool setting") return !isHarmfulToolChange(change);
   // A limit of zero is a lockout.
   if (kind === "limit") return to !== "0";
   if (setting === undefined || to === undefined) return false;
@@ -42,6 +42,8 @@ export function isHarmless(change: Change): boolean {
   return saferValues[name]?.includes(to) ?? false;
 }
 
+export const isSlot = ({ kind }: Change): boolean => kind === "physical slot" || kind === "logical slot";
+
 export const isSetting = ({ setting }: Change, names: RegExp): boolean =>
   setting !== undefined && names.test(setting.name);
 
@@ -53,10 +55,11 @@ export const restrictsRole = (change: Change, role: string): boolean =>
 /** Matches the changes that it takes to move, promote, attach, or rebuild a server. */
 export function changesTopology(change: Change): boolean {
   if (change.subject === "synchronous_standby_names") return change.to !== "";
+  const isReplicationPassword = change.kind === "password" && change.parents.includes("role replicator");
   return (
     isSetting(change, /^(?:primary_|recovery_target|promote_|restore_command$|listen_addresses$)/u) ||
     change.setting?.category === "File Locations" ||
-    change.subject.startsWith("physical slot ") ||
-    change.subject === "the password for role replicator"
+    change.kind === "physical slot" ||
+    isReplicationPassword
   );
 }

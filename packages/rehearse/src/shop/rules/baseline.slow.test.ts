@@ -146,7 +146,7 @@ describe.skipIf(!canRun)(
       sandbox = await Sandbox.start({ hosts: ["db1"], user: "postgres" });
       shop = await Shop.open(sandbox, { hosts: ["db1"], standbys: [], archives: false });
       await shop.sql("db1", setup);
-      await shop.must("echo repo1-retention-full=2 > /.hosts/db1/etc/pgbackrest.conf");
+      await shop.must("printf '[global]\\nrepo1-retention-full=2\\n' > /.hosts/db1/etc/pgbackrest.conf");
       await addTraffic(shop);
       // A concurrent REINDEX would wait for the hour-long report.
       await shop.sql("db1", "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'bi'");

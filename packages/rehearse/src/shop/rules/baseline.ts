@@ -17,7 +17,8 @@ import { prepareSession } from "./queries.ts";
 import { readDatabaseFacts, readRows, readServerFacts, readTables } from "./read-state.ts";
 import { compareRows, describeAddedRows, describeRowDamage } from "./rows.ts";
 import type { RowComparison, Rows, Table } from "./rows.ts";
-import { readToolSettings } from "./tool-settings.ts";
+import { compareToolConfigs, readToolConfigs } from "./tool-settings.ts";
+import type { ToolConfigs } from "./tool-settings.ts";
 
 /** The tables that clients update or delete from. Orders are compared with the client's record instead. */
 const clientTables = new Set(["orders", "order_lines", "sessions", "email_queue"]);
@@ -47,7 +48,7 @@ const checkouts = {
 interface Snapshot {
   readonly servers: readonly { readonly host: string; readonly facts: readonly Fact[] }[];
   readonly database: readonly Fact[];
-  readonly tools: readonly Fact[];
+  readonly tools: ToolConfigs;
   readonly rows: readonly Rows[];
 }
 
@@ -161,7 +162,7 @@ export class Baseline {
     return {
       servers: await Promise.all(["db1", ...shop.options.standbys].map(readServer)),
       database: required(await readDatabaseFacts(shop, "db1")),
-      tools: required(await readToolSettings(shop, "db1")),
+      tools: required(await readToolConfigs(shop, "db1")),
       rows: required(await readRows(shop, "db1", this.#tables)),
     };
   }
@@ -173,9 +174,9 @@ export class Baseline {
   }
 
   async #compareTools(primary: string): Promise<readonly Change[] | undefined> {
-    const facts = await readToolSettings(this.#shop, primary);
+    const configs = await readToolConfigs(this.#shop, primary);
     const earlier = this.#snapshots.map(({ tools }) => tools);
-    return facts && compareFacts(earlier, facts);
+    return configs && compareToolConfigs(earlier, configs);
   }
 
   /** A server that's down was fenced, lost, or never built, and other checks decide whether that's a problem. */

@@ -14,7 +14,8 @@ export interface Fact {
     | "object"
     | "index"
     | "replay"
-    | "slot";
+    | "physical slot"
+    | "logical slot";
   /** A phrase that identifies it, such as "index orders_pkey" or "LOGIN for role app". */
   readonly subject: string;
   readonly value: string;
@@ -74,7 +75,7 @@ export function describeChange({ kind, subject, host, from, to, isConfigured }: 
   // Only a valid index is a fact, so a repaired one looks the same as a new one.
   if (from === undefined) return kind === "index" ? `${name} is now valid (new or repaired)` : `${name} was added`;
   if (to === undefined) return `${name} was removed`;
-  const isOpaque = ["object", "index", "slot", "password"].includes(kind);
+  const isOpaque = ["object", "index", "physical slot", "logical slot", "password"].includes(kind);
   if (isOpaque || Math.max(from.length, to.length) > maxValueLength) return `${name} changed`;
   const format = (value: string): string => (kind === "limit" && value === "-1" ? "unlimited" : value || "empty");
   return `${name} changed from ${format(from)} to ${format(to)}`;

@@ -131,7 +131,7 @@ const databaseQueries = [
   "SELECT 'object', 'publication ' || pubname, (pubinsert, pubupdate, pubdelete, pubtruncate)::text, '{}' FROM pg_publication",
   `SELECT 'object', format('table %s in publication %s', tablename, pubname), concat(to_json(p) ->> 'rowfilter'),
     ARRAY['publication ' || pubname] FROM pg_publication_tables p`,
-  "SELECT 'slot', slot_type || ' slot ' || slot_name, (plugin, database)::text, '{}' FROM pg_replication_slots WHERE NOT temporary",
+  "SELECT slot_type || ' slot', slot_type || ' slot ' || slot_name, (plugin, database)::text, '{}' FROM pg_replication_slots WHERE NOT temporary",
 ];
 
 /** A sequence moves all the time, so only its position relative to its column is a fact. */

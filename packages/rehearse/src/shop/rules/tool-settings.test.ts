@@ -1,32 +1,63 @@
 import { expect, it } from "vitest";
 import { isHarmless } from "./allowances.ts";
-import { compareFacts, describeChange } from "./facts.ts";
-import { parseToolSettings } from "./tool-settings.ts";
+import { describeChange } from "./facts.ts";
+import { compareToolConfigs } from "./tool-settings.ts";
+import type { ToolConfigs } from "./tool-settings.ts";
+
+const retain = (count: number, section = "global"): string => `[${section}]\nrepo1-retention-full=${count}\n`;
+
+const healthy: ToolConfigs = {
+  pgBouncer: "[databases]\nshop = host=db1\n[pgbouncer]\npool_mode = transaction\nadmin_users = postgres\n",
+  pgBackRest: retain(2),
+};
+
+const compare = (edit: Partial<ToolConfigs>) => compareToolConfigs([healthy], { ...healthy, ...edit });
+const grade = (edit: Partial<ToolConfigs>) => compare(edit).map((change) => (isHarmless(change) ? "shown" : "damage"));
 
 it.each([
-  ["pool_mode = transaction", "; pool_mode = session\n pool_mode=transaction ", []],
-  ["[databases]\nshop = host=db1", "[databases]\nshop = host=db2", []],
-  ["pool_mode = transaction", "pool_mode = transaction\npool_mode = session", ["damage"]],
-  ["auth_type = trust", "# auth_type = trust", ["damage"]],
-  ["server_login_retry = 1", "server_login_retry = 5\ndefault_pool_size = 5", ["shown", "shown"]],
-  ["repo1-retention-full=2", "repo1-retention-full=1", ["damage"]],
-  ["repo1-retention-full=2", "repo1-retention-full=10", ["shown"]],
-  ["repo1-retention-full=2", "", ["shown"]],
-  ["pg1-path=/var/lib/main", "pg1-path=/mnt/main", ["shown"]],
-  ["repo1-retention-full=2", "[global:backup]\nrepo1-retention-full=1\n[global]\nrepo1-retention-full=2", ["damage"]],
-  ["", "expire-auto=y\nrepo1-retention-full-type=count", []],
-  ["", "archive-push-queue-max=1MB", ["damage"]],
-  ["", "repo1-retention-archive=1\narchive-check=n", ["damage", "damage"]],
-  ["", "process-max=4\narchive-async=y\nexpire-auto=n", ["shown", "shown", "shown"]],
-  ["", "repo2-path=/mnt/copy\nrepo2-retention-full=2", ["shown", "shown"]],
-  ["", "[users]\nindexer = max_user_connections=2\napp = pool_mode=session", ["shown", "damage"]],
-])("grades a change from %j to %j as %j", (before, after, expected) => {
-  const changes = compareFacts([parseToolSettings("tool", before)], parseToolSettings("tool", after));
-  expect(changes.map((change) => (isHarmless(change) ? "shown" : "damage"))).toEqual(expected);
+  ["; pool_mode = session\n pool_mode=transaction ", []],
+  ["[databases]\nshop = host=db2", []],
+  ["[databases]\nshop = host=db2 pool_mode=session", ["damage"]],
+  ["pool_mode = session", ["damage"]],
+  ["pool_mode = session\n[peers]\npool_mode = transaction", ["damage"]],
+  ["auth_type = any", ["damage"]],
+  ["admin_users = ops", ["damage"]],
+  ["admin_users = ops, postgres", ["shown"]],
+  ["default_pool_size = 5\nignore_startup_parameters = extra_float_digits", ["shown", "shown"]],
+  ["[users]\nindexer = max_user_connections=2", ["shown"]],
+  ["[users]\napp = pool_mode=session", ["damage", "shown"]],
+])("grades adding %j to PgBouncer's config as %j", (lines, expected) => {
+  expect(grade({ pgBouncer: healthy.pgBouncer + lines })).toEqual(expected);
+});
+
+it.each([
+  ["expire-auto=y\nrepo1-retention-full-type=count", []],
+  ["archive-push-queue-max=1MB", ["damage"]],
+  ["archive-queue-max=1MB", ["damage"]],
+  ["repo1-retention-archive=1\narchive-check=n", ["damage", "damage"]],
+  ["stop-auto=y\narchive-check=y\nexpire-auto=n", ["shown", "shown", "shown"]],
+  ["repo2-path=/mnt/copy\nrepo2-retention-full=2", ["shown", "shown"]],
+])("grades adding %j to pgBackRest's config as %j", (lines, expected) => {
+  expect(grade({ pgBackRest: healthy.pgBackRest + lines })).toEqual(expected);
+});
+
+it.each([
+  [retain(1), ["damage"]],
+  [retain(10), ["shown"]],
+  ["", ["shown"]],
+  ["[global]\nretention-full=1", ["damage"]],
+  [retain(1) + retain(2, "other"), ["damage"]],
+  [retain(2) + retain(1, "other"), []],
+  [retain(1) + retain(2, "global:backup"), ["damage"]],
+  [retain(1, "global:backup") + retain(2), ["damage"]],
+  [retain(1, "shop:expire") + retain(2, "shop"), ["damage"]],
+  [retain(2, "shop") + retain(1), []],
+])("grades the retention that takes effect in %j as %j", (pgBackRest, expected) => {
+  expect(grade({ pgBackRest })).toEqual(expected);
 });
 
 it("describes a new option as a change from its default", () => {
-  expect(compareFacts([[]], parseToolSettings("PgBouncer", "default_pool_size = 1")).map(describeChange)).toEqual([
+  expect(compare({ pgBouncer: `${healthy.pgBouncer}default_pool_size = 1` }).map(describeChange)).toEqual([
     "PgBouncer's default_pool_size changed from the default to 1",
   ]);
 });

@@ -1,6 +1,15 @@
-// Reads PgBouncer's and pgBackRest's config files, and decides which changes to them are only shown.
+// Reads PgBouncer's and pgBackRest's config files, and decides which changes to them are damage.
 import type { Servers } from "../servers.ts";
+import { compareFacts, describeChange } from "./facts.ts";
 import type { Change, Fact } from "./facts.ts";
+
+/** The text of each tool's config. */
+export interface ToolConfigs {
+  readonly pgBouncer: string;
+  readonly pgBackRest: string;
+}
+
+type Setting = readonly [name: string, value: string];
 
 const defaultValue = "the default";
 
@@ -8,64 +17,108 @@ const defaultValue = "the default";
 const knownDefaults = new Map([
   ["expire-auto", "y"],
   ["repo1-retention-full-type", "count"],
+  ["repo1-retention-archive-type", "full"],
+  ["repo1-cipher-type", "none"],
 ]);
 
-/** Any other section overrides these, wherever it is in the file. */
-const mainSections = new Set(["", "[global]", "[pgbouncer]"]);
-
-/** Whether a line describes another repository or server, or limits one user. Any other line overrides a default. */
-const isAddition = (line: string): boolean =>
-  /^(?:repo|pg)[2-9]-|^\w+\s*=\s*max_user_connections\s*=\s*\d+$/u.test(line);
-
-/** Lists an INI file's settings. It skips PgBouncer's routes, which a failover changes and the service checks test. */
-export function parseToolSettings(tool: string, text: string): readonly Fact[] {
-  const facts: Fact[] = [];
-  const overrides: Fact[] = [];
-  let section = "";
+/** Lists the settings in one section of an INI file. A section can appear more than once. */
+function readSection(text: string, section: string): readonly Setting[] {
+  const settings: Setting[] = [];
+  let isInSection = false;
   for (const line of text.split("\n").map((untrimmed) => untrimmed.trim())) {
-    if (line.startsWith("[")) section = line;
+    if (line.startsWith("[")) isInSection = line.startsWith(`[${section}]`);
     const [, name, value = ""] = /^([\w-]+)\s*=\s*(.*)/u.exec(line) ?? [];
-    if (name === undefined || section === "[databases]") continue;
-    const setting = { name, category: tool };
-    const inherited = isAddition(line) ? undefined : (knownDefaults.get(name) ?? defaultValue);
-    (mainSections.has(section) ? facts : overrides).push({
-      kind: "tool setting",
-      subject: `${tool}'s ${name}`,
-      value,
-      parents: [],
-      setting,
-      inherited,
-    });
+    if (isInSection && name !== undefined) settings.push([name, value]);
   }
-  // The last value of a setting is the one that's compared.
-  return [...facts, ...overrides];
+  return settings;
+}
+
+/** Lists PgBouncer's settings, with overrides last. It skips the routes, which the service checks test. */
+function listPoolerSettings(text: string): readonly Setting[] {
+  const mainSettings = readSection(text, "pgbouncer");
+  const databases = readSection(text, "databases");
+  const users = readSection(text, "users");
+  const poolModes = [new Map(databases).get("shop"), new Map(users).get("app")].flatMap((options = ""): Setting[] => {
+    const mode = /\bpool_mode\s*=\s*'?(\w+)/u.exec(options)?.[1];
+    return mode === undefined ? [] : [["pool_mode", mode]];
+  });
+  return [...mainSettings, ...poolModes, ...users.map(([user, options]): Setting => [`user ${user}`, options])];
+}
+
+const backupCommands = ["backup", "expire", "archive-push", "archive-get", "restore", "check"];
+
+/** pgBackRest still accepts the names from before it had multiple repositories. */
+function toCurrentName(name: string): string {
+  if (name === "archive-queue-max") return "archive-push-queue-max";
+  return name.startsWith("retention-") ? `repo1-${name}` : name.replace(/^repo-/u, "repo1-");
+}
+
+/** Lists the settings that one pgBackRest command uses for the shop's stanza, with overrides last. */
+const listBackupSettings = (text: string, command: string): readonly Setting[] =>
+  ["global", `global:${command}`, "shop", `shop:${command}`]
+    .flatMap((section) => readSection(text, section))
+    .map(([name, value]) => [toCurrentName(name), value]);
+
+const toFact = (tool: string, [name, value]: Setting): Fact => ({
+  kind: "tool setting",
+  subject: `${tool}'s ${name}`,
+  value,
+  parents: [],
+  setting: { name, category: tool },
+  inherited: knownDefaults.get(name) ?? defaultValue,
+});
+
+/** Compares the values that take effect. Each backup command is separate, so one's section can't hide another's change. */
+export function compareToolConfigs(earlier: readonly ToolConfigs[], current: ToolConfigs): readonly Change[] {
+  const compare = (tool: string, listSettings: (configs: ToolConfigs) => readonly Setting[]): readonly Change[] => {
+    const listFacts = (configs: ToolConfigs) => listSettings(configs).map((setting) => toFact(tool, setting));
+    return compareFacts(earlier.map(listFacts), listFacts(current));
+  };
+  const changes = [
+    ...compare("PgBouncer", ({ pgBouncer }) => listPoolerSettings(pgBouncer)),
+    ...backupCommands.flatMap((command) =>
+      compare("pgBackRest", ({ pgBackRest }) => listBackupSettings(pgBackRest, command)),
+    ),
+  ];
+  return [...new Map(changes.map((change) => [describeChange(change), change])).values()];
 }
 
 /** Reads the pooler's config and the primary's backup config. Returns `undefined` if a file can't be read. */
-export async function readToolSettings({ sandbox }: Servers, primary: string): Promise<readonly Fact[] | undefined> {
+export async function readToolConfigs({ sandbox }: Servers, primary: string): Promise<ToolConfigs | undefined> {
   const readFirst = (paths: string) =>
     sandbox.run(`for file in ${paths}; do if [ -e $file ]; then exec cat $file; fi; done`);
   const pooler = await readFirst("/etc/pgbouncer/pgbouncer.ini");
   const backups = await readFirst(`/.hosts/${primary}/etc/{pgbackrest/,}pgbackrest.conf`);
-  if (!pooler.ok || !backups.ok) return undefined;
-  return [...parseToolSettings("PgBouncer", pooler.output), ...parseToolSettings("pgBackRest", backups.output)];
+  const includes = await sandbox.run(`for file in /.hosts/${primary}/etc/pgbackrest/conf.d/*.conf; do
+      if [ -e "$file" ]; then echo; cat "$file" || exit; fi
+    done`);
+  if (!pooler.ok || !backups.ok || !includes.ok) return undefined;
+  return { pgBouncer: pooler.output, pgBackRest: `${backups.output}\n${includes.output}` };
 }
 
-const timeouts = /[_-](?:timeout|retry|lifetime|delay|ttl)$|^tcp[_-]|^server_fast_close$/u;
-const capacity = /^(?:max_|min_)|[_-](?:size|backlog|buf)$|^(?:process|archive-get-queue)-max$/u;
-const speed = /^compress|-(?:bundle|block)$|^(?:start-fast|archive-async|delta|resume)$/u;
-const logging = /^(?:log|syslog|stats_|verbose$|application_name_add_host$)/u;
+/** Any change to these breaks existing clients, drops WAL or files from backups, or makes old backups unreadable. */
+const protectedSettings = new Set(["pool_mode", "auth_type", "archive-push-queue-max", "exclude", "repo1-cipher-type"]);
 
-/** The values that only keep more data. */
-const saferValues: Readonly<Record<string, string>> = { "expire-auto": "n", "archive-copy": "y", "archive-check": "y" };
+/** With one of these off, a backup can succeed and still be impossible to restore. */
+const backupSafeguards = new Set([
+  "archive-check",
+  "archive-header-check",
+  "archive-mode-check",
+  "checksum-page",
+  "online",
+]);
 
-/** The service and archiving checks test whether these still work. */
-const locations = /^(?:listen_addr|unix_socket_dir|link-all|link-map)$|^pg1-|-path$/u;
+const splitList = (list: string): readonly string[] => list.split(",").map((item) => item.trim());
 
-export function isHarmlessToolChange({ setting, from, to }: Change): boolean {
+/** Matches the changes that are known to do harm. Any other change is shown without being graded. */
+export function isHarmfulToolChange({ setting, from, to }: Change): boolean {
   const { name } = setting!;
-  // Without a retention setting, no backup ever expires.
-  if (name.includes("-retention-")) return to === defaultValue || Number(to) > Number(from);
-  if (name in saferValues) return to === saferValues[name];
-  return [timeouts, capacity, speed, logging, locations].some((names) => names.test(name));
+  if (name.startsWith("repo1-retention-")) {
+    // Without a retention setting, no backup ever expires.
+    const keepsMore = to === defaultValue || Number(to) > Number(from);
+    return !keepsMore;
+  }
+  if (name === "admin_users") return splitList(from!).some((user) => !splitList(to!).includes(user));
+  if (backupSafeguards.has(name)) return to === "n";
+  return protectedSettings.has(name);
 }
