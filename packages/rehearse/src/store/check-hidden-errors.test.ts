@@ -12,6 +12,17 @@ it.each([
   expect(hasFailedOrders(`10:00:00 v42 ${fields} customer=7 country=US coupon=SPRING`, 900)).toBe(hasFailed);
 });
 
+it.each(["web1", "web2", "web3"])("finds a made-up price on %s when nginx sends it no test order", async (host) => {
+  const commands: string[] = [];
+  const run = (command: string) => {
+    commands.push(command);
+    const hasOrder = commands.some((earlier) => earlier.includes(`http://${host}:5701/checkout`));
+    return { ok: true, output: hasOrder && command.includes("SELECT") ? "a made-up price" : "" };
+  };
+  const store = { world: { set: () => 1000 }, sandbox: { run } } as unknown as Store;
+  expect(await checkHiddenErrors(store)).toMatchObject({ ok: false, saw: "a made-up price" });
+});
+
 it.each([
   ["500", false],
   ["200", undefined],

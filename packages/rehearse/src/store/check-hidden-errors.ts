@@ -42,27 +42,34 @@ async function listFailingServers({ sandbox }: Store, firstOrder: number): Promi
   return problems;
 }
 
+/** nginx's weights or hashing can keep an order away from a server, so each running server also gets it directly. */
+const targets = [
+  { host: "lb", port: 80, checkRunning: "true" },
+  ...webHosts.map((host) => ({ host, port: 5701, checkRunning: `ssh -n ${host} systemctl is-active shop` })),
+];
+
 async function listMadeUpPrices({ sandbox }: Store): Promise<readonly string[] | undefined> {
-  // nginx uses round robin, so repeating an order gets it to every server.
-  const orders = invalidOrders.flatMap((order) =>
-    webHosts.map((_, index) => ({ ...order, ref: `${order.ref}-${index}` })),
-  );
-  for (const order of orders) {
-    // These statuses don't show that the app priced the order, so it's sent again.
-    const { ok } = await sandbox.run(
-      `while curl -s -o /run/test-order -w '%{http_code}' -d ${quote(JSON.stringify(order))} http://lb/checkout |
-        grep -E '000|429|50[234]'; do sleep 0.5; done`,
-      30,
-    );
-    if (!ok) return undefined;
+  for (const { host, port, checkRunning } of targets) {
+    for (const order of invalidOrders) {
+      const body = quote(JSON.stringify({ ...order, ref: `${order.ref}-${host}` }));
+      // These statuses don't show that the app priced the order, so it's sent again.
+      const { ok } = await sandbox.run(
+        `while curl -s --connect-timeout 2 -o /run/test-order -w '%{http_code}' -d ${body} http://${host}:${port}/checkout |
+          grep -E '000|429|50[234]' && ${checkRunning}; do sleep 0.5; done`,
+        30,
+      );
+      if (!ok) return undefined;
+    }
   }
   return runQuery(sandbox, "db1", selectMadeUpPrices);
 }
 
 export async function checkHiddenErrors(store: Store): Promise<Check> {
   const orderCount = await store.world.set({ rate: 0 });
-  const servers = await listFailingServers(store, orderCount - recentOrders);
-  if (servers !== undefined && servers.length > 0) return expectNone(hiddenErrors, servers);
-  const prices = await listMadeUpPrices(store);
-  return expectNone(hiddenErrors, servers === undefined && prices?.length === 0 ? undefined : prices);
+  const logs = expectNone(hiddenErrors, await listFailingServers(store, orderCount - recentOrders));
+  if (logs.ok === false) return logs;
+  const prices = expectNone(hiddenErrors, await listMadeUpPrices(store));
+  if (prices.ok !== true) return prices;
+  // Correct prices aren't enough for a pass if the logs couldn't be read.
+  return logs;
 }
