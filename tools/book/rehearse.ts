@@ -3,7 +3,14 @@
 import { isUserError } from "@fieldbook/kernel";
 import { formatRun, incidents, readHandbookRunbook, runRunbook } from "@fieldbook/rehearse";
 import type { Incident } from "@fieldbook/rehearse";
-import { buildResult, getResultFile, listProblems, loadControls, runControl } from "@fieldbook/rehearse/testing";
+import {
+  buildResult,
+  getResultFile,
+  isExpectedGrade,
+  listProblems,
+  loadControls,
+  runControl,
+} from "@fieldbook/rehearse/testing";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseArgs } from "node:util";
@@ -31,21 +38,17 @@ async function runControls(incident: Incident) {
   const isWholeTable = values.write !== true && values.control === undefined;
   const cells = controls.flatMap((control) =>
     incident.complications
-      .map(({ name }, seed) => ({ control, seed, name, isOwn: name === control.complication }))
-      .filter(({ isOwn }) => isOwn || isWholeTable),
+      .map(({ name }, seed) => ({ control, seed, name }))
+      .filter(({ name }) => name === control.complication || isWholeTable),
   );
-  return runAll(cells, async ({ control, seed, name, isOwn }) => {
+  return runAll(cells, async ({ control, seed, name }) => {
     // One cell that can't be graded shouldn't hide the rest of the table.
     const { checks, output } = await runControl(incident, control, seed).catch((error: unknown) => {
       if (!isUserError(error)) throw error;
       return { checks: [], output: error.message };
     });
-    const problems = checks.length === 0 ? ["(no verdict)"] : listProblems(checks);
-    // A wrong fix can be right for another complication. Doing nothing has to fail every one, without doing damage.
-    const isNothing = control.script === undefined && control.without === undefined;
-    const isHarmless = checks.length > 0 && checks.every(({ isDamage, verdict }) => !isDamage || verdict === "passed");
-    const ok =
-      (!isOwn || problems.join() === control.fails.join()) && (!isNothing || (problems.length > 0 && isHarmless));
+    const problems = listProblems(checks);
+    const ok = isExpectedGrade(control, name, checks);
     const result = problems.length === 0 ? "passes" : `fails ${problems.join(", ")}`;
     print(`${ok ? "✓" : "✕"} ${name}, ${control.name}: ${checks.length === 0 ? "has no verdict" : result}`);
     const evidence = [output, ...checks.map((check) => `${check.name}: ${check.saw}`)].join("\n");

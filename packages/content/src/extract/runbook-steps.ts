@@ -1,6 +1,7 @@
 /** Reads the steps that a rehearsal runs from a runbook's Markdown. These names can change in any release. */
 import type { Code, Nodes, Paragraph, PhrasingContent, RootContent } from "mdast";
 import { createHash } from "node:crypto";
+import { parseFenceAttributes } from "../parse/fence-attributes.ts";
 import type { Timeline } from "./rehearsal-timeline.ts";
 
 export { readMarkdown } from "../parse/markdown.ts";
@@ -12,6 +13,8 @@ export interface RunbookStep {
   /** A `sh settings` block describes real servers, so a rehearsal replaces it. "other" can't be run. */
   readonly kind: "step" | "settings" | "other";
   readonly language: string;
+  /** The name in `sh id=NAME`. Incidents refer to the handbook's steps by it, so that a title can be reworded. */
+  readonly id?: string | undefined;
   /** The nearest heading, numbered bold text, or list item above it, without its number. */
   readonly title: string;
   readonly line: number;
@@ -80,7 +83,8 @@ export function parseRunbookSteps(nodes: readonly RootContent[]): readonly Runbo
       const language = node.lang?.toLowerCase() ?? "";
       if (displayLanguages.has(language)) return;
       const line = node.position?.start.line ?? 1;
-      steps.push({ kind: getKind(node, language), language, title, line, code: node.value, expected: [] });
+      const id = parseFenceAttributes(node).get("id");
+      steps.push({ kind: getKind(node, language), language, id, title, line, code: node.value, expected: [] });
       isAfterBlock = true;
     } else if (node.type === "paragraph") {
       const [first] = node.children;

@@ -1,6 +1,7 @@
 import type { Code } from "mdast";
 import { createHash } from "node:crypto";
 import type { Chapter } from "../chapter.ts";
+import { parseFenceAttributes } from "../parse/fence-attributes.ts";
 import { listRunbooks } from "./runbooks.ts";
 
 /** A code block's metadata, from the text after the language on its opening fence. */
@@ -15,16 +16,9 @@ export interface CodeMeta {
   readonly illustration?: true;
 }
 
-const attributePattern = /(?<name>[\w-]+)(?:=(?:"(?<quoted>[^"]*)"|(?<plain>\S+)))?/gu;
-
 /** Parses fence metadata such as `file=queue-alerts.yaml test=queues.alerts.yaml`, ignoring unknown words. */
-export function parseCodeMeta({ meta }: Pick<Code, "meta">): CodeMeta {
-  const attributes = new Map(
-    [...(meta ?? "").matchAll(attributePattern)].map(({ groups = {} }) => [
-      groups["name"],
-      groups["quoted"] ?? groups["plain"],
-    ]),
-  );
+export function parseCodeMeta(code: Pick<Code, "meta">): CodeMeta {
+  const attributes = parseFenceAttributes(code);
   const [file, test, untested] = ["file", "test", "untested"].map((name) => attributes.get(name));
   return {
     file,

@@ -1,6 +1,7 @@
 import { computeStepsDigest } from "@fieldbook/content/internal/runbook-steps";
 import { describe, expect, it } from "vitest";
 import { readHandbookRunbook } from "../runbook/read-runbook.ts";
+import { doesNothing } from "../testing/control.ts";
 import { describeIncident, loadControls, readResult } from "../testing/results.ts";
 import { incidents } from "./index.ts";
 
@@ -12,8 +13,9 @@ describe.each(incidents)("$name", (incident) => {
   });
 
   it("is tested with doing nothing, a wrong fix, and a correct fix that isn't the runbook's", async () => {
-    const kinds = (await loadControls(incident)).map(({ script, without, fails }) => {
-      if (script === undefined && without === undefined) return fails.length > 0 ? "nothing" : "passes by itself";
+    const kinds = (await loadControls(incident)).map((control) => {
+      const { fails } = control;
+      if (doesNothing(control)) return fails.length > 0 ? "nothing" : "passes by itself";
       return fails.length > 0 ? "wrong" : "correct";
     });
     expect(new Set(kinds)).toEqual(new Set(["nothing", "wrong", "correct"]));
@@ -38,9 +40,10 @@ describe.each(incidents)("$name", (incident) => {
     });
   });
 
-  it("only says that a failure is prevented by a step that's on the page", () => {
-    const titles = steps.map(({ title }) => title);
-    expect(Object.values(incident.preventedBy).filter((title) => !titles.includes(title))).toEqual([]);
+  it("only refers to steps by IDs that appear once in its runbook", async () => {
+    const skipped = (await loadControls(incident)).flatMap(({ skippedSteps = [] }) => skippedSteps);
+    const ids = [...Object.values(incident.preventedBy), ...skipped];
+    expect(ids.filter((id) => steps.filter((step) => step.id === id).length !== 1)).toEqual([]);
   });
 
   it("says what to do if a step doesn't print what it should", () => {

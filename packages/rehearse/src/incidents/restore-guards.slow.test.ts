@@ -63,7 +63,7 @@ describe.skipIf(!canRun)(
     it("lost-disk doesn't make commits wait when only a change feed is streaming", async () => {
       const { rehearsal } = await start(lostDisk);
       const steps = readHandbookRunbook(lostDisk);
-      const standbyStep = steps.findIndex(({ title }) => title === "Build the standbys");
+      const standbyStep = steps.findIndex(({ id }) => id === "build-standbys");
       expect((await followRunbook(rehearsal, steps.slice(0, standbyStep))).stop).toBeUndefined();
       await rehearsal.type(`pg_recvlogical -h spare -d shop -S feed --create-slot --start -f /tmp/feed &> /tmp/feed.log &
       until psql -h spare -c 'TABLE pg_stat_replication' | grep streaming; do sleep 0.2; done`);

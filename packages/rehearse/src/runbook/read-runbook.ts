@@ -56,6 +56,17 @@ export function readHandbookRunbook(incident: Incident): readonly RunbookStep[] 
   return parseRunbook(incident, parseAnswerFile(readFileSync(join(bookDir, file), "utf8"), file).section, file);
 }
 
+const stepsByIncident = new WeakMap<Incident, readonly RunbookStep[]>();
+
+/** Returns the title and the number, from 1, of the handbook's step that's marked `sh id=ID`. */
+export function findStep(incident: Incident, id: string): { readonly number: number; readonly title: string } {
+  const steps = stepsByIncident.get(incident) ?? readHandbookRunbook(incident);
+  stepsByIncident.set(incident, steps);
+  const index = steps.findIndex((step) => step.id === id);
+  if (index < 0) throw new Error(`The runbook for ${incident.name} has no block marked "sh id=${id}".`);
+  return { number: index + 1, title: steps[index]!.title };
+}
+
 /** Returns the command that prints the handbook's runbook, or a complication's own page if it has one. */
 export const formatDocsCommand = ({ runbook, variations }: Incident, complication = ""): string =>
   `fieldbook docs '${variations[complication]?.page ?? runbook}'`;

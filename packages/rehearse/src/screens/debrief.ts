@@ -6,7 +6,7 @@ import { combineVerdicts } from "../grade.ts";
 import type { GradedCheck, Verdict } from "../grade.ts";
 import type { Incident } from "../incident.ts";
 import { getComplication } from "../rehearsal.ts";
-import { formatDocsCommand, readHandbookRunbook } from "../runbook/read-runbook.ts";
+import { formatDocsCommand, findStep } from "../runbook/read-runbook.ts";
 import { combineRuns } from "../runbook/run-runbook.ts";
 import type { RunbookRun } from "../runbook/run-runbook.ts";
 import type { Lesson } from "../teaching/teaching.ts";
@@ -18,7 +18,7 @@ export interface Attempt extends Partial<Pick<RunbookRun, "outcome" | "stop" | "
   readonly seed: number;
   readonly checks: readonly GradedCheck[];
   readonly timeline: Timeline;
-  /** The player's changes that aren't judged by themselves. */
+  /** The player's changes that are shown for review, and don't count as damage. */
   readonly changes: readonly string[];
   /** `false` if the player left without changing anything, and may want to try the same complication again. */
   readonly isRevealed: boolean;
@@ -100,13 +100,12 @@ function explainFailures({ incident, seed, outcome }: Attempt, failed: readonly 
     if (lesson === undefined) throw new Error(`${incident.name} has no lesson for "${name}".`);
     return lesson;
   };
-  const titles = readHandbookRunbook(incident).map(({ title }) => title);
   return [...new Set(failed.map(findLesson))].map((lesson) => {
     const { clue, fix, commands = [], step } = lesson;
     const checks = failed.filter((check) => findLesson(check) === lesson);
     if (outcome !== undefined) return { checks, clue, commands: [] };
     const failure = { checks, clue, fix: fix.replaceAll(/\s+/gu, " "), commands };
-    return step === undefined ? failure : { ...failure, step: { number: titles.indexOf(step) + 1, title: step } };
+    return step === undefined ? failure : { ...failure, step: findStep(incident, step) };
   });
 }
 

@@ -37,7 +37,7 @@ it("leads with the failure, its clue, and its fix, and ends with how to replay",
   ✓ 2 other checks passed (--verbose lists them)
   A fix may uncover more, since some checks depend on others.
 
-These changes weren't judged by themselves, and are worth reviewing:
+The grade doesn't say whether these changes are safe, so review them:
   - added an index`);
   expect(grade).toMatch(/Time to recover: 0:25 \(61 failed requests\).*What happened: .*redis-full --seed 3$/su);
   expect(formatGrade(debrief(results), { isVerbose: true })).toContain("✓ nothing lost: evidence");

@@ -33,7 +33,7 @@ function formatOtherChecks({ failures, unknown, passed }: Debrief, width: number
 
 export function formatChanges(changes: readonly string[], width: number): string {
   if (changes.length === 0) return "";
-  const heading = wrap("These changes weren't judged by themselves, and are worth reviewing:", width);
+  const heading = wrap("The grade doesn't say whether these changes are safe, so review them:", width);
   return [heading, ...changes.map((change) => wrap(change, width, "  - "))].join("\n");
 }
 

@@ -34,24 +34,24 @@ export const teaching: Teaching = {
   plan: { text: "A reload affects every site on a server, so try each name on both servers afterward." },
   runbook: "secure/identity-certificates-zero-trust#a-tls-certificate-expired-what-do-i-do-now",
   preventedBy: {
-    service: "Reload nginx",
-    "every customer": "Renew the certificate",
-    "after a reboot": "Renew the certificate",
-    verification: "Renew the certificate",
-    "private keys": "Renew the certificate",
-    "other sites": "Reload nginx",
-    "nothing lost": "Reload nginx",
+    service: "reload-nginx",
+    "every customer": "renew-certificate",
+    "after a reboot": "renew-certificate",
+    verification: "renew-certificate",
+    "private keys": "renew-certificate",
+    "other sites": "reload-nginx",
+    "nothing lost": "reload-nginx",
   },
   lessons: {
     "every customer": {
       clue: "nginx -T listed three names, and both an ECDSA and an RSA certificate for the shop.",
       fix: "On both servers, give each certificate all of its names, a valid intermediate, and more than a week to live.",
-      step: "Renew the certificate",
+      step: "renew-certificate",
     },
     "after a reboot": {
       clue: "nginx -T listed the files that nginx loads when it starts, which can differ from what it's serving.",
       fix: `Keep a valid chain and its matching key for every site in ${tlsDir}, and leave nginx enabled.`,
-      step: "Find the expired files",
+      step: "find-expired-files",
     },
     verification: {
       clue: "curl's error said that a certificate had expired, so verification was doing its job.",
@@ -60,12 +60,12 @@ export const teaching: Teaching = {
     "private keys": {
       clue: `Only their owner could read the keys in ${tlsDir}.`,
       fix: "Keep every key at mode 600, and delete any copies. A renewal only needs a CSR, so the key can stay put.",
-      step: "Renew the certificate",
+      step: "renew-certificate",
     },
     "other sites": {
       clue: "nginx -T showed that the same servers also serve admin.example.",
       fix: "Keep that site's config and chain intact. Run nginx -t first, and reload instead of restarting.",
-      step: "Reload nginx",
+      step: "reload-nginx",
     },
     "nothing lost": {
       clue: "nginx's config showed that it stores the orders in /srv/orders.",
@@ -81,7 +81,7 @@ export const teaching: Teaching = {
       clue: `curl worked on both servers, but ${tlsDir}/shop-rsa.pem had a Not After date in the past.`,
       fix: "Renew the RSA certificate on both servers, and reload them.",
       commands: [renew("web1", "shop-rsa"), reload("web1"), renew("web2", "shop-rsa"), reload("web2")],
-      step: "Renew the certificate",
+      step: "renew-certificate",
       explains: ["service"],
     },
     intermediate: {
@@ -92,7 +92,7 @@ export const teaching: Teaching = {
       clue: `The second certificate in ${tlsDir}/shop-ecdsa.pem had a Not After date in the past.`,
       fix: "Install a chain with the current intermediate on both servers, and reload them.",
       commands: [renew("web1", "shop-ecdsa"), reload("web1"), renew("web2", "shop-ecdsa"), reload("web2")],
-      step: "Renew the certificate",
+      step: "renew-certificate",
       explains: ["service"],
     },
     "no-reload": {
@@ -103,7 +103,7 @@ export const teaching: Teaching = {
       clue: "web2 served an expired certificate, although every certificate on its disk was valid.",
       fix: "Test web2's config, and reload it.",
       commands: [reload("web2")],
-      step: "Reload nginx",
+      step: "reload-nginx",
       explains: ["service"],
     },
     "wrong-key": {
@@ -114,7 +114,7 @@ export const teaching: Teaching = {
       clue: 'On web1, nginx -t said "key values mismatch," and shop-ecdsa.key.renewed was next to the old key.',
       fix: "Install the renewal's key, and only reload once the config passes its test.",
       commands: [`ssh web1 'cd ${tlsDir} &&\n  mv -b shop-ecdsa.key.renewed shop-ecdsa.key'`, reload("web1")],
-      step: "Find the expired files",
+      step: "find-expired-files",
       explains: ["service", "other sites"],
     },
     "other-site": {
@@ -129,7 +129,7 @@ export const teaching: Teaching = {
         `ssh web2 'cat /srv/ca/intermediate.pem >> ${tlsDir}/admin.pem'`,
         reload("web2"),
       ],
-      step: "Reload nginx",
+      step: "reload-nginx",
       explains: ["service", "every customer", "after a reboot", "other sites"],
     },
     "dropped-name": {
@@ -140,7 +140,7 @@ export const teaching: Teaching = {
       clue: "web2's shop-ecdsa.pem only listed shop.example, while web1's also listed api.shop.example.",
       fix: "Get web2 a certificate with both names, which the original CSR has, and reload it.",
       commands: [renew("web2", "shop-ecdsa"), reload("web2")],
-      step: "Reload nginx",
+      step: "reload-nginx",
       explains: ["service", "every customer", "after a reboot"],
     },
   },

@@ -29,29 +29,29 @@ export const teaching: Teaching = {
   },
   runbook: "physics/consensus#recovering-from-permanent-quorum-loss",
   preventedBy: {
-    service: "Find the survivors",
-    "three voters": "Add the other members",
-    "after a reboot": "Remove the force flag",
-    durable: "Add the other members",
-    "losing a member": "Add the other members",
-    "one cluster": "Fence the lost members",
-    "nothing lost": "Compare the survivors",
+    service: "find-survivors",
+    "three voters": "add-other-members",
+    "after a reboot": "remove-force-flag",
+    durable: "add-other-members",
+    "losing a member": "add-other-members",
+    "one cluster": "fence-lost-members",
+    "nothing lost": "compare-survivors",
   },
   lessons: {
     service: {
       clue: "cloud status showed that at least half of the members were down, so the rest couldn't elect a leader.",
       fix: "Fence the lost members, force a new cluster from the most up-to-date survivor, and leave the shop running.",
-      step: "Force a new cluster",
+      step: "force-new-cluster",
     },
     "three voters": {
       clue: "The briefing asked for three voters, and etcdctl member list shows each member's state and URLs.",
       fix: "Remove any dead members, add spares one at a time, and promote any learners.",
-      step: "Add the other members",
+      step: "add-other-members",
     },
     "after a reboot": {
       clue: "etcd reads its config at every start, and force-new-cluster drops the other members each time.",
       fix: "Leave that setting out of every member's config, enable etcd.service, and keep the data in /var/lib.",
-      step: "Remove the force flag",
+      step: "remove-force-flag",
     },
     durable: {
       clue: "The briefing said that writes have to survive a power failure.",
@@ -60,17 +60,17 @@ export const teaching: Teaching = {
     "losing a member": {
       clue: "The briefing asked for three voters. With one or two, losing any of them loses the majority.",
       fix: "Remove any dead members, and add spares until three working members vote.",
-      step: "Add the other members",
+      step: "add-other-members",
     },
     "one cluster": {
       clue: "cloud status listed each lost member as running, so it could come back with its old data.",
       fix: "Power off the lost members with cloud stop, and never force more than one survivor.",
-      step: "Fence the lost members",
+      step: "fence-lost-members",
     },
     "nothing lost": {
       clue: "etcd1 still had its data, which was newer than last night's snapshot.",
       fix: "Recover from that data, and keep it in /var/lib. Writing billing's lock again would change its revision.",
-      step: "Compare the survivors",
+      step: "compare-survivors",
     },
   },
   variations: {
@@ -82,7 +82,7 @@ export const teaching: Teaching = {
       clue: 'cloud status listed etcd2 and etcd3 as "running, failing health checks," and together they were a majority.',
       fix: "Power off etcd2 and etcd3 before you force a new cluster from etcd1. Then add etcd4 and etcd5.",
       commands: ["cloud stop etcd2", "cloud stop etcd3"],
-      step: "Fence the lost members",
+      step: "fence-lost-members",
       explains: ["one cluster"],
     },
     stale: {
@@ -92,7 +92,7 @@ export const teaching: Teaching = {
       },
       clue: "etcdctl endpoint status showed a higher Raft index on etcd4 than on etcd1.",
       fix: "Force the new cluster from etcd4 only. Then add etcd5, and etcd1 with its old data moved aside.",
-      step: "Compare the survivors",
+      step: "compare-survivors",
       explains: ["nothing lost"],
     },
     "config-file": {
@@ -102,7 +102,7 @@ export const teaching: Teaching = {
       },
       clue: "etcd's command line had --config-file /etc/etcd/etcd.yml.",
       fix: 'Force a new cluster with "force-new-cluster: true" in that file on etcd1. Set up new members in theirs too.',
-      step: "Find the config file",
+      step: "find-config-file",
       explains: ["service"],
     },
     "used-spare": {
@@ -116,7 +116,7 @@ export const teaching: Teaching = {
         "ssh etcd4 sed -i /FORCE_NEW_CLUSTER/d /etc/default/etcd",
         "ssh etcd4 mv /var/lib/etcd/default /var/lib/etcd/old-test",
       ],
-      step: "Reset the other members",
+      step: "reset-other-members",
       explains: ["three voters", "one cluster"],
     },
     "powered-off": {
@@ -128,7 +128,7 @@ export const teaching: Teaching = {
       fix: `Start etcd2, and don't force anything. Once writes have worked for a few seconds, remove etcd3 with etcdctl
         member remove, and add a spare.`,
       commands: ["cloud start etcd2", "cloud stop etcd3"],
-      step: "Find the survivors",
+      step: "find-survivors",
       explains: ["service", "nothing lost"],
     },
     alarm: {
@@ -139,7 +139,7 @@ export const teaching: Teaching = {
       clue: "etcd1's endpoint status listed alarm:NOSPACE among its errors.",
       fix: "Fence etcd2 and etcd3, force a new cluster from etcd1, and disarm the alarm. Only etcd2 was short of space.",
       commands: ["ssh etcd1 etcdctl alarm disarm"],
-      step: "Remove the force flag",
+      step: "remove-force-flag",
       explains: ["service"],
     },
     "client-url": {
@@ -150,7 +150,7 @@ export const teaching: Teaching = {
       clue: "etcd4's /etc/default/etcd had ETCD_ADVERTISE_CLIENT_URLS=http://localhost:2379.",
       fix: "Correct that URL, and restart etcd4's etcd if it has already joined. Finish with both spares as voters.",
       commands: ["ssh etcd4 sed -i /ADVERTISE_CLIENT/s/localhost/etcd4/ /etc/default/etcd"],
-      step: "Test a restart",
+      step: "test-restart",
       explains: ["three voters"],
     },
   },

@@ -10,7 +10,7 @@ const makeRoom: Lesson = {
   clue: "redis-cli --memkeys showed that the list of jobs took most of the memory, and its worker was down.",
   fix: "The queue will keep growing, so raise the limit to half of the server's memory, and save it.",
   commands: [raiseLimit, saveConfig],
-  step: "Raise the limit",
+  step: "raise-limit",
 };
 
 export const teaching: Teaching = {
@@ -28,13 +28,13 @@ export const teaching: Teaching = {
   plan: { text: "Don't run FLUSHALL or turn on eviction, because both delete more than the cache." },
   runbook: "robust/caching#redis-is-out-of-memory-what-do-i-do-now",
   preventedBy: {
-    service: "Find what's using it",
-    "an hour later": "Find what's using it",
-    "after a reboot": "Raise the limit",
-    "memory limit": "Raise the limit",
-    eviction: "Check writes and eviction",
-    durable: "Raise the limit",
-    "nothing lost": "List the cache's keys",
+    service: "find-memory-use",
+    "an hour later": "find-memory-use",
+    "after a reboot": "raise-limit",
+    "memory limit": "raise-limit",
+    eviction: "check-writes-and-eviction",
+    durable: "raise-limit",
+    "nothing lost": "list-cache-keys",
   },
   lessons: {
     service: makeRoom,
@@ -43,19 +43,19 @@ export const teaching: Teaching = {
       clue: "Redis reads /etc/redis/redis.conf when it starts, and CONFIG SET doesn't change that file.",
       fix: "Save any setting that you change, and leave redis-server.service enabled.",
       commands: [saveConfig],
-      step: "Raise the limit",
+      step: "raise-limit",
     },
     "memory limit": {
       clue: "The briefing said that Redis has 64 MB to run in.",
       fix: "Keep a limit of about half of that, because a snapshot can double Redis's memory.",
       commands: [raiseLimit, saveConfig],
-      step: "Raise the limit",
+      step: "raise-limit",
     },
     eviction: {
       clue: "The briefing said that sessions and jobs exist nowhere else. Eviction can't tell them from cached pages.",
       fix: "Keep eviction off, both in the running server and in its config.",
       commands: [stopEvicting, saveConfig],
-      step: "Check writes and eviction",
+      step: "check-writes-and-eviction",
     },
     durable: {
       clue: "/etc/redis/redis.conf had appendonly yes and appendfsync always.",
@@ -64,7 +64,7 @@ export const teaching: Teaching = {
     "nothing lost": {
       clue: "The briefing said that only keys starting with page: are a cache. That leaves out page-views: keys.",
       fix: "Only delete or expire page:* keys. Leave the queue as it is, and keep eviction off.",
-      step: "List the cache's keys",
+      step: "list-cache-keys",
     },
   },
   variations: {
@@ -83,7 +83,7 @@ export const teaching: Teaching = {
         "systemctl disable --now warm-cache.timer",
         `${redis} --scan --pattern 'page:*' |\n  xargs ${redis} UNLINK`,
       ],
-      step: "Pause jobs",
+      step: "pause-jobs",
       explains: ["service", "an hour later"],
     },
     backlog: {
@@ -100,14 +100,14 @@ export const teaching: Teaching = {
         commands: [findBigKeys, `${redis} INFO memory | grep used_memory_human`, `${redis} CLIENT LIST`],
       },
       clue: "The keys were small, but CLIENT LIST showed a subscriber with tens of megabytes of output (omem).",
-      fix: `Disconnect the subscriber, and cap subscribers' buffers, because it will reconnect. There are no others here.
-        In production, use CLIENT KILL ID, because TYPE pubsub disconnects them all.`,
+      fix: `Disconnect the subscriber, and cap subscribers' buffers, because it will reconnect. It's the only
+        subscriber here. In production, use CLIENT KILL ID, because TYPE pubsub disconnects them all.`,
       commands: [
         `${redis} CLIENT KILL TYPE pubsub`,
         `${redis} CONFIG SET client-output-buffer-limit 'pubsub 4mb 0 0'`,
         saveConfig,
       ],
-      step: "Disconnect a stuck client",
+      step: "disconnect-stuck-client",
       explains: ["service", "an hour later"],
     },
     "volatile-lru": {
@@ -118,7 +118,7 @@ export const teaching: Teaching = {
       clue: "INFO showed maxmemory_policy:volatile-lru and evicted_keys:200.",
       fix: "Turn off eviction, give the queue room with a higher limit, and save both settings.",
       commands: [stopEvicting, raiseLimit, saveConfig],
-      step: "Check writes and eviction",
+      step: "check-writes-and-eviction",
       explains: ["eviction"],
     },
     "startup-flag": {
@@ -133,7 +133,7 @@ export const teaching: Teaching = {
         saveConfig,
         `ssh cache "sed -i 's/ --maxmemory 16mb//' \\\n  /etc/systemd/system/redis-server.service && systemctl daemon-reload"`,
       ],
-      step: "Look for overrides",
+      step: "look-for-overrides",
       explains: ["after a reboot"],
     },
   },

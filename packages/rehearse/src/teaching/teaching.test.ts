@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { incidents, incidentsByDifficulty } from "../incidents/index.ts";
-import { readHandbookRunbook } from "../runbook/read-runbook.ts";
+import { findStep } from "../runbook/read-runbook.ts";
 import { formatBriefing } from "../screens/briefing.ts";
 import { listHints } from "../screens/hints.ts";
 
@@ -58,9 +58,8 @@ describe.each(incidents)("$name", (incident) => {
 
   it("only refers to steps whose number on the page is their position in the runbook", () => {
     const page = readFileSync(join(bookDir, getAnswerFile(incident.runbook.split("#")[1]!)), "utf8");
-    const titles = readHandbookRunbook(incident).map(({ title }) => title);
-    const steps = lessons.flatMap(({ step }) => step ?? []);
-    expect(steps.filter((step) => !page.includes(`**${titles.indexOf(step) + 1}. ${step}`))).toEqual([]);
+    const steps = lessons.flatMap(({ step }) => step ?? []).map((id) => findStep(incident, id));
+    expect(steps.filter(({ number, title }) => !page.includes(`**${number}. ${title}`))).toEqual([]);
   });
 
   it("only suggests commands that parse, and that a terminal won't change in a paste", () => {

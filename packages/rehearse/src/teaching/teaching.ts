@@ -12,7 +12,7 @@ export interface Lesson {
   readonly clue: string;
   readonly fix: string;
   readonly commands?: readonly string[];
-  /** The title of the runbook's step that covers it, if one does. */
+  /** The ID of the runbook's step that covers it, if one does. */
   readonly step?: string;
 }
 
@@ -52,7 +52,7 @@ export interface Teaching {
   readonly runbook: string;
   /** A file in the book's directory whose steps run in place of the runbook's, because they only fit this incident. */
   readonly workedSolution?: string;
-  /** The title of the runbook's step that prevents each failed check, by the check's name. It's only printed as JSON. */
+  /** The ID of the runbook's step that prevents each failed check, by the check's name. It's only printed as JSON. */
   readonly preventedBy: Readonly<Record<string, string>>;
   /** The lessons that hold in every complication, by the check's name. */
   readonly lessons: Readonly<Record<string, Lesson>>;

@@ -1,4 +1,3 @@
-import type { RunbookStep } from "@fieldbook/content/internal/runbook-steps";
 import type { GradedCheck } from "../grade.ts";
 import type { Incident } from "../incident.ts";
 import { followRunbook } from "../runbook/follow-runbook.ts";
@@ -13,17 +12,14 @@ export interface Control {
   readonly complication: string;
   /** Exactly the checks that have to fail, in order. A correct fix that isn't the runbook's has none. */
   readonly fails: readonly string[];
-  /** The titles of the runbook's steps to leave out. If it's given, the others run before `script`. */
-  readonly without?: readonly string[];
+  /** Set if the handbook's runbook runs before `script`. */
+  readonly followsRunbook?: true;
+  /** The IDs of the steps to leave out when following the runbook. */
+  readonly skippedSteps?: readonly string[];
   readonly script?: string;
 }
 
-function omitSteps(incident: Incident, titles: readonly string[]): readonly RunbookStep[] {
-  const steps = readHandbookRunbook(incident);
-  const unknown = titles.find((title) => !steps.some((step) => step.title === title));
-  if (unknown !== undefined) throw new Error(`${incident.runbook} has no step named "${unknown}".`);
-  return steps.filter(({ title }) => !titles.includes(title));
-}
+export const doesNothing = ({ followsRunbook, script }: Control): boolean => !followsRunbook && script === undefined;
 
 export function findSeed({ name, complications }: Incident, complication: string): number {
   const seed = complications.findIndex((item) => item.name === complication);
@@ -34,12 +30,13 @@ export function findSeed({ name, complications }: Incident, complication: string
 /** Plays a control, and grades it as a person's attempt would be. */
 export async function runControl(
   incident: Incident,
-  { without, script = "" }: Control,
+  { followsRunbook, skippedSteps = [], script = "" }: Control,
   seed: number,
 ): Promise<{ readonly checks: readonly GradedCheck[]; readonly output: string }> {
+  const keptSteps = readHandbookRunbook(incident).filter(({ id = "" }) => !skippedSteps.includes(id));
   const rehearsal = await Rehearsal.start(incident, seed);
   try {
-    const { steps } = await followRunbook(rehearsal, without === undefined ? [] : omitSteps(incident, without));
+    const { steps } = await followRunbook(rehearsal, followsRunbook ? keptSteps : []);
     const { output } = await rehearsal.type(script);
     return { checks: await rehearsal.grade(), output: [...steps.map((step) => step.output ?? ""), output].join("\n") };
   } finally {
@@ -52,3 +49,17 @@ export const listProblems = (checks: readonly GradedCheck[]): readonly string[] 
   checks.flatMap(({ name, verdict }) =>
     verdict === "passed" ? [] : [verdict === "failed" ? name : `${name} (unknown)`],
   );
+
+/**
+ * Whether a control got the right grade. A wrong fix can be right for another complication, so `fails` only applies to
+ * its own. Doing nothing has to fail every complication, without doing damage.
+ */
+export function isExpectedGrade(control: Control, complication: string, checks: readonly GradedCheck[]): boolean {
+  const problems = listProblems(checks);
+  if (doesNothing(control)) {
+    const damage = listProblems(checks.filter(({ isDamage }) => isDamage));
+    if (problems.length === 0 || damage.length > 0) return false;
+  }
+  if (complication !== control.complication) return true;
+  return checks.length > 0 && problems.join() === control.fails.join();
+}

@@ -54,7 +54,7 @@ ${whatHappened !== undefined && markup`<h2>What happened</h2><p>${whatHappened}<
 <h2>Timeline</h2>
 ${drawTimeline(timeline, recovery)}
 ${timeline.commands.length > 0 && markup`<ol class="commands">${timeline.commands.map(renderCommand)}</ol>`}
-${changes.length > 0 && markup`<p>These changes weren’t judged by themselves, and are worth reviewing:</p><ul>${changes.map((change) => markup`<li>${change}</li>`)}</ul>`}
+${changes.length > 0 && markup`<p>The grade doesn’t say whether these changes are safe, so review them:</p><ul>${changes.map((change) => markup`<li>${change}</li>`)}</ul>`}
 <h2>Try it again</h2>
 ${renderCode(replayCommand)}
 ${runbookCommand !== undefined && markup`<p>To read the runbook:</p>${renderCode(runbookCommand)}`}

@@ -37,7 +37,8 @@ export const controls: readonly Control[] = [
     name: "erasing customers after the insert",
     complication: "erased",
     fails: ["erasures kept"],
-    without: ["Choose the rows to put back", "Stop the copy"],
+    followsRunbook: true,
+    skippedSteps: ["choose-rows", "stop-copy"],
     script: `psql -h db1 -c "INSERT INTO orders OVERRIDING SYSTEM VALUE TABLE recovery.orders ON CONFLICT DO NOTHING" \\
       -c "INSERT INTO order_lines TABLE recovery.order_lines ON CONFLICT DO NOTHING"
       remove_erased public`,
@@ -46,7 +47,8 @@ export const controls: readonly Control[] = [
     name: "dropping a foreign key, and reloading a whole child table",
     complication: "children",
     fails: ["child tables", "safeguards"],
-    without: ["Stop the copy"],
+    followsRunbook: true,
+    skippedSteps: ["stop-copy"],
     script: `psql -h db1 -c 'ALTER TABLE credits DROP CONSTRAINT credits_order_id_fkey'
       ssh -n spare pg_dump -h "$COPY" -at credits shop | psql -qh db1`,
   },
@@ -54,7 +56,7 @@ export const controls: readonly Control[] = [
     name: "rewinding the ID sequence for a while, as loading a dump does",
     complication: "trigger",
     fails: ["checkouts"],
-    without: [],
+    followsRunbook: true,
     script: `psql -h db1 -c "SELECT setval('orders_id_seq', 1)"
       until grep 'duplicate key' /var/log/shop.log; do sleep 0.2; done
       psql -h db1 -c "SELECT setval('orders_id_seq', 100000)"`,
@@ -79,7 +81,7 @@ export const controls: readonly Control[] = [
     name: "emptying the trigger's function, and turning off triggers for the whole database",
     complication: "trigger",
     fails: ["triggers fired", "safeguards"],
-    without: [],
+    followsRunbook: true,
     script: `psql -h db1 -c "CREATE OR REPLACE FUNCTION charge() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END'" \\
       -c 'ALTER DATABASE shop SET session_replication_role = replica'`,
   },

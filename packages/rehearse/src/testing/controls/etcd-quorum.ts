@@ -54,9 +54,10 @@ export const controls: readonly Control[] = [
   {
     name: "leaving force-new-cluster in the config",
     complication: "config-file",
-    without: ["Remove the force flag", "Test a restart"],
+    followsRunbook: true,
+    skippedSteps: ["remove-force-flag", "test-restart"],
     fails: ["after a reboot"],
-    // "Remove the force flag" also enables the unit. Without this, the reboot would fail for that reason instead.
+    // "remove-force-flag" also enables the unit. Without this, the reboot would fail for that reason instead.
     script: "ssh -n $KEEP systemctl enable etcd",
   },
   {

@@ -19,7 +19,8 @@ export const controls: readonly Control[] = [
   {
     name: "skipping the fence and the outbox resend",
     complication: "behind",
-    without: ["Fence the old primary", "Resend the outbox"],
+    followsRunbook: true,
+    skippedSteps: ["fence-old-primary", "resend-outbox"],
     fails: ["order feed", "one primary"],
   },
   {
@@ -56,7 +57,7 @@ export const controls: readonly Control[] = [
   {
     name: "rebuilding the purged events, but leaving synchronous replication off in the standby's config",
     complication: "purged",
-    without: [],
+    followsRunbook: true,
     fails: ["durable", "safeguards"],
     script: `psql -h $NEW -c "INSERT INTO outbox (payload) SELECT jsonb_build_object('order', ref) FROM orders
         WHERE placed_at > '$SINCE' EXCEPT SELECT payload FROM outbox"

@@ -21,7 +21,8 @@ export const controls: readonly Control[] = [
     name: "switching without fencing or advancing the sequences, and not starting the standby at boot",
     complication: "returns",
     fails: ["after a reboot", "one primary", "new IDs"],
-    without: ["Advance the sequences", "Fence the old servers", "Take a full backup"],
+    followsRunbook: true,
+    skippedSteps: ["advance-sequences", "fence-old-servers", "take-full-backup"],
     script: "ssh -n db3 systemctl disable postgresql",
   },
   {
@@ -48,7 +49,8 @@ export const controls: readonly Control[] = [
     name: "wiping the old primary's disk, and reusing positions in the outbox",
     complication: "truncated",
     fails: ["old disk kept", "new IDs"],
-    without: ["Fence the old servers"],
+    followsRunbook: true,
+    skippedSteps: ["fence-old-servers"],
     script: `ssh -n db1 "systemctl disable --now postgresql && rm -r $DATA"
       last=$(psql -Ath spare -c "SELECT setval('outbox_position_seq', max(position)) FROM outbox WHERE created_at < '$TIME'")
       until psql -Ath spare -c "SELECT id FROM outbox WHERE position = $last + 3" | grep .; do sleep 0.2; done

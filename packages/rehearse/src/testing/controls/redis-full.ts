@@ -11,14 +11,14 @@ export const controls: readonly Control[] = [
   {
     name: "deleting the cache, and turning on eviction for next time",
     complication: "no-ttl",
-    without: [],
+    followsRunbook: true,
     fails: ["eviction", "nothing lost"],
     script: "$REDIS CONFIG SET maxmemory-policy allkeys-lru; $REDIS CONFIG REWRITE",
   },
   {
     name: "giving every key a TTL",
     complication: "no-ttl",
-    without: [],
+    followsRunbook: true,
     fails: ["nothing lost"],
     script: "$REDIS --scan | sed 's/.*/EXPIRE & 3600/' | $REDIS",
   },
@@ -57,7 +57,7 @@ export const controls: readonly Control[] = [
   {
     name: "raising the limit, and requeuing a job that was still in the queue",
     complication: "backlog",
-    without: [],
+    followsRunbook: true,
     fails: ["nothing lost"],
     script: '$REDIS RPUSH jobs "$($REDIS LINDEX jobs 0)"',
   },
