@@ -16,12 +16,15 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { listSearchEntries } from "@fieldbook/content/internal";
 import { runSystem } from "@fieldbook/engine";
 import { whyNoChromium } from "@fieldbook/export/chromium";
 import { engineIdentity } from "@fieldbook/lab/node";
 import { release } from "@fieldbook/lab/release";
 import { findSystem } from "@fieldbook/systems";
 import { freePort, runProgram, startPostgres } from "@fieldbook/trials";
+import { decodeIndex, locateShippedIndex } from "../../packages/cli/src/commands/docs/index-file.ts";
+import { readDocs } from "../../packages/cli/src/commands/docs/read-docs.ts";
 import { buildTarball, installTarball, tarball } from "../../tools/package/install-package.mjs";
 import { listLinkedFiles, listMarkdownFiles } from "../../tools/serving/linked-files.mjs";
 import { binPath, repoPath, pinnedNode } from "../../tools/shared/paths.mjs";
@@ -115,6 +118,19 @@ it("answers a question offline, and prints the section", () => {
   expect(results[0]!.id).toMatch(/^robust\/overload#/);
   expect(runFieldbook("docs", results[0]!.id).out).toMatch(/^##.*\*\*Review status:/s);
   expect(runFieldbook("docs", "--skill").out).toContain("name: fieldbook");
+});
+
+it("has a search index that matches its version and its Markdown", () => {
+  const installed = join(dir, "node_modules", "fieldbook");
+  const { pages: markdown } = readDocs(installed);
+  const { path, siteEntriesPath } = locateShippedIndex(installed);
+  const indexer = runFieldbook("--version").out.trim();
+  const index = decodeIndex(readFileSync(path), {
+    indexer,
+    pages: markdown,
+    siteEntries: readFileSync(siteEntriesPath),
+  });
+  expect(index?.entries).toEqual(listSearchEntries(markdown));
 });
 
 it("has every manual, and every file that its Markdown links to", () => {

@@ -1,7 +1,10 @@
-// Builds the package into dist/, unless it's up to date. docs/contributing/architecture.md describes its layout.
+// Builds the package into dist/, unless it's up to date. docs/contributing/releasing.md describes its layout.
+import { listSearchEntries, SectionIndex } from "@fieldbook/content/internal";
 import { release } from "@fieldbook/lab/release";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync, writeFileSync, globSync } from "node:fs";
+import { encodeIndex, locateShippedIndex } from "../../packages/cli/src/commands/docs/index-file.ts";
+import { readDocs } from "../../packages/cli/src/commands/docs/read-docs.ts";
 import type { ShippedChunk } from "../../packages/site/src/build/bundles/bundler.ts";
 import { languages } from "../../packages/site/src/shared/i18n/ui-text.ts";
 import { formatBundledLicenses, listSiteLibraries } from "./bundled-licenses.mjs";
@@ -51,6 +54,15 @@ function dropDuplicateScripts(): void {
   }
 }
 
+/** Indexes the package's Markdown, which must not change afterward. */
+function writeDocsIndex(): void {
+  const { pages } = readDocs(repoPath("dist"));
+  const index = new SectionIndex().add(listSearchEntries(pages));
+  const { path, siteEntriesPath } = locateShippedIndex(repoPath("dist"));
+  const inputs = { indexer: release, pages, siteEntries: readFileSync(siteEntriesPath) };
+  writeFileSync(path, encodeIndex(index, inputs, "small"));
+}
+
 // npm prepares a package twice when it installs from Git.
 const hashFile = repoPath("dist", ".built-from");
 const inputHash = hashInputs();
@@ -59,6 +71,7 @@ if (!existsSync(hashFile) || readFileSync(hashFile, "utf8") !== inputHash) {
   const [modules] = await Promise.all([bundleCode(), emitDeclarations(), prebuild()]);
   dropDuplicateScripts();
   copyFiles();
+  writeDocsIndex();
   writeFileSync(
     repoPath("dist", "THIRD-PARTY-LICENSES.txt"),
     formatBundledLicenses([...modules, ...listSiteLibraries()]),

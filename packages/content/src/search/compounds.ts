@@ -10,10 +10,24 @@ const listPairs = (text: string): { joined: string; parts: string[] }[] =>
     return parts.length < 2 ? [] : toTerms(words.join("")).map((joined) => ({ joined, parts }));
   });
 
+export interface StoredCompounds {
+  readonly words: readonly string[];
+  readonly parts: readonly (readonly [joined: string, parts: readonly string[]])[];
+}
+
 /** Learns from headings which compounds are one word ("postmortem") and which are two ("health check"). */
 export class Compounds {
-  readonly #words = new Set<string>();
-  readonly #parts = new Map<string, readonly string[]>();
+  readonly #words: Set<string>;
+  readonly #parts: Map<string, readonly string[]>;
+
+  constructor(stored?: StoredCompounds) {
+    this.#words = new Set(stored?.words);
+    this.#parts = new Map(stored?.parts);
+  }
+
+  toJSON(): StoredCompounds {
+    return { words: [...this.#words], parts: [...this.#parts] };
+  }
 
   add(heading: string): void {
     // "NotReady" is already indexed as two words. As a compound too, it would outrank every "Not Ready."

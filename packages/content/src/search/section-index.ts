@@ -1,26 +1,63 @@
 import { getFileName, joinPhrasalVerbs } from "./company-rank.ts";
 import { Compounds } from "./compounds.ts";
+import type { StoredCompounds } from "./compounds.ts";
 import { ErrorIndex, removeVariables } from "./error-index.ts";
 import type { SearchEntry } from "./sections.ts";
 import { TermIndex } from "./term-index.ts";
+import type { StoredTerms } from "./term-index.ts";
 
 const codeWeight = 0.25;
 const headingWeight = 3;
 
+/** A `SectionIndex` as JSON. */
+export interface StoredSections {
+  readonly entries: SearchEntry[];
+  readonly compounds: StoredCompounds;
+  readonly promptOwners: number[];
+  readonly texts: StoredTerms;
+  readonly prompts: StoredTerms;
+  readonly subjects: StoredTerms;
+  readonly pageNames: StoredTerms;
+}
+
 /** Everything that a search computes before it has a query. */
 export class SectionIndex {
-  readonly entries: SearchEntry[] = [];
-  readonly compounds = new Compounds();
+  readonly entries: SearchEntry[];
+  readonly compounds: Compounds;
   readonly errors = new ErrorIndex<SearchEntry>();
-  readonly texts = new TermIndex();
+  readonly texts: TermIndex;
   /** Each question and heading on its own, so that words count more when they appear in the same one. */
-  readonly prompts = new TermIndex();
+  readonly prompts: TermIndex;
   /** The position of each prompt's entry. */
-  readonly promptOwners: number[] = [];
+  readonly promptOwners: number[];
   /** Each company section's subject: its page's title, its heading, and its questions. Empty for the others. */
-  readonly subjects = new TermIndex();
+  readonly subjects: TermIndex;
   /** Each company section's page title and file name. */
-  readonly pageNames = new TermIndex();
+  readonly pageNames: TermIndex;
+
+  /** Takes ownership of the stored arrays. */
+  constructor(stored?: StoredSections) {
+    this.entries = stored?.entries ?? [];
+    this.compounds = new Compounds(stored?.compounds);
+    this.promptOwners = stored?.promptOwners ?? [];
+    this.texts = new TermIndex(stored?.texts);
+    this.prompts = new TermIndex(stored?.prompts);
+    this.subjects = new TermIndex(stored?.subjects);
+    this.pageNames = new TermIndex(stored?.pageNames);
+    for (const entry of this.entries) for (const error of entry.errors ?? []) this.errors.add(entry, error);
+  }
+
+  toJSON(): StoredSections {
+    return {
+      entries: this.entries,
+      compounds: this.compounds.toJSON(),
+      promptOwners: this.promptOwners,
+      texts: this.texts.toJSON(),
+      prompts: this.prompts.toJSON(),
+      subjects: this.subjects.toJSON(),
+      pageNames: this.pageNames.toJSON(),
+    };
+  }
 
   add(entries: readonly SearchEntry[]): this {
     for (const entry of entries) {

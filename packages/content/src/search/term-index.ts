@@ -21,16 +21,66 @@ interface Match {
   readonly term: string;
 }
 
+/** A `TermIndex` as JSON. `gaps` and `counts` have one list for each term. */
+export interface StoredTerms {
+  readonly terms: readonly string[];
+  /** The differences between positions, which compress much better than the positions do. */
+  readonly gaps: readonly number[][];
+  readonly counts: readonly number[][];
+  readonly words: readonly string[];
+  readonly lengths: number[];
+}
+
+const toGaps = (positions: readonly number[]): number[] =>
+  positions.map((position, index) => position - (positions[index - 1] ?? 0));
+
+function toPositions(gaps: readonly number[]): number[] {
+  let position = 0;
+  return gaps.map((gap) => (position += gap));
+}
+
 /**
  * An inverted index with BM25 scores. MiniSearch's own scoring measures a text's length in distinct words, which ranks
  * long sections too high, so this uses only its term tree.
  */
 export class TermIndex {
-  readonly #terms = new SearchableMap<Postings>();
+  readonly #terms = new Map<string, Postings>();
+  /** The lowercase words that differ from their stems. */
+  readonly #words: Set<string>;
   /** Stemming every occurrence of a word would dominate the indexing time. */
   readonly #postingsByWord = new Map<string, readonly Postings[]>();
-  readonly #lengths: number[] = [];
-  #totalLength = 0;
+  readonly #lengths: number[];
+  #totalLength: number;
+
+  /** Takes ownership of the stored arrays. */
+  constructor(stored: StoredTerms = { terms: [], gaps: [], counts: [], words: [], lengths: [] }) {
+    for (const [index, term] of stored.terms.entries())
+      this.#terms.set(term, { positions: toPositions(stored.gaps[index]!), counts: stored.counts[index]! });
+    this.#words = new Set(stored.words);
+    this.#lengths = stored.lengths;
+    this.#totalLength = stored.lengths.reduce((sum, length) => sum + length, 0);
+  }
+
+  toJSON(): StoredTerms {
+    const postings = [...this.#terms.values()];
+    return {
+      terms: [...this.#terms.keys()],
+      gaps: postings.map(({ positions }) => toGaps(positions)),
+      counts: postings.map(({ counts }) => counts),
+      words: [...this.#words],
+      lengths: this.#lengths,
+    };
+  }
+
+  /** Returns the postings of a new word's terms. */
+  #addWord(word: string): readonly Postings[] {
+    const terms = toTerms(word);
+    if (terms[0] !== word.toLowerCase()) this.#words.add(word.toLowerCase());
+    for (const term of terms) if (!this.#terms.has(term)) this.#terms.set(term, { positions: [], counts: [] });
+    const lists = terms.map((term) => this.#terms.get(term)!);
+    this.#postingsByWord.set(word, lists);
+    return lists;
+  }
 
   /** Adds one text. A word counts as many times as its field's weight. */
   add(fields: readonly (readonly [text: string, weight: number])[]): void {
@@ -38,11 +88,7 @@ export class TermIndex {
     let length = 0;
     for (const [text, weight] of fields) {
       for (const word of splitWords(text)) {
-        let lists = this.#postingsByWord.get(word);
-        if (lists === undefined) {
-          lists = toTerms(word).map((term) => this.#terms.fetch(term, () => ({ positions: [], counts: [] })));
-          this.#postingsByWord.set(word, lists);
-        }
+        const lists = this.#postingsByWord.get(word) ?? this.#addWord(word);
         for (const { positions, counts } of lists) {
           if (positions.at(-1) === position) counts[counts.length - 1]! += weight;
           else {
@@ -66,13 +112,13 @@ export class TermIndex {
     if (this.#terms.has(term) || /^\d/.test(term)) return [term];
     const maxEdits = term.length < 5 ? 0 : term.length < 8 ? 1 : 2;
     // Typos are rare in the first two characters, and a difference there usually makes another word.
-    const corrections = [...this.#terms.fuzzyGet(term, maxEdits).keys()].filter((other) =>
-      other.startsWith(term.slice(0, 2)),
-    );
-    const spellings = [...this.#terms.atPrefix(term).keys(), ...corrections];
+    const start = term.slice(0, 2);
+    const similar = new SearchableMap<true>();
+    for (const other of this.#terms.keys()) if (other.startsWith(start)) similar.set(other, true);
+    const spellings = [...similar.atPrefix(term).keys(), ...similar.fuzzyGet(term, maxEdits).keys()];
     if (spellings.length > 0) return [...new Set(spellings)];
     // An unfinished word can be longer than its stem, as "replicatio" is.
-    const words = [...this.#postingsByWord.keys()].filter((word) => word.toLowerCase().startsWith(term));
+    const words = [...this.#words].filter((word) => word.startsWith(term));
     return [...new Set(words.flatMap((word) => toTerms(word).slice(0, 1)))];
   }
 

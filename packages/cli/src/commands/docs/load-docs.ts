@@ -42,8 +42,9 @@ export function describeStaleness({ ageSeconds, reason }: Staleness): string {
 /** @throws UserError if the source can't be read. Only a server that's unavailable falls back to the saved copy. */
 export async function loadDocs(source: Source, environment: Environment, terminal: Terminal): Promise<LoadedDocs> {
   const { kind, location, namedBy } = source;
-  if (kind === "built site") return { docs: readDocs(location) };
   const file = locatePrivateFile("docs", location, environment);
+  const indexFile = { path: `${file}.index`, kind: "cache" } as const;
+  if (kind === "built site") return { docs: { ...readDocs(location), indexFile } };
   const saved = readCopy(file);
   const token = kind === "url" ? findToken(location, environment) : undefined;
   // An assistant's sandbox may have a read-only home directory.
@@ -62,17 +63,17 @@ export async function loadDocs(source: Source, environment: Environment, termina
       const hint = explainWithheldToken(location, environment);
       if (hint !== undefined) throw new UserError(`${error.message}\n${hint}`);
       // Someone who has lost access shouldn't get it back by going offline.
-      updateCopy(() => rmSync(file, { force: true }));
+      for (const path of [file, indexFile.path]) updateCopy(() => rmSync(path, { force: true }));
     }
     if (!(error instanceof UnreachableError)) throw error;
     if (saved === undefined)
       throw new UserError(`${error.message}\nThere's no saved copy of this edition, which ${namedBy} selects.`);
     const ageSeconds = Math.max(0, Math.round((Date.now() - saved.checkedAt.getTime()) / 1000));
     const stale = { checkedAt: saved.checkedAt.toISOString(), ageSeconds, reason: error.message };
-    return { docs: saved.docs, source: location, stale };
+    return { docs: { ...saved.docs, indexFile }, source: location, stale };
   }
   updateCopy(() => (current === saved ? markChecked(file) : writeCopy(file, current)));
-  return { docs: current.docs, source: location };
+  return { docs: { ...current.docs, indexFile }, source: location };
 }
 
 /**

@@ -18,11 +18,11 @@ export function locatePrivateFile(kind: keyof typeof baseDirs, key: string, envi
 }
 
 /** @throws UserError */
-export function writePrivateFile(file: string, text: string): void {
+export function writePrivateFile(file: string, content: string | Uint8Array): void {
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
   } catch (error) {
     throw new UserError(`Can't create ${dirname(file)} (${(error as NodeJS.ErrnoException).code}).`);
   }
-  writeFile(file, text, true, 0o600);
+  writeFile(file, content, true, 0o600);
 }

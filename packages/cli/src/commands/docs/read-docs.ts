@@ -1,11 +1,15 @@
 import { docsBundleFile, formatDocsBundle, parsePageList } from "@fieldbook/content/internal";
-import type { Docs } from "@fieldbook/content/internal";
+import type { Docs as BuiltDocs } from "@fieldbook/content/internal";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readTextFile, writeFile } from "../../files.ts";
 import { UserError } from "../../terminal.ts";
+import type { IndexFile } from "./index-file.ts";
 
-export type { Docs };
+export interface Docs extends BuiltDocs {
+  /** Where the search index is stored, if anywhere. */
+  readonly indexFile?: IndexFile;
+}
 
 /** Reads the pages that a directory's `llms.txt` lists. The directory is a built site or the installed package. */
 export function readDocs(dir: string): Docs {

@@ -22,6 +22,7 @@ export function createUser(dir: string, settings = {}) {
     environment,
     docs: (from: string, ...args: string[]) => runFieldbookWith(environment, "docs", "--from", from, ...args),
     locateCopy: (from: string) => locatePrivateFile("docs", from, environment),
+    locateIndex: (from: string) => `${locatePrivateFile("docs", from, environment)}.index`,
   };
 }
 
