@@ -1,3 +1,5 @@
+// Every host runs in one process. AsyncLocalStorage tracks which host owns the running code, timers move to a virtual
+// queue, and real sockets get simulated handles, so client libraries run unchanged.
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { DatabaseMode } from "./api.ts";
 import { asNoVerdict, NoVerdictError } from "./errors.ts";

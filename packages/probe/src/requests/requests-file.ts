@@ -50,6 +50,7 @@ function toStep(request: Request, tags: ReadonlyMap<string, string>, where: stri
   // A URL from an earlier response, such as a Location header, only gets its path when it's sent.
   const isReference = request.path.search(responseReference) === 0;
   const path = isReference ? request.path : stripOrigin(request.path);
+  // A literal ID has to fill its segment: /orders/1 and /orders/2 are one route, but /orders/ord_1 is another.
   const shape = (isReference ? path.replace(/^\{\{[^{}]*\}\}(?=\/)/, "").replace(/^\/?/, "/") : path)
     .replaceAll(/\{\{[^{}]*\}\}/g, ":id")
     .replace(/\?.*/s, "")

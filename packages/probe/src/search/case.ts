@@ -13,6 +13,7 @@ import type { Service } from "./service.ts";
  */
 export type Judge = (isWarm: boolean) => Promise<Alarm[]>;
 
+/** One fault or overlap to try. Cases run in parallel on several runners, so no case may rely on an earlier one. */
 export interface Case {
   /** The request that its findings belong to. */
   readonly step: Step;
