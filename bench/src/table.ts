@@ -65,7 +65,7 @@ export function formatResults({ machine, version, commit, date, rows, missing, e
   const targets = rows.flatMap((row) => meetsTarget(row) ?? []);
   return [
     `${targets.filter((met) => met).length} of ${targets.length} targets met. The latest run used ${machine.processor}, ` +
-      `${machine.cores} cores, and Node ${machine.node}, with a load average of ${machine.load.toFixed(2)} at the start.\n`,
+      `${machine.cores} cores, and Node ${machine.node}.\n`,
     ...[...runs].map(([run, benches]) => `From ${run}: ${benches.join(", ")}.\n`),
     formatTable(rows),
     ...missing.map((reason) => `Not measured: ${reason}\n`),
