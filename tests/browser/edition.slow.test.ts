@@ -58,7 +58,7 @@ describe.skipIf(whyNoChromium !== undefined)("an edition of the handbook", () =>
     runFieldbook("edition", "new", editionDir);
     cpSync(example, editionDir, { recursive: true });
     mkdirSync(dirname(runbook), { recursive: true });
-    cpSync(repoPath("docs", "puzzle.png"), join(dirname(runbook), "errors.png"));
+    cpSync(repoPath(".github/images/retry-storm.png"), join(dirname(runbook), "errors.png"));
     writeFileSync(runbook, runbookText);
     expect(runFieldbook("edition", "build", editionDir, "-o", buildDir, "--strict")).toMatchObject({ status: 0 });
     [browser, site] = await Promise.all([connectToChromium(), serveDir(buildDir)]);

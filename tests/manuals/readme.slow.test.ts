@@ -32,6 +32,7 @@ const env = {
     .join(delimiter),
   PORT: String(port),
   FIELDBOOK_DATA: join(directory, "data"),
+  XDG_STATE_HOME: join(directory, "state"),
   npm_config_prefer_offline: "true",
 };
 
@@ -83,24 +84,22 @@ it("serves the handbook", async () => {
   await stopServer();
 });
 
-it("prints the probe's output as shown", { timeout: 300_000 }, async () => {
-  const { exitCode, stdout, stderr } = await runShell(findCommand("npx fieldbook probe"));
+const canRehearse = process.platform === "linux" && listMissingPackages(["redis-server"]).length === 0;
+
+/** Removes what differs between runs: counts, the timeline's bars, and line wrapping. */
+const normalize = (text: string): string => text.replaceAll(/\d\d+|[▁-█·]/g, "").replaceAll(/\s+/g, " ");
+
+it.skipIf(!canRehearse)("prints the rehearsal's debrief as shown", { timeout: 300_000 }, async () => {
+  // There's no terminal here.
+  const started = await runShell(`${findCommand("npx fieldbook rehearse")} --detach`);
+  expect(started.exitCode, started.stderr).toBe(0);
+  const send = (line: string) => runShell(`npx fieldbook rehearse ${/--in \w+/.exec(started.stdout)![0]} '${line}'`);
+  await send(/If you type `(.+?)`/.exec(readme)![1]!);
+  const { exitCode, stdout, stderr } = await send("exit");
   expect(exitCode, stderr).toBe(1);
-  expect(stdout).toBe(findOutput("npx fieldbook probe"));
+  for (const part of findOutput("npx fieldbook rehearse").split("…"))
+    expect(normalize(stdout)).toContain(normalize(part));
 });
-
-const canRehearse = process.platform === "linux" && listMissingPackages(["postgres", "pgbouncer"]).length === 0;
-
-it.skipIf(!canRehearse)(
-  "prints the rehearsal's output as shown, apart from versions",
-  { timeout: 300_000 },
-  async () => {
-    const { exitCode, stdout, stderr } = await runShell(findCommand("npx fieldbook rehearse"));
-    expect(exitCode, `${stdout}${stderr}`).toBe(0);
-    const version = /\d+(?:\.\d+)+/g;
-    expect(stdout.replaceAll(version, "")).toBe(findOutput("npx fieldbook rehearse").replaceAll(version, ""));
-  },
-);
 
 it("creates an edition that passes its check", { timeout: 300_000 }, async () => {
   for (const command of [findCommand("npx fieldbook edition new"), "npm test --prefix ours"]) {
@@ -131,8 +130,6 @@ it("has no shell block that neither this file nor package.slow.test.ts runs", ()
     "npx fieldbook edition",
     "npx fieldbook open",
     "npx fieldbook serve",
-    "mkdir -p docs",
-    "npx fieldbook probe",
     "npm run test:slow",
     "npm run verify",
   ]);

@@ -1,20 +1,29 @@
-// npm run screenshot: takes the README's screenshot from the running handbook.
-import { fileURLToPath } from "node:url";
+// npm run screenshot: takes the README's screenshots, from the edition that the README creates.
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { launchChromium } from "@fieldbook/export/chromium";
-import { serveSite } from "../../tests/browser/serve-site.ts";
+import { serveDir } from "../../tests/browser/serve-site.ts";
+import { repoPath } from "../shared/paths.mjs";
 
-const target = fileURLToPath(new URL("../../docs/puzzle.png", import.meta.url));
+const dir = mkdtempSync(join(tmpdir(), "fieldbook-screenshot-"));
+process.on("exit", () => rmSync(dir, { recursive: true }));
+const runFieldbook = (...args: string[]) =>
+  execFileSync(process.execPath, [repoPath("packages/cli/src/main.ts"), ...args], { cwd: dir });
 
-const site = await serveSite();
+runFieldbook("edition", "new", "ours", "--title", "Our Handbook", "--owner", "Platform group");
+runFieldbook("edition", "build", "ours", "--output", "site");
+const site = await serveDir(join(dir, "site"));
 const browser = await launchChromium();
 try {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 640 }, reducedMotion: "reduce" });
-  await page.goto(`${site.url}/c/puzzle-two-kettles/`);
-  const card = page.locator(".stage-card");
-  await card.locator(".card-live .net-deliver").focus();
-  // Deliver the order, drop the reply, and wait for the retry, which leaves the last move to the reader.
-  for (const key of ["Enter", "x", "w"]) await page.keyboard.press(key);
-  await card.screenshot({ path: target });
+  // With reduced motion, a figure shows the end of its run.
+  const page = await browser.newPage({ viewport: { width: 1180, height: 640 }, reducedMotion: "reduce" });
+  await page.goto(`${site.url}/c/dip-with-naive-retries/`);
+  await page.getByRole("button", { name: "Replay" }).waitFor();
+  await page.locator(".scene-card").screenshot({ path: repoPath(".github/images/retry-storm.png") });
+  await page.goto(`${site.url}/pages/postmortems/example/`, { waitUntil: "networkidle" });
+  await page.screenshot({ path: repoPath(".github/images/edition.png") });
 } finally {
   await browser.close();
   await site.close();
