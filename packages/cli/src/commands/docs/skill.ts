@@ -33,10 +33,7 @@ export async function createSkill(
       );
     const { docs, stale } = await loadDocs(source, environment, terminal);
     if (stale !== undefined) terminal.err(`${describeStaleness(stale)}\n`);
-    return skill.replace(
-      "It may be this organization's edition",
-      () => `It's ${JSON.stringify(docs.title)}, this organization's edition`,
-    );
+    return `${skill}\nThe handbook is ${JSON.stringify(docs.title)}, this organization's edition.\n`;
   } catch (error) {
     terminal.err(`Warning: can't read the edition, so the skill doesn't name it. ${(error as Error).message}\n`);
     return skill;
