@@ -60,7 +60,9 @@ export class InputGraph {
     const all = strings.flatMap((text) => this.#project.resolve(commandTable, text));
     const own = /^packages\/cli\/src\/commands\/([^/]+)\//.exec(suite)?.[1];
     const callers = reached.filter((file) => !isInCli(file) && this.#getDirect(file).files.some(isInCli));
-    if ((isInCli(suite) && own === undefined) || callers.some((file) => !(file in declaredCommands))) return all;
+    const isGeneralCliTest = isInCli(suite) && own === undefined;
+    const hasUndeclaredCaller = callers.some((file) => !(file in declaredCommands));
+    if (isGeneralCliTest || hasUndeclaredCaller) return all;
     const named = reached
       .filter((file) => isInCli(file) && isTestCode(file))
       .flatMap((file) => this.#getDirect(file).strings ?? [])

@@ -1,6 +1,7 @@
 import type { RootContent } from "mdast";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { isMap, isScalar, parseDocument } from "yaml";
 import { setBasedOn } from "../editions/based-on.ts";
 import { getAnswerFile } from "../parse/answer-file.ts";
 import { untestedBasis } from "../parse/basis.ts";
@@ -14,6 +15,16 @@ function formatUntested(node: RootContent): string | undefined {
   // The rehearsal's name gives the steps their layout, and says where to test them.
   const rehearsal = node.attributes?.["rehearsal"];
   return `::runbook[${untestedBasis}]${rehearsal ? `{rehearsal="${rehearsal}"}` : ""}`;
+}
+
+/** Removes `merged` from the front matter, because only the handbook's own files can list merged answers. */
+function removeMergedList(source: string): string {
+  // The front matter is the file's first YAML document.
+  const { contents } = parseDocument(source.slice(0, source.indexOf("\n---") + 1));
+  if (!isMap(contents)) return source;
+  const entry = contents.items.find(({ key }) => isScalar(key) && key.value === "merged");
+  if (entry === undefined) return source;
+  return source.slice(0, entry.key.range[0]) + source.slice(entry.value!.range[2]);
 }
 
 /**
@@ -30,6 +41,5 @@ export function readAnswerSource(bookDir: string, id: string, pin: string): stri
     const { start, end } = node.position!;
     source = source.slice(0, start.offset) + line + source.slice(end.offset);
   }
-  // Only the handbook's own files can list merged answers.
-  return setBasedOn(source.replace(/^merged:.*\n(?: .*\n)*/mu, ""), pin);
+  return setBasedOn(removeMergedList(source), pin);
 }

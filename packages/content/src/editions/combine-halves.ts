@@ -42,14 +42,22 @@ function moveBelowTitle(patch: Patch, heading: HeadingBlock): Patch {
   return { ...patch, nodes, action: "after", answer: undefined };
 }
 
-/** A replacement wins over a `hide`, which wins over a new title. Among equals, the half that we kept comes first. */
-const getRank = ({ action, answer, merge }: Patch): number =>
-  (answer?.isWhole !== true ? 4 : action === "hide" ? 2 : 0) + (merge === undefined ? 0 : 1);
+/** A replacement wins over a `hide`, which wins over a new title. */
+function getRank({ action, answer }: Patch): number {
+  if (answer?.isWhole !== true) return 2;
+  return action === "hide" ? 1 : 0;
+}
+
+const isForKeptHalf = ({ merge }: Patch): boolean => merge === undefined;
+
+/** Sorts the winner first. Among equal ranks, that's the patch for the half that we kept. */
+const comparePatches = (a: Patch, b: Patch): number =>
+  getRank(a) - getRank(b) || Number(isForKeptHalf(b)) - Number(isForKeptHalf(a));
 
 function combineAnswer(patches: readonly Patch[], heading: HeadingBlock, index: number): readonly Patch[] {
   const halves = patches
     .filter(({ blockIndex, answer }) => blockIndex === index && answer !== undefined)
-    .toSorted((a, b) => getRank(a) - getRank(b));
+    .toSorted(comparePatches);
   // Two entries for the same half are a mistake, which is reported later.
   const ids = halves.filter(({ isInherited }) => isInherited !== true).map(({ override }) => override.id);
   if (new Set(ids).size < ids.length) return patches;
@@ -84,7 +92,9 @@ export function combineHalves(patches: readonly Patch[], chapter: Chapter, vocab
 /** Returns a notice for each entry that hides a merged answer, unless it's pinned to that answer's current ID and text. */
 export const describeMergedHides = (patches: readonly Patch[], chapter: Chapter, vocabulary: Vocabulary): string[] =>
   patches.flatMap(({ action, answer, blockIndex, merge, override: { state, place } }) => {
-    if (action !== "hide" || answer?.isWhole !== true || (state === "fits" && merge === undefined)) return [];
+    if (action !== "hide" || answer?.isWhole !== true) return [];
+    const isPinnedToCurrentAnswer = state === "fits" && merge === undefined;
+    if (isPinnedToCurrentAnswer) return [];
     if (listMergesInto(chapter, answer.id, vocabulary).length === 0) return [];
     const title = chapter.blocks[blockIndex]!.text;
     return `${place.path}:${place.line}: This answer was merged with another, so the entry now hides both: "${title}". If you want that, use "hide: ${chapter.id}#${answer.id}", and pin again.`;

@@ -65,10 +65,10 @@ function findSuccessor(
     : findBlock(home, blockId, pinnedText, chapters, () => findReleasedHeading(home.id, blockId, vocabulary));
   if (found === undefined || !removesBlock(target)) return { found };
   const answer = findCoveredAnswer(target, found, chapters);
-  const wouldHideNewText = isAnswerPin(pin, pinnedText)
-    ? answer === undefined || (merge === undefined && isMergedAnswer(home, blockId, found, chapters, vocabulary))
-    : isNewWarning(target, found.block);
-  return wouldHideNewText ? {} : { found, answer };
+  if (!isAnswerPin(pin, pinnedText)) return isNewWarning(target, found.block) ? {} : { found, answer };
+  if (answer === undefined) return {};
+  const isUnlistedMerge = merge === undefined && isMergedAnswer(home, blockId, found, chapters, vocabulary);
+  return isUnlistedMerge ? {} : { found, answer };
 }
 
 /** Finds the paragraphs that were split off the target, and pins them with it, so that pinning again keeps them. */

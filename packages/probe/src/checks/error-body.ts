@@ -14,7 +14,8 @@ function isErrorBehind2xx(response: Response, good: Response): boolean {
   const { status } = response;
   if (typeof status !== "number" || status < 200 || status >= 300) return false;
   // Only the bodies are compared, even if the fault-free response is a redirect.
-  return !isAcknowledged(response, { status, body: good.body }) || (mentionsError(response) && !mentionsError(good));
+  if (!isAcknowledged(response, { status, body: good.body })) return true;
+  return mentionsError(response) && !mentionsError(good);
 }
 
 /**

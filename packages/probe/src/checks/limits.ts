@@ -32,12 +32,14 @@ export function describeOverflow(
   const read = ({ effect }: LimitRun) =>
     normalizer.apply(effect).filter((change) => tables.length === 0 || tables.includes(tableOf(change)));
   const describe = (label: string, given: LimitRun) => [`${label} (${formatStatuses(given)})`, read(given)] as const;
-  return {
+  const alarm: Alarm = {
     check: "race",
     pair: [baseline.step, baseline.step],
     summary: `races with itself: ${size + 1} requests succeed, although only ${size} can in series`,
     detail: `with itself (${tables.join(", ") || "responses"})`,
     states: describeRuns([describe("One after the other", serial), describe("Overlapping", run)]),
-    ...(tables.length > 0 ? { changes: read(run) } : { topic: "both-succeed", needsReview: true }),
   };
+  const hasExtraRow = tables.length > 0;
+  if (hasExtraRow) return { ...alarm, changes: read(run) };
+  return { ...alarm, topic: "both-succeed", needsReview: true };
 }

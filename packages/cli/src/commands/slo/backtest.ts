@@ -100,7 +100,14 @@ export async function runBacktest(
     ...(selected.length === 0 ? [] : [getObjectivesExitCode(replays)]),
     ...(rules === undefined ? [] : [getRulesExitCode(rules, isStrict)]),
   ];
-  status.code = codes.includes(1) ? 1 : codes.includes(2) || (isStrict && caveats.length > 0) ? 2 : 0;
+  if (isStrict && caveats.length > 0) codes.push(2);
+  status.code = combineExitCodes(codes);
+}
+
+/** A failure (1) outranks a missing verdict (2). */
+function combineExitCodes(codes: readonly ExitCode[]): ExitCode {
+  if (codes.includes(1)) return 1;
+  return codes.includes(2) ? 2 : 0;
 }
 
 interface Results {
