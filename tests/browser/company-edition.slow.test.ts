@@ -158,6 +158,7 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
     await cy.keyboard.press("/");
     await cy.locator("dialog[data-search] input").fill("decided to shorten the queue");
     await cy.locator(".search-results li").first().getByText("Decided: Shorten the queue").waitFor();
+    expect(await cy.locator(".search-group").nth(1).textContent()).toBe("From the handbook");
 
     const cwd = mkdtempSync(join(scratch, "service-"));
     writeFileSync(join(cwd, ".fieldbook.yaml"), `edition: ${url}\n`);
@@ -176,7 +177,9 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
       data: { name: "Assistant", scope: "read" },
     });
     runDocs(["--login", url], ((await created.json()) as { secret: string }).secret);
-    expect(runDocs(["decided to shorten the queue"])).toMatch(/^\[.+\n {2}threads\/.+\n {2}Decided: Shorten the queue/);
+    expect(runDocs(["decided to shorten the queue"])).toMatch(
+      /^From .+:\n\n\[.+\n {2}threads\/.+\n {2}Decided: Shorten the queue/,
+    );
     expect(runDocs(["pages/postmortems/checkout"])).toMatch(/^# .+\n+\*\*Accepted decision:.*Shorten the queue/);
   });
 

@@ -98,7 +98,11 @@ it.skipIf(noChromium)("moves through the results with the arrow keys, and opens 
   await site.visit("/about/", {}, async (page) => {
     await page.keyboard.press("/");
     await page.locator("#search-words").fill("sourdough yeast temperature for a server");
-    await page.getByText("The handbook may not cover this.").waitFor();
+    await page.getByText("No close match.").waitFor();
+    expect(await page.locator(".search-count a").allTextContents()).toEqual([
+      expect.stringContaining("been paged"),
+      "Emergencies",
+    ]);
     expect(await page.locator(".search-results a").count()).toBeGreaterThan(0);
     await page.locator("#search-words").fill('"replace dead etcd node member"');
     await page.getByText("No section has that exact phrase").waitFor();

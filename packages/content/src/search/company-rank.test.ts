@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findPromoted } from "./company-rank.ts";
+import { chooseFirstHit, groupHits } from "./company-rank.ts";
 import { findExcerpt, listSearchEntries, SectionSearch } from "./index.ts";
 
 const filler = "filler ".repeat(60);
@@ -51,13 +51,49 @@ it("doesn't promote a superseded page for an error that it lists", () => {
 });
 
 it.each([
-  [9, 1],
-  [3, 0],
-])("with a score of %d against the handbook's 10, promotes %d on-topic page", (score, count) => {
-  const coverage = { inText: 1, inSubject: 1, inPageName: 1, pageNameWords: 2 };
+  ["is named for the query and comes close", { score: 9, inPageName: 1 }, "Acme"],
+  ["is named for the query but is far behind", { score: 3, inPageName: 1 }, undefined],
+  ["scores higher with every word", { score: 11, hasEveryWord: true }, "Acme"],
+  ["scores higher on incidental words", { score: 11 }, undefined],
+])("chooses the first group when the company's page %s", (_, facts, first) => {
   const entry = { id: "a/pools", title: "Pools", heading: "Pools", text: "" };
-  const stock = { entry, score: 10, fits: true, coverage, isExactTitle: false };
-  expect(findPromoted([stock, { ...stock, score, entry: { ...entry, company: "Acme" } }])).toHaveLength(count);
+  const stock = {
+    entry,
+    terms: ["pool", "size"],
+    score: 10,
+    fits: true,
+    isVerbatim: false,
+    hasEveryWord: false,
+    inPageName: 0,
+  };
+  const hits = [stock, { ...stock, ...facts, entry: { ...entry, company: "Acme" } }];
+  expect(chooseFirstHit(hits.toSorted((a, b) => b.score - a.score))[0]!.entry.company).toBe(first);
+});
+
+it("doesn't let either group crowd out the other", () => {
+  const listGroups = (query: string, pages: Record<string, string>) =>
+    groupHits(search(query, pages), 2).map((group) => group.map(({ entry }) => entry.company ?? "stock").join(" "));
+  const many = Object.fromEntries(Array.from({ length: 50 }, (_, id) => [`pages/${id}`, ours("Database", "Ours.")]));
+  expect(listGroups("database", many)).toEqual(["Acme Acme Acme", "stock stock"]);
+  expect(listGroups("filler", { "pages/a": ours("Notes", "Some filler.") })).toEqual(["stock stock", "Acme"]);
+});
+
+it.each([
+  ["Fastly is down", "pages/b", "Use this if fastly is down.", "pages/b"],
+  ["Fastly isn't down?", "pages/b", "Check that Fastly isn’t down.", "pages/b"],
+  ["Fastly (is) down", "pages/b", "It prints Fastly (is) down.", "pages/b"],
+  ["Fastly is down", "pages/b", "See where Fastly is. Down here.", "pages/a"],
+  ["Fastly is down", "pages/b", "Fastly is downstream, further down.", "pages/a"],
+  ["Fastly is down", "docs/b", "For example, Fastly is down.", "pages/a"],
+  ["Fastly down", "pages/b", "That slows Fastly down.", "pages/a"],
+])("tries %j as a phrase when %s says %j", (query, page, text, first) => {
+  const pages = {
+    "pages/a": ours("Fastly keys", "Scroll down in Fastly."),
+    [page]: ours("Backup CDN", `${text} ${filler}`),
+  };
+  const ids = search(query, pages).map(({ entry }) => entry.id);
+  expect(ids[0]).toBe(first);
+  expect(ids).toEqual(expect.arrayContaining(Object.keys(pages)));
 });
 
 it("puts an override ahead of the lessons on its subject", () => {
@@ -109,26 +145,6 @@ it("ranks alert names by their words, and lists each page once", () => {
   });
   expect(hits.slice(0, 2).map(({ entry }) => entry.title)).toEqual(["Kube Node Not Ready", "Operator NotReady"]);
 });
-
-it.each([
-  [9, 0.6, 1],
-  [7, 0.6, 0],
-  [9, 0.4, 0],
-])(
-  "with a score of %d against 10, and %d of the query in its questions, promotes %d answer",
-  (score, inSubject, count) => {
-    const coverage = { inText: 0.7, inSubject, inPageName: 0, pageNameWords: 0 };
-    const entry = {
-      id: "a/latency#timeout",
-      title: "Latency",
-      heading: "Which timeout?",
-      text: "",
-      lead: "Two seconds.",
-    };
-    const stock = { entry, score: 10, fits: true, coverage, isExactTitle: false };
-    expect(findPromoted([stock, { ...stock, score, entry: { ...entry, company: "Acme" } }])).toHaveLength(count);
-  },
-);
 
 it("indexes a wrapped paragraph, a callout, and a list item as one line each", () => {
   const page = ours("Etcd", "Wait 1\nminute.\n\n> **Note**\n>\n> It's made\n> up.\n\n- Stop\n  it.\n- Start it.");

@@ -3,6 +3,7 @@ import { stemmer } from "stemmer";
 import { foldText, toTerms } from "./terms.ts";
 
 export interface ExactName {
+  readonly text: string;
   /** Matches the name in folded text. */
   readonly pattern: RegExp;
   readonly isWholeQuery: boolean;
@@ -27,14 +28,14 @@ export function listExactNames(input: string): readonly ExactName[] {
   const names = [...new Set(tokens.map((token) => token.toLowerCase()))];
   const isWholeQuery = names.length === 1 && !/\p{L}/u.test(query.replaceAll(namePattern, ""));
   const isAllCaps = names.length > 3 && !/[a-z]/.test(query);
-  const patterns = names.flatMap((name) => {
-    if (!isPlainWord(name) || (isWholeQuery && /[-/]/.test(name))) return toPattern(name, "i");
+  const exact = names.flatMap((name) => {
+    if (!isPlainWord(name) || (isWholeQuery && /[-/]/.test(name))) return { text: name, pattern: toPattern(name, "i") };
     if (!/^[a-z]{2,5}$/.test(name)) return [];
     const isUppercase = !isAllCaps && tokens.includes(name.toUpperCase()) && !tokens.includes(name);
     // "IT" isn't the stop word "it," and "IDS" isn't the plural of "ID."
     const isAcronym =
       toTerms(name).length === 0 ? isUppercase || isWholeQuery : isUppercase && isWholeQuery && stemmer(name) !== name;
-    return isAcronym ? toPattern(name.toUpperCase(), "") : [];
+    return isAcronym ? { text: name, pattern: toPattern(name.toUpperCase(), "") } : [];
   });
-  return patterns.slice(0, maxNames).map((pattern) => ({ pattern, isWholeQuery }));
+  return exact.slice(0, maxNames).map((name) => ({ ...name, isWholeQuery }));
 }

@@ -15,7 +15,7 @@ const markLetters = (run: string, terms: readonly string[]): ExcerptPart[] =>
     return { text, isMatch: spellings.some((spelling) => terms.includes(spelling)) };
   });
 
-/** Returns an answer's first paragraph, or else the text from the best-matching sentence, split at the matching words. */
+/** Returns an answer's or an override's first paragraph, or else the best-matching sentence, split at the matching words. */
 export function findExcerpt({ entry, terms, names = [] }: SearchHit): readonly ExcerptPart[] {
   const findTerms = (text: string): string[] => [
     ...splitWords(text)
@@ -31,6 +31,8 @@ export function findExcerpt({ entry, terms, names = [] }: SearchHit): readonly E
       );
   // Any other part of an answer may be an exception that reverses its advice.
   if (entry.lead !== undefined && entry.lead !== "") return markMatches(entry.lead);
+  // A result that's labeled with the company's name shouldn't quote the handbook's part of the section.
+  if (entry.change !== undefined && entry.change !== "") return markMatches(entry.change);
   // Code is a last resort, for a word that only appears there.
   const { text: prose, code = "" } = entry;
   const source = findTerms(prose).length === 0 && findTerms(code).length > 0 ? code : prose;

@@ -1,8 +1,12 @@
 /** Section search, shared by the site and `fieldbook docs`. It uses no Node APIs and doesn't load the Markdown parser. */
 export { removeCodeBlocks } from "./code-fences.ts";
+export { groupHits } from "./company-rank.ts";
 export { findExcerpt } from "./excerpt.ts";
 export type { ExcerptPart } from "./excerpt.ts";
 export { formatHeadingNotes } from "./heading-notes.ts";
+export { SectionIndex } from "./section-index.ts";
+export type { StoredSections } from "./section-index.ts";
+export { findOverrides } from "./overrides.ts";
 export { isWeakMatch, SectionSearch } from "./section-search.ts";
 export type { SearchHit } from "./section-search.ts";
 export {
@@ -15,6 +19,7 @@ export {
   removeAnnotations,
   splitMarkdown,
   toSearchEntry,
+  triageAnswerId,
   unsearchedMark,
 } from "./sections.ts";
 export type { SearchEntry, Section } from "./sections.ts";

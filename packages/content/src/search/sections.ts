@@ -39,6 +39,8 @@ export interface SearchEntry extends SectionName {
   readonly warning?: string;
   /** The error messages that an answer explains, with variable parts in angle brackets. */
   readonly errors?: readonly string[];
+  /** The first paragraph that an edition wrote in a handbook's section. A changed answer's subsections have none. */
+  readonly change?: string;
 }
 
 export const getPageId = (id: string): string => id.split("#")[0]!;
@@ -129,12 +131,17 @@ export const addQuestions = (
 export const formatFormerId = (former: string, current: string): string =>
   `${formatAnnotation("Renamed", `${former} ${current}`)}\n`;
 
-export const findRenamedId = (markdown: string, former: string): string | undefined =>
-  [...removeCodeBlocks(markdown).matchAll(/^<!-- Renamed: (\S+) (\S+) -->/gm)].find(
-    (match) => match[1] === former,
-  )?.[2];
+export function findRenamedId(markdown: string, former: string): string | undefined {
+  // A lookup tries every page, and few of them are worth parsing.
+  if (!markdown.includes(`<!-- Renamed: ${former} `)) return undefined;
+  const renames = [...removeCodeBlocks(markdown).matchAll(/^<!-- Renamed: (\S+) (\S+) -->/gm)];
+  return renames.find((match) => match[1] === former)?.[2];
+}
 
-/** Ends a page that only repeats or points to other pages. */
+/** The page with the triage table, for someone who doesn't know what's wrong yet. */
+export const triageAnswerId = "answers/i-ve-been-paged-and-production-is-down-what-do-i-do-first";
+
+/** Ends a page that search leaves out, such as one that only repeats other pages. */
 export const unsearchedMark = "<!-- Search: off -->\n";
 
 /** Removes the comments that are only there for search and lookups. */
@@ -224,12 +231,30 @@ export function toSearchEntry(section: Section): SearchEntry {
   };
 }
 
+/** Returns the start of the edition's text in a section, since the rest may still be the handbook's. */
+function describeChange({ markdown, subsections = "" }: Section): string {
+  const text = flattenAnswer(markdown + subsections);
+  const start = Math.max(0, text.indexOf("**Edition passage:**"));
+  const passage = text.slice(start).split("**End of edition passage.**")[0]!;
+  return joinParagraphs(listParagraphs(passage).slice(0, 1));
+}
+
+function toEntries(sections: readonly Section[]): readonly SearchEntry[] {
+  let changedAnswer: Section | undefined;
+  return sections.map((section) => {
+    const entry = toSearchEntry(section);
+    if (changedAnswer !== undefined && section.depth > changedAnswer.depth) return entry;
+    changedAnswer = section.isOverride && section.isAnswer ? section : undefined;
+    return section.isOverride ? { ...entry, change: describeChange(section) } : entry;
+  });
+}
+
 /**
  * In the handbook, a heading with nothing below it isn't a result. A company's may be the only place that names its
  * subject, as a runbook's title often is, so it borrows the first line of its subsections.
  */
 function listEntries(sections: readonly Section[]): readonly SearchEntry[] {
-  return sections.map(toSearchEntry).flatMap((entry, index, entries) => {
+  return toEntries(sections).flatMap((entry, index, entries) => {
     if (entry.text !== "" || entry.code !== undefined) return entry;
     if (entry.company === undefined) return entry.questions === undefined ? [] : entry;
     let text = "";

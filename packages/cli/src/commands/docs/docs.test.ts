@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
 import { readDocs } from "./read-docs.ts";
+import { createUser } from "./site.fixture.ts";
 
 const { dir, writeTempFile } = useTempDir();
 const chapter =
@@ -19,7 +20,8 @@ function writeDocs(name: string, url: string, chapterDir = ""): string {
 }
 
 const site = writeDocs("site", "./");
-const docs = (...args: string[]) => runFieldbook("docs", "--from", site, ...args);
+const user = createUser(dir);
+const docs = (...args: string[]) => user.docs(site, ...args);
 
 it.each([
   ["package", "", "book/"],
@@ -65,7 +67,7 @@ it.each([
   [["who goes ahead"], 0, "load/queues#priority"],
   [["the disk is full"], 0, "what-breaks#disk-full"],
   [["https://a.example/what-breaks/#disk-full"], 0, "Check logs."],
-  [["seed for tomato plants"], 0, "Nothing in Ours fits well"],
+  [["seed for tomato plants"], 0, "No close match in Ours."],
   [['"early reject"'], 0, "No section has that exact phrase"],
   [["answers/nope"], 2, "has no page answers/nope"],
   [["xylophone"], 1, "Nothing in Ours matches"],
@@ -103,7 +105,7 @@ Add an alert.
 <!-- Renamed: answers/full full -->
 `,
 );
-const editionDocs = (...args: string[]) => runFieldbook("docs", "--from", join(dir, "edition"), ...args);
+const editionDocs = (...args: string[]) => user.docs(join(dir, "edition"), ...args);
 
 it("answers a pasted error with the title, the first paragraph, and the warning", async () => {
   const error = '12:00:01 ERROR: table "orders" is full';

@@ -4,8 +4,9 @@ import { UserError } from "../../terminal.ts";
 import { readSource } from "./answer-source.ts";
 import { findSource, parseSiteUrl } from "./find-source.ts";
 import { describeStaleness, loadForQuery } from "./load-docs.ts";
-import { findCompany, listPages, parseId, readSection, searchDocs } from "./look-up.ts";
+import { findCompany, listPages, parseId, readSection } from "./look-up.ts";
 import type { Docs } from "./read-docs.ts";
+import { addLabel, searchDocs } from "./search-docs.ts";
 import { createSkill } from "./skill.ts";
 import { logIn, promptForToken } from "./tokens.ts";
 
@@ -17,8 +18,6 @@ interface DocsOptions {
   readonly json?: true;
 }
 
-const maxResults = 5;
-
 const examples = `
 Examples:
   fieldbook docs "when should a service shed load"
@@ -26,9 +25,6 @@ Examples:
   fieldbook docs 'robust/overload#backpressure'
   fieldbook docs docs/guides/faults.md
   fieldbook docs --source answers/a-manual-failover > answers/a-manual-failover.md`;
-
-const addLabel = (title: string, company: string | undefined): string =>
-  company === undefined ? title : `[${company}] ${title}`;
 
 function respond(docs: Docs, input: string): { json: object; text: string; isEmpty?: boolean } {
   if (input === "") {
@@ -47,30 +43,7 @@ function respond(docs: Docs, input: string): { json: object; text: string; isEmp
     const text = readSection(docs, id);
     return { json: { id, company: findCompany(docs, id), text }, text: `${text}\n\n(${docs.title}, ${id})` };
   }
-  const { results, isWeak, lacksPhrase } = searchDocs(docs, input, maxResults);
-  if (results[0] === undefined) {
-    const text = `Nothing in ${docs.title} matches. To list its pages, run \`fieldbook docs\`.`;
-    return { json: { results }, text, isEmpty: true };
-  }
-  const paragraphs = [
-    ...(lacksPhrase ? ["No section has that exact phrase, so these results match its words."] : []),
-    ...(isWeak ? [`Nothing in ${docs.title} fits well, so it may not cover this. These sections are closest.`] : []),
-    ...results.map((result) =>
-      [
-        addLabel(result.heading, result.company),
-        result.id,
-        result.explains && `Explains: ${result.explains}`,
-        ...result.excerpt.split("\n"),
-      ]
-        .filter(Boolean)
-        .join("\n  "),
-    ),
-    `To read one, replace the question with its ID, such as '${results[0].id}'.`,
-  ];
-  return {
-    json: { results, ...(isWeak && { weak: true }), ...(lacksPhrase && { phraseNotFound: true }) },
-    text: paragraphs.join("\n\n"),
-  };
+  return searchDocs(docs, input);
 }
 
 /** Adds `fieldbook docs`, which searches and prints the handbook and the manuals. */

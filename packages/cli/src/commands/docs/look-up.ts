@@ -1,39 +1,18 @@
 import {
-  findExcerpt,
+  findOverrides,
   findRenamedId,
-  formatSectionTitle,
-  isWeakMatch,
+  getPageId,
   listSearchEntries,
   removeAnnotations,
   removeCodeBlocks,
-  SectionSearch,
   slugify,
   splitMarkdown,
+  triageAnswerId,
 } from "@fieldbook/content/internal";
 import type { Section } from "@fieldbook/content/internal";
 import { UserError } from "../../terminal.ts";
+import { openSearch } from "./open-search.ts";
 import type { Docs } from "./read-docs.ts";
-
-/** Returns the best sections for a question, and how well they match it. */
-export function searchDocs({ pages }: Docs, question: string, limit: number) {
-  const hits = new SectionSearch().add(listSearchEntries(pages)).search(question);
-  const results = hits.slice(0, limit).map((hit) => {
-    const { id, heading, warning, company } = hit.entry;
-    const text = findExcerpt(hit)
-      .map((part) => part.text)
-      .join("");
-    return {
-      id,
-      title: formatSectionTitle(hit.entry),
-      heading,
-      ...(company !== undefined && { company }),
-      // A program that only reads the excerpt needs the warning too.
-      excerpt: warning === undefined ? text : `${text}\n${warning}`,
-      ...(hit.error !== undefined && { explains: hit.error }),
-    };
-  });
-  return { results, isWeak: isWeakMatch(hits), lacksPhrase: hits[0]?.lacksPhrase === true };
-}
 
 const getCompany = (sections: readonly Section[]): string | undefined =>
   sections.find(({ company }) => company)?.company;
@@ -61,6 +40,16 @@ function findAnswerId(pages: Docs["pages"], path: string, anchor: string): strin
 function findUnlistedAnswer(pages: Docs["pages"], anchor: string): string | undefined {
   const isListed = splitMarkdown("answers", pages.get("answers")!).some(({ id }) => id === `answers#${anchor}`);
   return isListed ? undefined : findAnswerId(pages, `answers/${anchor}`, "");
+}
+
+/** Returns the triage table and the list of emergencies, unless an edition hides them. */
+export function listEmergencies({ pages }: Docs): readonly Pick<Section, "id" | "heading">[] {
+  const find = (id: string): readonly Section[] =>
+    splitMarkdown(getPageId(id), pages.get(getPageId(id)) ?? "").filter((section) => section.id === id);
+  const triageId = findAnswerId(pages, triageAnswerId, "");
+  // A hidden answer's ID leads to the closest heading that's left.
+  const triage = triageId === undefined ? [] : find(triageId).filter(({ isAnswer }) => isAnswer);
+  return [...triage, ...find("answers#emergencies")].map(({ id, heading }) => ({ id, heading }));
 }
 
 const topAnchor = "_top";
@@ -108,7 +97,10 @@ function findSections(docs: Docs, id: string): { intro: Section; sections: reado
   const [page = "", anchor = topAnchor] = id.split("#");
   const source = docs.pages.get(page);
   if (source === undefined) {
-    const similar = searchDocs(docs, id.replace(/^.*\//, ""), 3).results;
+    const similar = openSearch(docs)
+      .search(id.replace(/^.*\//, ""))
+      .slice(0, 3)
+      .map(({ entry }) => entry);
     const suggestions = similar.length === 0 ? "" : ` These sections are closest:${formatIds(similar)}`;
     throw new UserError(`${docs.title} has no page ${page}. To list the pages, run \`fieldbook docs\`.${suggestions}`);
   }
@@ -127,6 +119,15 @@ function findSections(docs: Docs, id: string): { intro: Section; sections: reado
 /** Returns the company that wrote or changed a page or section, if any. */
 export const findCompany = (docs: Docs, id: string): string | undefined => getCompany(findSections(docs, id).sections);
 
+/** Returns a note for each of the edition's changes to the rest of these sections' chapter. */
+function describeOverrides({ pages }: Docs, page: string, sections: readonly Section[]): readonly string[] {
+  const entries = listSearchEntries(new Map([[page, pages.get(page)!]]));
+  const ids = sections.map(({ id }) => id);
+  return findOverrides(entries, ids).map(({ id, heading, company, change, warning }) =>
+    [`**Changed by ${company} in this chapter:** ${heading} (${id})`, change, warning].filter(Boolean).join("\n"),
+  );
+}
+
 /** Returns a page, or a section with its subsections. */
 export function readSection(docs: Docs, id: string): string {
   const { intro, sections } = findSections(docs, id);
@@ -143,6 +144,7 @@ export function readSection(docs: Docs, id: string): string {
     : pageNotes;
   return [
     text,
+    ...describeOverrides(docs, intro.id, sections),
     ...(sections[0] === intro ? [] : notes),
     ...(needsLabel ? [`**Includes text from:** ${company}`] : []),
   ].join("\n\n");

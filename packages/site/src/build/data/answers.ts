@@ -1,6 +1,6 @@
 import { answerTopics, getChapterSubject, listAnswerPages, listAnswers } from "@fieldbook/content";
 import type { AnswerPage, AnswerTopic, Chapter, ShortAnswer } from "@fieldbook/content";
-import { splitMarkdown, toSearchEntry, unsearchedMark } from "@fieldbook/content/internal";
+import { splitMarkdown, toSearchEntry, triageAnswerId, unsearchedMark } from "@fieldbook/content/internal";
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { groupChaptersByUnit } from "./course.ts";
 import type { SiteBook } from "./site-book.ts";
@@ -23,11 +23,13 @@ export interface TopicGroup extends AnswerTopic {
   readonly pages: readonly AnswerPage[];
 }
 
-/** The answer for someone who doesn't know what's wrong yet. */
-const firstAnswer = "answers/i-ve-been-paged-and-production-is-down-what-do-i-do-first";
+/** Returns the page with the triage table, unless an edition hides it. */
+export const findTriagePage = (book: SiteBook): AnswerPage | undefined =>
+  listAnswerPages(book).find(({ id }) => id === triageAnswerId);
 
 /** Questions come before the procedures that they lead to. */
-const getRank = ({ id, heading }: AnswerPage): number => (id === firstAnswer ? 0 : heading.text.endsWith("?") ? 1 : 2);
+const getRank = ({ id, heading }: AnswerPage): number =>
+  id === triageAnswerId ? 0 : heading.text.endsWith("?") ? 1 : 2;
 
 /** Returns every answer's and runbook's page once. An edition's own topics come last. */
 export function groupAnswersByTopic(book: SiteBook): readonly TopicGroup[] {
@@ -45,7 +47,10 @@ export function groupAnswers(book: SiteBook): readonly AnswerGroup[] {
     title,
     answers: chapters.flatMap((chapter) => listAnswers(chapter).map((answer) => ({ ...answer, chapter }))),
   }));
-  const emergencies = units.flatMap(({ answers }) => answers.filter(({ isEmergency }) => isEmergency));
+  const triage = findTriagePage(book)?.heading;
+  const emergencies = units
+    .flatMap(({ answers }) => answers.filter(({ isEmergency }) => isEmergency))
+    .toSorted((a, b) => Number(b.heading === triage) - Number(a.heading === triage));
   return [
     { id: "emergencies", title: "Emergencies", answers: emergencies },
     ...units.map((unit) => ({ ...unit, answers: unit.answers.filter(({ isEmergency }) => !isEmergency) })),

@@ -63,6 +63,17 @@ it("lists the answers that search knows, once each, with emergencies first", () 
   }
 });
 
+it("starts the emergencies with the triage table", () => {
+  expect(pages.get("answers")).toMatch(/## Emergencies\n\n### .*been paged/);
+});
+
+it("keeps the IDs of contributor pages and the security assessment, but doesn't search them", () => {
+  const searched = new Set(listSearchEntries(pages).map(({ id }) => id));
+  const ids = ["docs/contributing/chapters", "docs/reference/security", "docs/hosting/security"];
+  expect(ids.filter((id) => pages.has(id))).toEqual(ids);
+  expect(ids.filter((id) => searched.has(id))).toEqual(["docs/hosting/security"]);
+});
+
 it("keeps the retired tables' IDs, but doesn't search them or the list of answers", () => {
   expect([listAnchors("what-breaks").length, listAnchors("guarantees").length]).toEqual([51, 20]);
   expect(pages.get("what-breaks")).toContain("(physics/replication.md#what-a-failover-loses)");

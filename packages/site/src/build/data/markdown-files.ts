@@ -1,6 +1,6 @@
 import { getChapterSubject, renderChapterMarkdown } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { addQuestions } from "@fieldbook/content/internal";
+import { addQuestions, unsearchedMark } from "@fieldbook/content/internal";
 import { describeEditionClaim } from "../../features/claim/edition-claim.ts";
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { formatLeadersNumbers } from "../sections/leaders-section.ts";
@@ -9,7 +9,7 @@ import { formatTestStatus } from "../sections/test-status.ts";
 import { answersSummary, formatAnswersMarkdown } from "./answers.ts";
 import { groupChaptersByUnit } from "./course.ts";
 import { formatRedirects } from "./docs-redirects.ts";
-import { groupManuals } from "./manuals.ts";
+import { groupManuals, isForReaders } from "./manuals.ts";
 import type { Manual } from "./manuals.ts";
 import { formatRetiredMarkdown, listRetiredPages } from "./retired-pages.ts";
 import { reuseForChapter } from "../result-store/reuse-rendered.ts";
@@ -58,6 +58,9 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
   return addQuestions(chapter.id, markdown, addOwnQuestions(chapter, book)) + formatRedirects(chapter, book);
 }
 
+const formatManual = (manual: Manual): string =>
+  isForReaders(manual) ? manual.markdown : `${manual.markdown}\n${unsearchedMark}`;
+
 const listChapters = (book: SiteBook): readonly Chapter[] =>
   groupChaptersByUnit(book).flatMap((group) => group.chapters);
 
@@ -82,7 +85,7 @@ export function buildMarkdownPages(book: SiteBook, manuals: readonly Manual[]): 
     ...chapters,
     ...groupManuals(manuals)
       .flatMap((group) => group.manuals)
-      .map(({ name, markdown }) => [`docs/${name}`, markdown] as const),
+      .map((manual) => [`docs/${manual.name}`, formatManual(manual)] as const),
     ...listRetiredPages(book).map((page) => [page.id, formatRetiredMarkdown(page)] as const),
   ]);
 }

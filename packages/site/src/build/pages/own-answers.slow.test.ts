@@ -11,6 +11,7 @@ import { repositoryRoot } from "../data/manuals.ts";
 import { buildMarkdownPages } from "../data/markdown-files.ts";
 import { readSiteBook } from "../data/site-book.ts";
 import { shareResults } from "../result-store/stored-results.fixture.ts";
+import { renderCitingPages } from "../sections/citing-pages.ts";
 import { buildAnswerPage } from "./answer-page.ts";
 
 shareResults();
@@ -45,6 +46,7 @@ it("replaces every answer with the file that an empty editor link starts", { tim
   for (const page of replaced) {
     expect(findAnswerEditUrl(page, book)).toBe(`${editor}/${page.id}.md`);
     expect(buildAnswerPage(page, book).html).toContain("No automated test");
+    expect(renderCitingPages(page.chapter, book)).toContain(`href="${page.url}"`);
   }
   const markdown = buildMarkdownPages(book, []).get(answers[0]!.chapter.id);
   expect(markdown).toContain("Who pays");

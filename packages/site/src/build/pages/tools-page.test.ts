@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { listManuals } from "../data/manuals.ts";
 import { book } from "../data/site-book.fixture.ts";
 import { buildToolsPage } from "./tools-page.ts";
 
@@ -14,4 +15,13 @@ it("fits every other tool into one table, under the released anchors", () => {
   const unlisted = book.lookups.tools.filter(({ url }) => !tables[0]!.includes(`href="${url}"`));
   expect(unlisted.map(({ command }) => command)).toEqual(["fieldbook rehearse"]);
   expect(tables[0]).toMatch(/id="on-the-command-line".*fieldbook probe.*id="in-your-browser".*Playground.*id="docs"/s);
+});
+
+it("only lists the readers' manuals, but keeps a link to the chapter syntax", () => {
+  const { html } = buildToolsPage(book, listManuals());
+  expect(html.match(/\/docs\/(?:contributing\/\w+|\w+\/security)/g)).toEqual([
+    "/docs/contributing/chapters",
+    "/docs/hosting/security",
+  ]);
+  expect(html).toContain('id="contributing"');
 });

@@ -1,6 +1,6 @@
 import type { Lookups } from "@fieldbook/content";
-import { groupManuals } from "../data/manuals.ts";
-import type { Manual } from "../data/manuals.ts";
+import { groupManuals, isForReaders } from "../data/manuals.ts";
+import type { ManualLink } from "../data/manuals.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderToolOutput } from "../sections/tool-output.ts";
@@ -8,7 +8,8 @@ import type { Page } from "./page.ts";
 
 type Tool = Lookups["tools"][number];
 
-const renderLink = ({ url, title }: Tool | Manual): string => `<a href="${escapeHtml(url)}">${escapeHtml(title)}</a>`;
+const renderLink = ({ url, title }: Tool | ManualLink): string =>
+  `<a href="${escapeHtml(url)}">${escapeHtml(title)}</a>`;
 
 const renderFeaturedTool = ({ url, title, says, command = title, outputLines }: Tool): string =>
   `<section class="featured-tool"><div><h2>${escapeHtml(title)}</h2>
@@ -37,18 +38,20 @@ ${renderRowGroup("in-your-browser", "In your browser", pages)}
 </table></div>`;
 }
 
-function renderManuals(manuals: readonly Manual[]): string {
-  const groups = groupManuals(manuals).map((group) => {
-    const items = group.manuals.map((manual) => `<li>${renderLink(manual)}</li>`);
-    return `<section><h3 id="${group.dir}">${group.title}</h3><ul>${items.join("\n")}</ul></section>`;
-  });
+function renderManuals(manuals: readonly ManualLink[]): string {
+  const groups = groupManuals(manuals.filter(isForReaders))
+    .filter((group) => group.manuals.length > 0)
+    .map((group) => {
+      const items = group.manuals.map((manual) => `<li>${renderLink(manual)}</li>`);
+      return `<section><h3 id="${group.dir}">${group.title}</h3><ul>${items.join("\n")}</ul></section>`;
+    });
   return `<h2 id="docs">Docs</h2>
-<p>Manuals for the <code>fieldbook</code> command, for running the server, and for contributors.</p>
+<p>Manuals for the <code>fieldbook</code> command and for running the server. <span id="contributing">If you write for an edition, also see <a href="/docs/contributing/chapters/">the chapter syntax</a>.</span></p>
 <div class="link-index not-content" data-search-ignore>${groups.join("\n")}</div>`;
 }
 
 /** Builds /tools/: the featured tools with their output, a table of the rest, and the manuals. */
-export function buildToolsPage({ lookups: { tools } }: SiteBook, manuals: readonly Manual[]): Page {
+export function buildToolsPage({ lookups: { tools } }: SiteBook, manuals: readonly ManualLink[]): Page {
   const featured = tools.filter((tool) => tool.outputLines !== undefined);
   return {
     id: "tools",

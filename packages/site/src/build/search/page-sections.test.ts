@@ -62,8 +62,8 @@ it("puts a company's page ahead of a topic, with the company's name", async () =
     keywords: [{ typed: ["raft"], title: "Raft", url: "/a/b/", says: "" }],
   });
   expect(search("raft").results.slice(0, 2)).toMatchObject([
-    { url: "/pages/raft/", company: "Acme" },
-    { url: "/a/b/" },
+    { url: "/pages/raft/", company: "Acme", group: "company" },
+    { url: "/a/b/", group: "handbook" },
   ]);
 });
 
@@ -74,4 +74,23 @@ it("only falls back to a phrase's words if no kind of page has it", async () => 
     results: [{ url: "/a/b/#c" }, { url: "/lab/raft/" }],
     lacksPhrase: true,
   });
+});
+
+it("shows an override with the sections and topics of its chapter only", async () => {
+  const search = await createSiteSearch({
+    handbook: [
+      { ...answer, errors: [], company: "Acme", isOverride: true, change: "Wait." },
+      { id: "a/b#d", title: "Raft", heading: "Quorum", text: "Most nodes." },
+      { id: "a/bc#d", title: "Paxos", heading: "Votes", text: "A quorum." },
+    ],
+    others,
+    keywords: [{ typed: ["quorum"], title: "Raft", url: "/a/b/", says: "" }],
+    answerUrls: { "a/b#c": "/answers/c/" },
+  });
+  const overrides = [{ title: "What now?", url: "/answers/c/", company: "Acme" }];
+  expect(search("quorum").results).toMatchObject([
+    { url: "/a/b/", overrides },
+    { url: "/a/b/#d", overrides },
+    { url: "/a/bc/#d", overrides: [] },
+  ]);
 });

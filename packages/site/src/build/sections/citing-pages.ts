@@ -1,4 +1,4 @@
-import { chapterUrl } from "@fieldbook/content";
+import { chapterUrl, listAnswerPages, typeset } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import { companyText } from "../../shared/i18n/company-text.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
@@ -17,10 +17,17 @@ export function sortNewestFirst(pages: readonly Chapter[], book: SiteBook): read
   return pages.toSorted((a, b) => getTime(b) - getTime(a));
 }
 
-/** Links a chapter to the edition's pages that link to it. */
+/** An answer has its own page, so a lesson's reader wouldn't otherwise see that the edition changed it. */
+const renderChangedAnswers = (chapter: Chapter, book: SiteBook): readonly string[] =>
+  listAnswerPages(book)
+    .filter((page) => page.chapter.id === chapter.id && page.body.some(({ override }) => override !== undefined))
+    .map(({ url, heading }) => `<li><a href="${url}">${escapeHtml(typeset(heading.text))}</a></li>`);
+
+/** Links a chapter to the answers that the edition changed in it, and to the edition's pages that link to it. */
 export function renderCitingPages(chapter: Chapter, book: SiteBook): string {
-  const ids = book.edition?.citations?.get(chapter.id);
-  if (ids === undefined) return "";
+  const ids = book.edition?.citations?.get(chapter.id) ?? new Set();
+  const answers = renderChangedAnswers(chapter, book);
+  if (ids.size === 0 && answers.length === 0) return "";
   const pages = sortNewestFirst(
     listAllPages(book).filter(({ id }) => ids.has(id)),
     book,
@@ -36,5 +43,5 @@ export function renderCitingPages(chapter: Chapter, book: SiteBook): string {
       : `<details><summary>${companyText.more(rest.length)}</summary><ul>${rest.join("")}</ul></details>`;
   const company = book.edition?.edition.company;
   const title = escapeHtml(company === undefined ? labels.ourPages : companyText.at(company));
-  return `<nav class="citing-pages not-content" aria-label="${title}" data-search-ignore><p class="eyebrow">${title}</p><ul>${items.slice(0, maxShown).join("")}</ul>${more}</nav>`;
+  return `<nav class="citing-pages not-content" aria-label="${title}" data-search-ignore><p class="eyebrow">${title}</p><ul>${[...answers, ...items.slice(0, maxShown)].join("")}</ul>${more}</nav>`;
 }

@@ -2,7 +2,7 @@
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { isStaticSite, siteUrl } from "../../shared/site-root.ts";
 import { createSiteSearch } from "./site-search.ts";
-import type { SearchIndex, SiteResult, SiteResults, SiteSearch } from "./site-search.ts";
+import type { SearchIndex, SiteLink, SiteResult, SiteResults, SiteSearch } from "./site-search.ts";
 
 const debounceMs = 150;
 /** Repeating a whole pasted log would push the results off the screen. */
@@ -79,20 +79,19 @@ export class SearchResults {
     viewAllLink.href = `/threads/?text=${encodeURIComponent(input)}`;
     viewAllLink.textContent = `${uiText.discussion}: ${counts.open + counts.resolved}`;
     this.#count.append(" ", viewAllLink);
-    const title = document.createElement("li");
-    title.className = "search-group";
-    title.textContent = uiText.discussion;
-    this.#results.append(title, ...threads.map(renderThreadItem));
+    this.#results.append(...addGroupTitle(uiText.discussion, threads.map(renderThreadItem)));
   }
 
-  #show(input: string, { results, isWeak, lacksPhrase }: SiteResults): void {
+  #show(input: string, { results, isWeak, lacksPhrase, emergencies }: SiteResults): void {
     const hadFocus = this.#results.contains(document.activeElement);
-    this.#results.replaceChildren(...results.map(renderResult));
+    this.#results.replaceChildren(...renderGroups(results));
     if (hadFocus) (this.#results.querySelector("a") ?? this.#input).focus();
     const query = input.length > maxEchoLength ? `${input.slice(0, maxEchoLength)}…` : input;
     if (input === "") this.#count.textContent = "";
-    else if (results.length === 0) this.#count.replaceChildren(uiText.noResults(query), " ", ...createLookupLinks());
-    else if (isWeak) this.#count.replaceChildren(createText("strong", uiText.weakResults), " ", ...createLookupLinks());
+    else if (results.length === 0)
+      this.#count.replaceChildren(uiText.noResults(query), " ", ...offerEmergencies(emergencies));
+    else if (isWeak)
+      this.#count.replaceChildren(createText("strong", uiText.weakResults), " ", ...offerEmergencies(emergencies));
     else this.#count.textContent = lacksPhrase ? "" : uiText.bestResults(results.length, query);
     if (lacksPhrase) this.#count.prepend(uiText.phraseNotFound, " ");
   }
@@ -108,9 +107,40 @@ function createLink(url: string, title: string): HTMLAnchorElement {
   return link;
 }
 
-function renderResult({ title, page, company, url, excerpt, warning, error }: SiteResult): HTMLElement {
+const createLinks = (links: readonly SiteLink[]): readonly (Node | string)[] =>
+  links.flatMap(({ url, title }) => [" · ", createLink(url, title)]).slice(1);
+
+/** Puts the heading in the group's first item, so that a screen reader doesn't count it as a result. */
+function addGroupTitle(title: string, items: readonly HTMLElement[]): readonly HTMLElement[] {
+  items[0]!.prepend(createText("h2", title, "search-group"));
+  return items;
+}
+
+function getGroupTitle({ group, company }: SiteResult): string {
+  if (group === "company") return uiText.fromCompany(company!);
+  return group === "handbook" ? uiText.fromHandbook : uiText.moreResults;
+}
+
+const renderGroups = (results: readonly SiteResult[]): readonly HTMLElement[] =>
+  [...new Set(results.map(({ group }) => group))].flatMap((group) => {
+    const members = results.filter((result) => result.group === group);
+    const items = members.map(renderResult);
+    return group === undefined ? items : addGroupTitle(getGroupTitle(members[0]!), items);
+  });
+
+function renderResult({
+  title,
+  page,
+  company,
+  group,
+  url,
+  excerpt,
+  warning,
+  error,
+  overrides,
+}: SiteResult): HTMLElement {
   const link = createLink(url, title);
-  if (company !== undefined) link.prepend(createText("span", company, "search-company"), " ");
+  if (company !== undefined && group !== "company") link.prepend(createText("span", company, "search-company"), " ");
   if (page !== undefined) link.append(" ", createText("span", page, "search-page"));
   const item = document.createElement("li");
   item.append(link);
@@ -123,15 +153,17 @@ function renderResult({ title, page, company, url, excerpt, warning, error }: Si
   paragraph.append(...excerpt.map(({ text, isMatch }) => (isMatch ? createText("mark", text) : text)));
   item.append(paragraph);
   if (warning !== undefined) item.append(createText("p", warning, "search-warning"));
+  if (overrides[0] !== undefined) {
+    const line = createText("p", `${uiText.changedInChapter(overrides[0].company)} `, "search-overrides");
+    line.append(...createLinks(overrides));
+    item.append(line);
+  }
   return item;
 }
 
-/** Returns links to the lookup pages, for when there are no good results. */
-const createLookupLinks = (): readonly (Node | string)[] => [
-  createLink("/answers/", uiText.answers),
-  " · ",
-  createLink("/glossary/", uiText.glossary),
-];
+/** Returns somewhere to go when there are no good results. An edition may have no emergencies. */
+const offerEmergencies = (links: readonly SiteLink[]): readonly (Node | string)[] =>
+  links.length === 0 ? [createLink("/answers/", uiText.answers)] : [uiText.ifBroken, " ", ...createLinks(links)];
 
 interface FoundThread {
   readonly id: string;

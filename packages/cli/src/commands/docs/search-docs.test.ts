@@ -1,0 +1,69 @@
+import { formatFormerId, triageAnswerId } from "@fieldbook/content/internal";
+import { expect, it } from "vitest";
+import { readSection } from "./look-up.ts";
+import { searchDocs } from "./search-docs.ts";
+
+const createDocs = (pages: Record<string, string>) => ({ title: "Ours", pages: new Map(Object.entries(pages)) });
+
+const passage = (text: string): string =>
+  `**Edition passage:** Ours: added here. A reason.\n\n${text}\n\n**End of edition passage.**`;
+
+const edition = createDocs({
+  "load/retries": [
+    "# Retries",
+    "## Backoff\n\nAdd jitter.",
+    `## Budgets\n\n<!-- Edited: Acme -->\n\nAllow 10%.\n\n${passage("We allow 5%.")}`,
+    `### How many?\n\n<!-- Answer: yes -->\n<!-- Edited: Acme -->\n\n${passage("One.\n\n#### Why\n\n<!-- Edited: Acme -->\n\nLoad.")}`,
+  ].join("\n\n"),
+  "load/caches": "# Caches\n\n## Expiry\n\nSet a TTL.",
+  "pages/expiry": "# Expiry\n\n<!-- Company: Acme -->\n\nAn hour.",
+});
+
+it("lists the overrides of a result's chapter in the company's words, even if they don't match", () => {
+  const { json, text } = searchDocs(edition, "jitter");
+  expect(json.results).toMatchObject([
+    { id: "load/retries#backoff" },
+    { id: "load/retries#budgets", company: "Acme", excerpt: "We allow 5%." },
+    { id: "load/retries#how-many", company: "Acme", excerpt: "One." },
+  ]);
+  expect(text).toContain("Changed by Acme in these chapters:\n\n[Acme] Budgets");
+});
+
+it("lists a matching override once", () => {
+  expect(searchDocs(edition, "allow").json.results.map(({ excerpt }) => excerpt)).toEqual(["We allow 5%.", "One."]);
+});
+
+it("labels the two groups, and leaves out another chapter's overrides", () => {
+  expect(searchDocs(edition, "expiry").text.match(/^.*:$|(?<=^ {2})\w+\/.*/gm)).toEqual([
+    "From Acme:",
+    "pages/expiry",
+    "From the handbook:",
+    "load/caches#expiry",
+  ]);
+});
+
+it.each([
+  ["load/retries#backoff", ["We allow 5%.", "One."]],
+  ["load/retries#how-many", ["We allow 5%."]],
+  ["load/retries", []],
+  ["load/caches#expiry", []],
+])("prints the overrides in the rest of the chapter below %s", (id, changes) => {
+  expect(readSection(edition, id).match(/(?<=Changed by Acme in this chapter:.*\n).*/g) ?? []).toEqual(changes);
+});
+
+it.each([
+  ["has its own triage table", "call-us", "Emergencies", ["a/b#call-us", "answers#emergencies"]],
+  ["hides the triage table", "in-production", "Emergencies", ["answers#emergencies"]],
+  ["hides every emergency", "in-production", "Caches", []],
+])("offers what's left of the emergencies when an edition %s", (_, anchor, group, ids) => {
+  const docs = createDocs({
+    answers: `# Answers\n\n## ${group}\n`,
+    "a/b": `# B\n\n## In production\n\n### Call us\n\n<!-- Answer: yes -->\n\nBy phone.\n${formatFormerId(triageAnswerId, anchor)}`,
+  });
+  for (const query of ["xylophone", "phone for tomato plants"]) {
+    const { json, text } = searchDocs(docs, query);
+    expect(json.emergencies?.map(({ id }) => id)).toEqual(ids);
+    expect(text.match(/(?<=^ {4}).*/gm) ?? []).toEqual(ids);
+    expect(text.includes("start here")).toBe(ids.length > 0);
+  }
+});
