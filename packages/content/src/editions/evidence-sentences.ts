@@ -1,6 +1,6 @@
 /** Recognizes the handbook's own sentences that report a test or a review. Only exact copies match. */
 import type { Chapter } from "../chapter.ts";
-import { isBasis } from "../parse/basis.ts";
+import { basisQualifier, isBasis } from "../parse/basis.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { splitWords } from "./find-block.ts";
 import { readReleasedAnswers } from "./released-book.ts";
@@ -58,7 +58,7 @@ function listBasisSentences(chapter: SourceChapter, vocabulary: Vocabulary): rea
 export function createEvidenceMatcher(chapter: SourceChapter, vocabulary: Vocabulary): EvidenceMatcher {
   let basisKeys: ReadonlySet<string> | undefined;
   return (label, text) => {
-    const sentence = text.replace(/^\(the handbook's text only\) /, "");
+    const sentence = text.startsWith(`${basisQualifier} `) ? text.slice(basisQualifier.length + 1) : text;
     if (label === "Basis") {
       basisKeys ??= new Set(listBasisSentences(chapter, vocabulary).map(toKey));
       return basisKeys.has(toKey(sentence));

@@ -81,10 +81,13 @@ export function placePassage(
   { chapter, start, end }: FormerSection,
   isAnswer: boolean,
 ): readonly Placement[] {
-  const placeAt = (index: number, part: readonly RootContent[]): Placement =>
-    chapter.blocks[index - 1] === undefined || (start === end && chapter.blocks[index - 1]!.kind !== "heading")
+  const placeAt = (index: number, part: readonly RootContent[]): Placement => {
+    const previous = chapter.blocks[index - 1];
+    const isAtLessonEnd = start === end && previous?.kind !== "heading";
+    return previous === undefined || isAtLessonEnd
       ? { chapter: chapter.id, action: "before", blockIndex: index, nodes: part }
       : { chapter: chapter.id, action: "after", blockIndex: index - 1, nodes: part };
+  };
   if (start === end) return [placeAt(start, nodes)];
   const split = isAnswer ? -1 : nodes.findIndex(startsSection);
   if (split < 0) return [placeAt(start, flattenHeadings(nodes))];

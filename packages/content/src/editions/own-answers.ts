@@ -111,6 +111,12 @@ function findReplacedAnswer(
   return { id: `${home.id}#${slug}`, section: findFormerSection(home, slug, chapters, vocabulary) };
 }
 
+function getPinState(pin: string | undefined, currentHash: string | undefined): Override["state"] {
+  if (currentHash === undefined) return "base gone";
+  if (pin === undefined) return "not tracked";
+  return pin === currentHash ? "fits" : "base changed";
+}
+
 /** Returns no patches if the file has no text, as when the editor's template is saved unchanged. */
 function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswerContext): readonly Patch[] {
   const { plan, dir, base, vocabulary, reader } = context;
@@ -125,7 +131,6 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
   const baseThen = current !== undefined && pin === current.hash ? current.text : base.text(pin);
   const nodes = page === undefined ? addFormerTitle(draft.body, draft.title || baseThen) : fitUnderHeading(draft, page);
   for (const root of nodes) visit(root, (node) => void (node.data = { ...node.data, file: path }));
-  const trackedState = pin === undefined ? "not tracked" : pin === current?.hash ? "fits" : "base changed";
   const override: Override = {
     edition: plan.title,
     target: "block",
@@ -134,7 +139,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
     why: "",
     place: { path, line: 1 },
     file,
-    state: current === undefined ? "base gone" : trackedState,
+    state: getPinState(pin, current?.hash),
     pin,
     baseThen,
     now: current,

@@ -143,6 +143,7 @@ export function readPatches(
   const nodes = (text === undefined ? [] : readPassage(text, passage)).flatMap((node) =>
     removeCopiedEvidence(node, { chapter: home, vocabulary, path: location.path, notices: context.reader.notices }),
   );
+  const hasMoved = found !== undefined && (found.chapter !== page || merge !== undefined);
   const override: Override = {
     edition: plan.title,
     target: "block",
@@ -154,8 +155,7 @@ export function readPatches(
     ...base.checkPin(entry.pin, current, location),
     now: current,
     ours: text?.trim(),
-    ...(found !== undefined &&
-      (found.chapter !== page || merge !== undefined) && { movedTo: `${found.chapter}#${found.block.id}` }),
+    ...(hasMoved && { movedTo: `${found.chapter}#${found.block.id}` }),
   };
   if (found === undefined)
     return placeLostEntry(target, nodes, chapters, vocabulary).map((placement) => ({ ...placement, override, report }));

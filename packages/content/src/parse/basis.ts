@@ -5,6 +5,9 @@ import { toCanonicalText } from "./canonical-text.ts";
 
 export const untestedBasis = "The handbook's tests don't cover this version.";
 
+/** Starts a "Basis" paragraph if an edition changed the answer's prose, but not its steps. */
+export const basisQualifier = "(the handbook's text only)";
+
 export const isBasis = ({ kind, text }: Block): boolean => kind === "paragraph" && text.startsWith("Basis:");
 
 /** Applies a paragraph's `editScope`. It keeps its ID and hash, which threads and other editions refer to. */
@@ -16,7 +19,7 @@ export function reviseBasis(block: Block): Block {
   const body: readonly PhrasingContent[] =
     editScope === "steps"
       ? [{ type: "text", value: ` ${untestedBasis}` }]
-      : [{ type: "text", value: " (the handbook's text only)" }, ...rest];
+      : [{ type: "text", value: ` ${basisQualifier}` }, ...rest];
   const content: Paragraph = { ...block.content, children: [label, ...body] };
   return { ...block, content, text: toCanonicalText(content) };
 }

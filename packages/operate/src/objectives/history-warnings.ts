@@ -66,13 +66,11 @@ export function listTableCaveats(backtest: Backtest): readonly string[] {
   const blanks = backtest.series.filter((item) => !unused.has(item)).flatMap(describeBlanks);
   const reset =
     "One column drops while another keeps rising, which was read as a counter reset. Confirm that with --numbers counters, or add --numbers counts or rates.";
-  return [
-    ...blanks.slice(0, maxBlankWarnings),
-    ...(blanks.length > maxBlankWarnings
-      ? [`Cells have no number in ${blanks.length - maxBlankWarnings} more series.`]
-      : []),
-    ...(backtest.replays.some(({ assumesReset }) => assumesReset === true) ? [reset] : []),
-  ];
+  const caveats = blanks.slice(0, maxBlankWarnings);
+  const unlistedCount = blanks.length - caveats.length;
+  if (unlistedCount > 0) caveats.push(`Cells have no number in ${unlistedCount} more series.`);
+  if (backtest.replays.some(({ assumesReset }) => assumesReset === true)) caveats.push(reset);
+  return caveats;
 }
 
 /** Returns a warning for each part of the metrics and incidents that a backtest ignored or had to interpret. */

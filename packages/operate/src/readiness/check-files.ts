@@ -251,8 +251,10 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
     member.check.result === "failed" && member.facts.every(({ replicas }) => replicas !== 0);
   const singles = peers.filter(hasOneReplica);
   const total = new Set(singles.map(({ name }) => name)).size + Number(hasOneReplica({ check, facts: own }));
-  const coveringPeer = peers.find((peer) => peer.check.result === "passed") ?? (total > 1 ? singles[0] : undefined);
-  if (coveringPeer !== undefined) return withPeer("passed", coveringPeer);
+  const passingPeer = peers.find((peer) => peer.check.result === "passed");
+  if (passingPeer !== undefined) return withPeer("passed", passingPeer);
+  // Two workloads with one replica each are as good as one with two.
+  if (total > 1) return withPeer("passed", singles[0]!);
   const undecided = candidates.find((peer) => peer.caveat !== undefined || peer.check.result === "unknown");
   return undecided === undefined ? check : withPeer(check.result, undecided);
 }

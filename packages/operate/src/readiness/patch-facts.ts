@@ -96,7 +96,9 @@ export function listChanges(patch: Data): readonly Change[] {
     if ((change.kind === "probe" && keys.includes("-")) || (!isOperation && path.includes("scaleTargetRef"))) return [];
     const written = isOperation ? patch["value"] : patch;
     const toPart = path.slice(keys.length, pod.length + 1);
-    if (isOptional && toPart.length > 0 && listWrites(written, toPart, false).length === 0) return [];
+    const omitsOptionalPart =
+      isOptional === true && toPart.length > 0 && listWrites(written, toPart, false).length === 0;
+    if (omitsOptionalPart) return [];
     const writes = listWrites(written, path.slice(keys.length), isOperation);
     const isUnmet = (value: unknown): boolean =>
       change.kind === "copies" ? !(Number(value) > 1) : value === null || isUnlimited(value);

@@ -241,6 +241,7 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
   return Object.entries(services).flatMap(([service, config]) => {
     const data = asData(config);
     const limit = data["mem_limit"] ?? asData(asData(asData(data["deploy"])["resources"])["limits"])["memory"];
+    const hasLimit = isSet(limit) && !isUnlimited(limit);
     const check = asData(data["healthcheck"]);
     const hasHealthCheck = Object.keys(check).length > 0 && !mayRemoveHealthCheck(config);
     const exposesPort = asList(data["ports"]).length + asList(data["expose"]).length > 0;
@@ -258,9 +259,7 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
       },
       ...(isComposeDataStore(service, data) ? [{ kind: "trait", value: "data" } as const] : []),
       ...(hasHealthCheck ? [{ kind: "probe", isMet: true, value: "it has a health check" } as const] : []),
-      ...(!isSet(limit) || isUnlimited(limit)
-        ? []
-        : [{ kind: "limit", isMet: true, value: "it has a memory limit" } as const]),
+      ...(hasLimit ? [{ kind: "limit", isMet: true, value: "it has a memory limit" } as const] : []),
       ...(typeof replicaCount === "number" ? [createReplicasFact(replicaCount)] : []),
     ];
     const missing: readonly FactSubject[] = [
