@@ -31,3 +31,10 @@ it.each([
   const store = { world: { set: () => 1000 }, sandbox: { run } } as unknown as Store;
   expect((await checkHiddenErrors(store)).ok).toBe(ok);
 });
+
+it("has no verdict if the prices are right, but a log can't be read", async () => {
+  const run = (command: string) =>
+    command.includes("journalctl") ? { ok: false, output: "", ended: "exited" } : { ok: true, output: "" };
+  const store = { world: { set: () => 1000 }, sandbox: { run } } as unknown as Store;
+  expect((await checkHiddenErrors(store)).ok).toBeUndefined();
+});

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { changesTopology, isHarmless } from "./allowances.ts";
+import { changesTopology, isHarmless, isSlot } from "./allowances.ts";
 import type { Change } from "./facts.ts";
 
 it.each([
@@ -26,4 +26,16 @@ it("lets a rebuild drop a standby's slot, but not a consumer's", () => {
   const removal = { subject: "a slot", parents: [], from: "", to: undefined } as const;
   expect(changesTopology({ ...removal, kind: "physical slot" })).toBe(true);
   expect(changesTopology({ ...removal, kind: "logical slot" })).toBe(false);
+});
+
+it("recognizes both kinds of slots, since both are lost with a primary", () => {
+  const removal = { subject: "a name", parents: [], from: "", to: undefined } as const;
+  const kinds = ["physical slot", "logical slot", "index"] as const;
+  expect(kinds.map((kind) => isSlot({ ...removal, kind }))).toEqual([true, true, false]);
+});
+
+it("lets a rebuild change the replication password, but not the app's", () => {
+  const change = { kind: "password", subject: "a password", from: "old", to: "new" } as const;
+  expect(changesTopology({ ...change, parents: ["role replicator"] })).toBe(true);
+  expect(changesTopology({ ...change, parents: ["role app"] })).toBe(false);
 });

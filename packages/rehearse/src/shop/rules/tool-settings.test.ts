@@ -52,6 +52,7 @@ it.each([
   [retain(1, "global:backup") + retain(2), ["damage"]],
   [retain(1, "shop:expire") + retain(2, "shop"), ["damage"]],
   [retain(2, "shop") + retain(1), []],
+  [retain(2, "shop") + retain(1, "global:backup"), []],
 ])("grades the retention that takes effect in %j as %j", (pgBackRest, expected) => {
   expect(grade({ pgBackRest })).toEqual(expected);
 });
