@@ -12,19 +12,26 @@ function readConfig(dir) {
 }
 
 /**
- * Lists the directories of an edition and its bases. It runs before the YAML parser is installed, and the build reports
- * any error in `base`.
+ * Finds `base` in its usual forms, because `npm start` needs it before the YAML parser is installed.
+ *
+ * @param {string} config
+ */
+const matchBase = (config) => /(?:^|[{,] *)["']?base["']? *:\s*["']?([a-z0-9-]+)/m.exec(config)?.[1];
+
+/**
+ * Lists the directories of an edition and its bases. The build reports any error in `base`.
  *
  * @param {string | undefined} edition
+ * @param {(config: string) => string | undefined} [readBase]
  * @returns {string[]}
  */
-export function listEditionDirs(edition) {
+export function listEditionDirs(edition, readBase = matchBase) {
   /** @type {string[]} */
   const dirs = [];
   let dir = edition ? path.resolve(edition) : undefined;
   while (dir !== undefined && !dirs.includes(dir) && fs.statSync(dir, { throwIfNoEntry: false })?.isDirectory()) {
     dirs.push(dir);
-    const base = /(?:^|[{,] *)["']?base["']? *:\s*["']?([a-z0-9-]+)/m.exec(readConfig(dir))?.[1];
+    const base = readBase(readConfig(dir));
     dir = base === undefined || base === "fieldbook" ? undefined : path.join(path.dirname(dir), base);
   }
   return dirs;

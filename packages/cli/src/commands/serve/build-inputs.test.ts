@@ -1,9 +1,10 @@
+import { hashHandbook } from "@fieldbook/site/builder";
 import { execFileSync } from "node:child_process";
-import { renameSync, rmSync, utimesSync } from "node:fs";
+import { renameSync, rmSync, symlinkSync, utimesSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
-import { hashBuildInputs } from "./build-inputs.ts";
+import { hashBuildInputs, hashEditionInputs } from "./build-inputs.ts";
 
 const { dir, writeTempFile } = useTempDir();
 const edition = join(dir, "ours");
@@ -24,17 +25,52 @@ it("changes with each input of a build, and not with other files", () => {
     "a renamed directory": () => renameSync(join(dir, "group/pages"), join(dir, "group/old")),
     "staging a page": () => git("add", "."),
     "an amended commit": () => git("commit", "--amend", "--no-edit"),
+    "a new commit": () => git("commit", "--allow-empty", "--message=Next"),
+    "a shallow history": () => writeTempFile("ours/.git/shallow", git("rev-parse", "HEAD").toString()),
     "another branch": () => git("branch", "--move", "trunk"),
     "a remote": () => git("remote", "add", "origin", "https://git.example.org/ours"),
     "a deleted page": () => rmSync(join(edition, "pages/a.md")),
   };
-  let previous = hashBuildInputs(edition);
+  let previous = hashEditionInputs(edition);
   for (const [name, change] of Object.entries(changes)) {
     change();
-    const current = hashBuildInputs(edition);
+    const current = hashEditionInputs(edition);
     expect(current, name).not.toBe(previous);
     previous = current;
   }
   for (const file of ["ours/node_modules/a.js", "ours/.git/FETCH_HEAD", "theirs/pages/a.md"]) writeTempFile(file, "");
-  expect(hashBuildInputs(edition)).toBe(previous);
+  expect(hashEditionInputs(edition)).toBe(previous);
+});
+
+it.each([
+  "# Before the merger, base: fieldbook\nbase: parent\n",
+  "base: >-\n  parent\n",
+  "  base: parent\n",
+  "owner: &name parent\nbase: *name\n",
+])("includes the base in %j", (config) => {
+  writeTempFile("team/edition.yaml", config);
+  const previous = hashEditionInputs(join(dir, "team"));
+  writeTempFile("parent/pages/a.md", config);
+  expect(hashEditionInputs(join(dir, "team"))).not.toBe(previous);
+});
+
+it("includes the edition, the handbook's files, and the handbook's Git history", () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  writeTempFile("ours/edition.yaml", "base: fieldbook\n");
+  const inputs = hashBuildInputs(edition);
+  expect(inputs).toContain(hashEditionInputs(edition));
+  expect(inputs).toContain(hashHandbook());
+  // This gives the handbook a history that the test can change.
+  vi.stubEnv("GIT_DIR", join(dir, "history", ".git"));
+  writeTempFile("history/README.md", "");
+  git("init", "--quiet");
+  const previous = hashBuildInputs(undefined);
+  git("commit", "--allow-empty", "--message=Start");
+  expect(hashBuildInputs(undefined)).not.toBe(previous);
+});
+
+it("has no hash if the edition can't be read", () => {
+  const loop = join(dir, "loop");
+  symlinkSync(loop, loop);
+  expect(hashBuildInputs(loop)).toBeUndefined();
 });

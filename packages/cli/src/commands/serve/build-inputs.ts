@@ -1,9 +1,11 @@
 /** Identifies everything that a site is built from, except for the release and settings, which its stamp lists. */
 import { queryGit } from "@fieldbook/content";
+import { isPackaged, sourceDir } from "@fieldbook/lab/installation";
 import { hashHandbook, hasLinkPreviews, isOwnOutput } from "@fieldbook/site/builder";
 import { hash } from "node:crypto";
 import { lstatSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { isAlias, isScalar, parseDocument } from "yaml";
 import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
 
 /** Git supplies each page's dates, renames, and edit link. */
@@ -30,14 +32,34 @@ function listFileStamps(dir: string): readonly string[] {
   });
 }
 
+function parseBase(config: string): string | undefined {
+  const document = parseDocument(config);
+  const entry = document.get("base", true);
+  const node = isAlias(entry) ? entry.resolve(document) : entry;
+  const name = isScalar(node) ? node.source : undefined;
+  // The build rejects anything else, and a path could lead to a huge directory.
+  return name !== undefined && /^[a-z0-9-]+$/.test(name) ? name : undefined;
+}
+
+/** Hashes the files and Git state of an edition and its bases. */
+export function hashEditionInputs(edition: string | undefined): string {
+  const editions = listEditionDirs(edition, parseBase).map((dir) => ({
+    files: listFileStamps(dir),
+    git: gitQueries.map((args) => queryGit(dir, ...args)),
+  }));
+  return hash("sha256", JSON.stringify(editions));
+}
+
+/** A clone's version pages come from its Git history. The package ships them. */
+function hashHandbookHistory(): string {
+  if (isPackaged) return "";
+  return hash("sha256", queryGit(sourceDir, "rev-list", "HEAD") ?? "");
+}
+
 /** Returns `undefined` if a file can't be read. The build then runs, and reports that file if it's needed. */
 export function hashBuildInputs(edition: string | undefined): string | undefined {
   try {
-    const editions = listEditionDirs(edition).map((dir) => ({
-      files: listFileStamps(dir),
-      git: gitQueries.map((args) => queryGit(dir, ...args)),
-    }));
-    return hash("sha256", JSON.stringify([hashHandbook(), hasLinkPreviews(), editions]));
+    return [hashEditionInputs(edition), hashHandbook(), hashHandbookHistory(), hasLinkPreviews()].join(" ");
   } catch (error) {
     if (error instanceof Error && "syscall" in error) return undefined;
     throw error;
