@@ -44,24 +44,31 @@ ${parts.graph ?? ""}
 
 const buildServiceYaml = (steps: string): string => `instances: 1\nconcurrency: 1\nsteps:\n${indent(steps, "  ")}`;
 
-/** Wraps a snippet in a full graph, keyed by the word after "yaml" in its code fence. */
-const fullGraph: Readonly<Record<string, (part: string) => string>> = {
-  call: (part) => buildGraphYaml({ call: part }),
-  service: (part) => buildGraphYaml({ service: part }),
-  steps: (part) => buildGraphYaml({ service: buildServiceYaml(part) }),
-  graph: (part) => buildGraphYaml({ graph: part }),
-};
-
 const blocks = [...manual.matchAll(/```yaml(?: (\S+))?\n(.*?)```/gs)].map(([, label = "", text = ""]) => ({
   label,
   text,
 }));
 
+/** Gives a key one row, however many kinds have it. */
+function mergeKinds(table: string): string {
+  if (!table.startsWith("| Kind | Key |")) return table;
+  const rows = table.split("\n").map((row) => row.slice("| ".length).split(" | "));
+  const groups = Map.groupBy(rows, (cells) => cells.slice(1).join(" | "));
+  return [...groups].map(([rest, group]) => `| ${group.map(([kind]) => kind).join(", ")} | ${rest}`).join("\n");
+}
+
+/** The manual shows units once, under Syntax, instead of in every row. */
+const expectedTables = formatManualTables(graph)
+  .replaceAll(/ such as (?:250 ms|40\/s)/g, "")
+  .split("\n\n")
+  .map(mergeKinds)
+  .join("\n\n");
+
 describe("the service graph manual", () => {
   it.each(blocks.map(({ label, text }, index) => [`${index + 1} (${label})`, label, text] as const))(
     "has valid YAML in block %s",
     (_, label, text) => {
-      const yaml = fullGraph[label] === undefined ? text : fullGraph[label](text);
+      const yaml = label === "steps" ? buildGraphYaml({ service: buildServiceYaml(text) }) : text;
       expect(() => readServiceGraph(yaml, "block.yaml")).not.toThrow();
     },
   );
@@ -76,16 +83,15 @@ describe("the service graph manual", () => {
   it("has a generated table for every type", () => {
     // The formatter pads table cells.
     const normalize = (text: string): string => text.replaceAll(/ +/g, " ").replaceAll(/-{3,}/g, "---").trim();
-    expect(normalize(manual.slice(manual.indexOf("### A service graph")))).toBe(normalize(formatManualTables(graph)));
+    expect(normalize(manual.slice(manual.indexOf("### A service graph")))).toBe(normalize(expectedTables));
   });
 
-  it("shows a TypeScript example that matches its file, and its output", () => {
-    const [, name = "", code] = /```ts docs\/(\S+)\n(.*?)```/s.exec(manual) ?? [];
-    // Readers import from the published package, but the file uses workspace names.
-    expect(code).toBe(readDoc(name).replaceAll('"@fieldbook/', '"fieldbook/'));
+  it("links to a TypeScript example that runs", () => {
+    const name = "examples/shop-objective.ts";
+    expect(manual).toContain(`(../${name})`);
     const output = execFileSync(process.execPath, [fileURLToPath(new URL(name, docs))], { encoding: "utf8" });
-    expect(output).toMatch(/paged for [1-9]/);
-    expect(manual).toContain(`\`\`\`\n${output}\`\`\``);
+    expect(output).toContain("simulated: 98.33% good, 1674% of the budget spent, paged for 30 minutes");
+    expect(output).toContain("recorded: 99.89% good, 111% of the budget spent, paged for 0 minutes");
   });
 
   it("quotes errors accurately", () => {
