@@ -1,5 +1,5 @@
 /** Keeps a company's results apart from the handbook's, and decides which group goes first. */
-import type { SearchHit } from "./section-search.ts";
+import type { SearchHit } from "./search-hit.ts";
 import { getPageId } from "./sections.ts";
 import type { SearchEntry } from "./sections.ts";
 

@@ -1,4 +1,4 @@
-import type { SearchHit } from "./section-search.ts";
+import type { SearchHit } from "./search-hit.ts";
 import { splitWords, toTerms, unspacedLetter, wordPattern } from "./terms.ts";
 
 export interface ExcerptPart {

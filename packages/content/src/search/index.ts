@@ -8,7 +8,7 @@ export { SectionIndex } from "./section-index.ts";
 export type { StoredSections } from "./section-index.ts";
 export { findOverrides } from "./overrides.ts";
 export { isWeakMatch, SectionSearch } from "./section-search.ts";
-export type { SearchHit } from "./section-search.ts";
+export type { SearchHit } from "./search-hit.ts";
 export {
   addQuestions,
   findRenamedId,

@@ -16,7 +16,6 @@ export interface StoredSections {
   readonly promptOwners: number[];
   readonly texts: StoredTerms;
   readonly prompts: StoredTerms;
-  readonly subjects: StoredTerms;
   readonly pageNames: StoredTerms;
 }
 
@@ -30,9 +29,7 @@ export class SectionIndex {
   readonly prompts: TermIndex;
   /** The position of each prompt's entry. */
   readonly promptOwners: number[];
-  /** Each company section's subject: its page's title, its heading, and its questions. Empty for the others. */
-  readonly subjects: TermIndex;
-  /** Each company section's page title and file name. */
+  /** Each company section's page title and file name, or an override's heading. */
   readonly pageNames: TermIndex;
 
   /** Takes ownership of the stored arrays. */
@@ -42,7 +39,6 @@ export class SectionIndex {
     this.promptOwners = stored?.promptOwners ?? [];
     this.texts = new TermIndex(stored?.texts);
     this.prompts = new TermIndex(stored?.prompts);
-    this.subjects = new TermIndex(stored?.subjects);
     this.pageNames = new TermIndex(stored?.pageNames);
     for (const entry of this.entries) for (const error of entry.errors ?? []) this.errors.add(entry, error);
   }
@@ -54,7 +50,6 @@ export class SectionIndex {
       promptOwners: this.promptOwners,
       texts: this.texts.toJSON(),
       prompts: this.prompts.toJSON(),
-      subjects: this.subjects.toJSON(),
       pageNames: this.pageNames.toJSON(),
     };
   }
@@ -80,10 +75,9 @@ export class SectionIndex {
         this.prompts.add([[prompt, 1]]);
         this.promptOwners.push(this.entries.length);
       }
-      this.subjects.add(isOwn ? [[[...pageName, heading, ...nouns, ...questions].join("\n"), 1]] : []);
       // A chapter's title says little about one changed passage.
-      const isWholePage = isOwn && entry.isOverride !== true;
-      this.pageNames.add(isWholePage ? [[pageName.join("\n"), 1]] : []);
+      const name = entry.isOverride ? [heading, ...nouns] : pageName;
+      this.pageNames.add(isOwn ? [[name.join("\n"), 1]] : []);
       this.compounds.add(heading);
       this.entries.push(entry);
     }
