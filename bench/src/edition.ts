@@ -9,6 +9,7 @@ import { dirname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { repoPath } from "../../tools/shared/paths.mjs";
+import { readCpuSeconds } from "./cpu-seconds.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -97,13 +98,6 @@ function buildFirst(project: string, pageCount: number) {
 function publishEdit(project: string) {
   fs.appendFileSync(join(project, "ours/pages/copy-0", corpus[0]!), "\nAn edit.\n");
   return runEdition(project, "build", "-o", "site", "--force");
-}
-
-/** Returns the CPU seconds so far of a running process and its children, whether or not they've exited. */
-function readCpuSeconds(pid: string): number {
-  const ticks = fs.readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]!.split(" ").slice(11, 15);
-  const children = fs.readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/g) ?? [];
-  return [...ticks.map((count) => Number(count) / 100), ...children.map(readCpuSeconds)].reduce((a, b) => a + b);
 }
 
 /** Runs `serve` until it sends its first page, which asks a new visitor to sign in. */
