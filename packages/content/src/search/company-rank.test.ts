@@ -54,6 +54,7 @@ it.each([
   ["is named for the query and comes close", { score: 9, inPageName: 1 }, "Acme"],
   ["is named for the query but is far behind", { score: 3, inPageName: 1 }, undefined],
   ["scores higher with every word", { score: 11, hasEveryWord: true }, "Acme"],
+  ["scores higher but isn't a likely answer", { score: 11, hasEveryWord: true, fits: false }, undefined],
   ["scores higher on incidental words", { score: 11 }, undefined],
 ])("chooses the first group when the company's page %s", (_, facts, first) => {
   const entry = { id: "a/pools", title: "Pools", heading: "Pools", text: "" };

@@ -42,7 +42,8 @@ export function chooseFirstHit(hits: readonly RankedHit[]): readonly RankedHit[]
   const company = hits.find(({ entry }) => entry.company !== undefined);
   const handbook = hits.find(({ entry }) => entry.company === undefined);
   if (company === undefined || handbook === undefined) return hits;
-  const winsOutright = company === hits[0] && !(isIncidental(company) && handbook.fits);
+  const isWeak = !company.fits || isIncidental(company);
+  const winsOutright = company === hits[0] && !(isWeak && handbook.fits);
   const comesClose = company.fits && isNamedForQuery(company) && company.score >= minScoreRatio * handbook.score;
   const first = winsOutright || comesClose ? company : handbook;
   return [first, ...hits.filter((hit) => hit !== first)];

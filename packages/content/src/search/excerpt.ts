@@ -29,10 +29,11 @@ export function findExcerpt({ entry, terms, names = [] }: SearchHit): readonly E
       .flatMap((part) =>
         unspacedLetter.test(part) ? markLetters(part, terms) : { text: part, isMatch: findTerms(part).length > 0 },
       );
-  // Any other part of an answer may be an exception that reverses its advice.
-  if (entry.lead !== undefined && entry.lead !== "") return markMatches(entry.lead);
-  // A result that's labeled with the company's name shouldn't quote the handbook's part of the section.
-  if (entry.change !== undefined && entry.change !== "") return markMatches(entry.change);
+  // Any other part of an answer may be an exception that reverses its advice. But a result that's labeled with the
+  // company's name has to show what the company wrote, even if that's further down.
+  const { lead = "", change = "" } = entry;
+  const opening = lead.includes(change) ? lead : [lead, change].filter(Boolean).join(" … ");
+  if (opening !== "") return markMatches(opening);
   // Code is a last resort, for a word that only appears there.
   const { text: prose, code = "" } = entry;
   const source = findTerms(prose).length === 0 && findTerms(code).length > 0 ? code : prose;

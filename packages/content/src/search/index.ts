@@ -6,7 +6,7 @@ export type { ExcerptPart } from "./excerpt.ts";
 export { formatHeadingNotes } from "./heading-notes.ts";
 export { SectionIndex } from "./section-index.ts";
 export type { StoredSections } from "./section-index.ts";
-export { findOverrides } from "./overrides.ts";
+export { findOverrides, putMatchesFirst } from "./overrides.ts";
 export { isWeakMatch, SectionSearch } from "./section-search.ts";
 export type { SearchHit } from "./search-hit.ts";
 export {

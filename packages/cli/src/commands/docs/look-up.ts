@@ -9,7 +9,7 @@ import {
   splitMarkdown,
   triageAnswerId,
 } from "@fieldbook/content/internal";
-import type { Section } from "@fieldbook/content/internal";
+import type { SearchEntry, Section } from "@fieldbook/content/internal";
 import { UserError } from "../../terminal.ts";
 import { openSearch } from "./open-search.ts";
 import type { Docs } from "./read-docs.ts";
@@ -119,13 +119,27 @@ function findSections(docs: Docs, id: string): { intro: Section; sections: reado
 /** Returns the company that wrote or changed a page or section, if any. */
 export const findCompany = (docs: Docs, id: string): string | undefined => getCompany(findSections(docs, id).sections);
 
-/** Returns a note for each of the edition's changes to the rest of these sections' chapter. */
+/** An edition may change every section of a chapter, and quoting them all would bury what was asked for. */
+export const maxQuotedOverrides = 5;
+
+/** Returns a note on where to read the overrides that weren't quoted, if there are any. */
+export function describeOtherOverrides(others: readonly SearchEntry[]): readonly string[] {
+  if (others[0] === undefined) return [];
+  const chapters = [...new Set(others.map(({ id }) => getPageId(id)))];
+  return [`For the rest of the changes by ${others[0].company}, read ${chapters.join(", ")}.`];
+}
+
+/** Returns notes on the edition's changes to the rest of these sections' chapter. */
 function describeOverrides({ pages }: Docs, page: string, sections: readonly Section[]): readonly string[] {
   const entries = listSearchEntries(new Map([[page, pages.get(page)!]]));
   const ids = sections.map(({ id }) => id);
-  return findOverrides(entries, ids).map(({ id, heading, company, change, warning }) =>
-    [`**Changed by ${company} in this chapter:** ${heading} (${id})`, change, warning].filter(Boolean).join("\n"),
-  );
+  const overrides = findOverrides(entries, ids);
+  const quotes = overrides
+    .slice(0, maxQuotedOverrides)
+    .map(({ id, heading, company, change, warning }) =>
+      [`**Changed by ${company} in this chapter:** ${heading} (${id})`, change, warning].filter(Boolean).join("\n"),
+    );
+  return [...quotes, ...describeOtherOverrides(overrides.slice(maxQuotedOverrides))];
 }
 
 /** Returns a page, or a section with its subsections. */

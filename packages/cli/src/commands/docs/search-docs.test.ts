@@ -67,3 +67,26 @@ it.each([
     expect(text.includes("start here")).toBe(ids.length > 0);
   }
 });
+
+it("shows a note that an edition added further down in a matching answer", () => {
+  const answer = `### How many?\n\n<!-- Answer: yes -->\n<!-- Edited: Acme -->\n\nTwo retries.\n\n${passage("None for payments.")}`;
+  const { results } = searchDocs(createDocs({ "a/b": `# B\n\n${answer}` }), "retries").json;
+  expect(results).toMatchObject([{ company: "Acme", excerpt: "Two retries. … None for payments." }]);
+});
+
+it("quotes five overrides, starting with any that match, and says where the rest are", () => {
+  const rules = "1234567"
+    .split("")
+    .map((id) => `## Rule ${id}\n\n<!-- Edited: Acme -->\n\n${passage(id === "7" ? "No jitter." : "Ask us.")}`);
+  const docs = createDocs({
+    "a/b": ["# B", "## Backoff\n\nAdd jitter.", ...rules].join("\n\n"),
+    ...Object.fromEntries([1, 2, 3, 4].map((id) => [`pages/${id}`, "# Jitter\n\n<!-- Company: Acme -->\n\nOurs."])),
+  });
+  const { json, text } = searchDocs(docs, "jitter");
+  expect(json.results.filter(({ related }) => related).map(({ id }) => id.at(-1))).toEqual(["7", "1", "2", "3", "4"]);
+  expect(json).toMatchObject({ moreRelated: ["a/b#rule-5", "a/b#rule-6"] });
+  for (const output of [text, readSection(docs, "a/b#backoff")]) {
+    expect(output.match(/a\/b#rule/g)).toHaveLength(5);
+    expect(output).toContain("For the rest of the changes by Acme, read a/b.");
+  }
+});

@@ -1,7 +1,7 @@
 /** Answers a question with the best sections, as text and as JSON. */
-import { findExcerpt, formatSectionTitle, groupHits, isWeakMatch } from "@fieldbook/content/internal";
+import { findExcerpt, formatSectionTitle, groupHits, isWeakMatch, putMatchesFirst } from "@fieldbook/content/internal";
 import type { SearchEntry, SearchHit } from "@fieldbook/content/internal";
-import { listEmergencies } from "./look-up.ts";
+import { describeOtherOverrides, listEmergencies, maxQuotedOverrides } from "./look-up.ts";
 import { openSearch } from "./open-search.ts";
 import type { Docs } from "./read-docs.ts";
 
@@ -13,6 +13,8 @@ interface Result {
   readonly excerpt: string;
   /** The pasted error message, as the answer lists it. */
   readonly explains?: string | undefined;
+  /** Set on an override that's listed because another result is from its chapter. It may not match the question. */
+  readonly related?: true;
 }
 
 const maxHandbookResults = 5;
@@ -31,6 +33,8 @@ function describeHit(hit: SearchHit): Result {
   const parts = findExcerpt(hit).map(({ text }) => text);
   return { ...toResult(hit.entry, parts.join("")), explains: hit.error };
 }
+
+const describeOverride = (entry: SearchEntry): Result => ({ ...toResult(entry, entry.change!), related: true });
 
 const formatResult = ({ heading, company, id, explains, excerpt }: Result): string =>
   [addLabel(heading, company), id, explains && `Explains: ${explains}`, ...excerpt.split("\n")]
@@ -60,8 +64,10 @@ export function searchDocs(docs: Docs, question: string) {
   const hits = search.search(question);
   const hitGroups = groupHits(hits, maxHandbookResults);
   const groups = hitGroups.map((group) => group.map(describeHit));
-  const overrides = search.listOverrides(hitGroups.flat()).map((entry) => toResult(entry, entry.change!));
-  const results = [...groups.flat(), ...overrides];
+  const overrides = putMatchesFirst(search.listOverrides(hitGroups.flat()), hits);
+  const quoted = overrides.slice(0, maxQuotedOverrides).map(describeOverride);
+  const others = overrides.slice(maxQuotedOverrides);
+  const results = [...groups.flat(), ...quoted];
   const isWeak = isWeakMatch(hits);
   const emergencies = isWeak ? listEmergencies(docs) : [];
   if (results[0] === undefined) {
@@ -72,11 +78,17 @@ export function searchDocs(docs: Docs, question: string) {
   const paragraphs = [
     ...(lacksPhrase ? ["No section has that exact phrase, so these results match its words."] : []),
     ...(isWeak ? [`No close match in ${docs.title}.${offerEmergencies(emergencies)}`] : []),
-    ...formatGroups(groups, overrides),
+    ...formatGroups(groups, quoted),
+    ...describeOtherOverrides(others),
     `To read one, replace the question with its ID, such as '${results[0].id}'.`,
   ];
   return {
-    json: { results, ...(isWeak && { weak: true, emergencies }), ...(lacksPhrase && { phraseNotFound: true }) },
+    json: {
+      results,
+      ...(others.length > 0 && { moreRelated: others.map(({ id }) => id) }),
+      ...(isWeak && { weak: true, emergencies }),
+      ...(lacksPhrase && { phraseNotFound: true }),
+    },
     text: paragraphs.join("\n\n"),
   };
 }

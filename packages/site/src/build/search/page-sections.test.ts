@@ -94,3 +94,20 @@ it("shows an override with the sections and topics of its chapter only", async (
     { url: "/a/bc/#d", overrides: [] },
   ]);
 });
+
+it.each([
+  ["handbook", "company", "Quorum", "Notes"],
+  ["company", "handbook", "Notes", "Quorum"],
+])("starts with the %s group, and still lists the rest of the %s results", async (first, second, stock, own) => {
+  const createPages = (dir: string, title: string) =>
+    Array.from({ length: 12 }, (_, id) => ({ id: `${dir}/${id}`, title, heading: title, text: "A quorum." }));
+  const search = await createSiteSearch({
+    handbook: [...createPages("a", stock), ...createPages("pages", own).map((page) => ({ ...page, company: "Acme" }))],
+    others: [],
+    keywords: [],
+  });
+  const { results } = search("quorum");
+  expect(results.slice(0, 7).map(({ group }) => group)).toEqual([first, first, first, second, second, second, "more"]);
+  expect(results.filter(({ company }) => company === "Acme")).toHaveLength(12);
+  expect(results.filter(({ company }) => company === undefined)).toHaveLength(10);
+});

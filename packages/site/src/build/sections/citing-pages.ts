@@ -36,12 +36,13 @@ export function renderCitingPages(chapter: Chapter, book: SiteBook): string {
     const note = [book.edition?.records?.get(id)?.status, owner].filter(Boolean).join(" · ");
     return `<li><a href="${chapterUrl(id)}">${escapeHtml(title)}</a> <small>${escapeHtml(note && `· ${note}`)}</small></li>`;
   });
-  const rest = items.slice(maxShown);
+  const shown = [answers, items].flatMap((list) => list.slice(0, maxShown));
+  const rest = [answers, items].flatMap((list) => list.slice(maxShown));
   const more =
     rest.length === 0
       ? ""
       : `<details><summary>${companyText.more(rest.length)}</summary><ul>${rest.join("")}</ul></details>`;
   const company = book.edition?.edition.company;
   const title = escapeHtml(company === undefined ? labels.ourPages : companyText.at(company));
-  return `<nav class="citing-pages not-content" aria-label="${title}" data-search-ignore><p class="eyebrow">${title}</p><ul>${[...answers, ...items.slice(0, maxShown)].join("")}</ul>${more}</nav>`;
+  return `<nav class="citing-pages not-content" aria-label="${title}" data-search-ignore><p class="eyebrow">${title}</p><ul>${shown.join("")}</ul>${more}</nav>`;
 }

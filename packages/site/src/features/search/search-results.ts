@@ -7,6 +7,7 @@ import type { SearchIndex, SiteLink, SiteResult, SiteResults, SiteSearch } from 
 const debounceMs = 150;
 /** Repeating a whole pasted log would push the results off the screen. */
 const maxEchoLength = 60;
+const maxExpandedOverrides = 3;
 
 async function loadSearch(): Promise<SiteSearch> {
   const response = await fetch(siteUrl("/search-index.json"));
@@ -45,8 +46,10 @@ export class SearchResults {
     if (event.isComposing || event.altKey || event.ctrlKey || event.metaKey) return;
     if (/^(?:\S|Backspace)$/u.test(event.key)) return this.#input.focus();
     if (event.shiftKey || (event.key !== "ArrowDown" && event.key !== "ArrowUp")) return;
-    const stops: HTMLElement[] = [this.#input, ...this.#results.querySelectorAll("a")];
-    const next = stops[stops.indexOf(event.target as HTMLElement) + (event.key === "ArrowDown" ? 1 : -1)];
+    const stops: HTMLElement[] = [this.#input, ...this.#results.querySelectorAll<HTMLElement>("li > a")];
+    // Tab may have moved the focus to one of a result's overrides.
+    const current = (event.target as HTMLElement).closest("li")?.querySelector("a") ?? this.#input;
+    const next = stops[stops.indexOf(current) + (event.key === "ArrowDown" ? 1 : -1)];
     if (next === undefined) return;
     event.preventDefault();
     // The warning is at the end of a result, so all of it should be in view.
@@ -128,6 +131,18 @@ const renderGroups = (results: readonly SiteResult[]): readonly HTMLElement[] =>
     return group === undefined ? items : addGroupTitle(getGroupTitle(members[0]!), items);
   });
 
+/** A long list starts collapsed, because it repeats below every result from its chapter. */
+function renderOverrides(overrides: SiteResult["overrides"]): HTMLElement {
+  const label = uiText.changedInChapter(overrides[0]!.company);
+  const isLong = overrides.length > maxExpandedOverrides;
+  const list = createText(isLong ? "details" : "p", "", "search-overrides");
+  list.append(
+    isLong ? createText("summary", `${label} ${uiText.sectionCount(overrides.length)}`) : `${label} `,
+    ...createLinks(overrides),
+  );
+  return list;
+}
+
 function renderResult({
   title,
   page,
@@ -153,11 +168,7 @@ function renderResult({
   paragraph.append(...excerpt.map(({ text, isMatch }) => (isMatch ? createText("mark", text) : text)));
   item.append(paragraph);
   if (warning !== undefined) item.append(createText("p", warning, "search-warning"));
-  if (overrides[0] !== undefined) {
-    const line = createText("p", `${uiText.changedInChapter(overrides[0].company)} `, "search-overrides");
-    line.append(...createLinks(overrides));
-    item.append(line);
-  }
+  if (overrides.length > 0) item.append(renderOverrides(overrides));
   return item;
 }
 

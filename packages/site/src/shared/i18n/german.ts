@@ -37,6 +37,7 @@ export const german: UiText = {
   fromHandbook: "Aus dem Handbuch",
   moreResults: "Weitere Treffer",
   changedInChapter: (company) => `Von ${company} in diesem Kapitel geändert:`,
+  sectionCount: (count) => `${count} Abschnitte`,
   phraseNotFound: "Kein Abschnitt enthält genau diese Wortfolge. Die Treffer passen zu einzelnen Wörtern.",
   explainsError: "Erklärt:",
   saveForOffline: "Offline speichern",
