@@ -163,3 +163,10 @@ it("lists a section whose heading only starts like its page's title", () => {
     2,
   );
 });
+
+it.each([
+  ["is about it", ours("Sorry, too many clients", "Restart the pooler."), /^pages\/ours/],
+  ["only shares a word", ours("Sales", "We visit clients."), /^a\/pools/],
+])("ranks a pasted error's answer against a company's page that %s", (_, page, first) => {
+  expect(search("sorry, too many clients", { "pages/ours": page })[0]!.entry.id).toMatch(first);
+});

@@ -111,3 +111,18 @@ it.each([
   expect(results.filter(({ company }) => company === "Acme")).toHaveLength(12);
   expect(results.filter(({ company }) => company === undefined)).toHaveLength(10);
 });
+
+it("keeps a named topic ahead of a company's weak match", async () => {
+  const search = await createSiteSearch({
+    handbook: [{ id: "pages/lunch", title: "Lunch", heading: "Lunch", text: "Split the bill.", company: "Acme" }],
+    others: [],
+    keywords: [{ typed: ["split brain"], title: "Fencing", url: "/a/b/", says: "" }],
+  });
+  expect(search("split brain").results.map(({ url }) => url)).toEqual(["/a/b/", "/pages/lunch/"]);
+});
+
+it("offers the emergencies when nothing matches", async () => {
+  const emergencies = [{ title: "Emergencies", url: "/answers/#emergencies" }];
+  const search = await createSiteSearch({ handbook: [answer], others, keywords: [], emergencies });
+  expect(search("xylophone")).toMatchObject({ results: [], isWeak: true, emergencies });
+});
