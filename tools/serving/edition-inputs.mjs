@@ -1,7 +1,16 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { followBases } from "../../packages/cli/bin/edition-dirs.mjs";
 
-export { listEditionDirs } from "../../packages/cli/bin/edition-dirs.mjs";
+/**
+ * Finds `base` in its usual forms, because `npm start` needs it before the YAML parser is installed.
+ *
+ * @param {string} config
+ */
+const matchBase = (config) => /(?:^|[{,] *)["']?base["']? *:\s*["']?([a-z0-9-]+)/m.exec(config)?.[1];
+
+/** @param {string | undefined} edition */
+export const listEditionDirs = (edition) => followBases(edition, matchBase);
 
 /** A larger file is identified by its size and time, so an unrelated disk image costs nothing. */
 const maxReadBytes = 1_000_000;

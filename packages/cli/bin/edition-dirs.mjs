@@ -12,20 +12,13 @@ function readConfig(dir) {
 }
 
 /**
- * Finds `base` in its usual forms, because `npm start` needs it before the YAML parser is installed.
- *
- * @param {string} config
- */
-const matchBase = (config) => /(?:^|[{,] *)["']?base["']? *:\s*["']?([a-z0-9-]+)/m.exec(config)?.[1];
-
-/**
  * Lists the directories of an edition and its bases. The build reports any error in `base`.
  *
  * @param {string | undefined} edition
- * @param {(config: string) => string | undefined} [readBase]
+ * @param {(config: string) => string | undefined} readBase
  * @returns {string[]}
  */
-export function listEditionDirs(edition, readBase = matchBase) {
+export function followBases(edition, readBase) {
   /** @type {string[]} */
   const dirs = [];
   let dir = edition ? path.resolve(edition) : undefined;

@@ -1,7 +1,7 @@
 /** Reads an edition's directory, which takes seconds unless its files are unchanged. */
 import { existsSync, lstatSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
-import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
+import { listEditionDirs } from "../../edition-dirs.ts";
 import { UserError } from "../../terminal.ts";
 import { identifyHandbook, renderDocs } from "./own-docs.ts";
 import { hashText } from "./private-files.ts";

@@ -117,7 +117,7 @@ it("names the edition in the skill and in each of its commands", async () => {
 });
 
 it("renders an edition again only after it or its base changes", async () => {
-  const edition = dirname(writeTempFile("team/edition.yaml", "base: company\n"));
+  const edition = dirname(writeTempFile("team/edition.yaml", "# Until May, base: fieldbook\nbase: company\n"));
   writeTempFile("company/edition.yaml", "base: fieldbook\n");
   const render = async () => createDocs("twice");
   for (const [change, isRendered] of [

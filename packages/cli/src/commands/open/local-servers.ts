@@ -5,8 +5,8 @@ import { BuilderProcess, startPreview } from "@fieldbook/site/builder";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
 import type { Environment } from "../../command-line.ts";
+import { listEditionDirs } from "../../edition-dirs.ts";
 import type { Terminal } from "../../terminal.ts";
 import { untilAborted } from "../serve/lifetime.ts";
 

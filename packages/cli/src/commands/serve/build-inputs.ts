@@ -5,8 +5,7 @@ import { hashHandbook, hasLinkPreviews, isOwnOutput } from "@fieldbook/site/buil
 import { hash } from "node:crypto";
 import { lstatSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { isAlias, isScalar, parseDocument } from "yaml";
-import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
+import { listEditionDirs } from "../../edition-dirs.ts";
 
 /** Git supplies each page's dates, renames, and edit link. */
 const gitQueries = [
@@ -32,18 +31,9 @@ function listFileStamps(dir: string): readonly string[] {
   });
 }
 
-function parseBase(config: string): string | undefined {
-  const document = parseDocument(config);
-  const entry = document.get("base", true);
-  const node = isAlias(entry) ? entry.resolve(document) : entry;
-  const name = isScalar(node) ? node.source : undefined;
-  // The build rejects anything else, and a path could lead to a huge directory.
-  return name !== undefined && /^[a-z0-9-]+$/.test(name) ? name : undefined;
-}
-
 /** Hashes the files and Git state of an edition and its bases. */
 export function hashEditionInputs(edition: string | undefined): string {
-  const editions = listEditionDirs(edition, parseBase).map((dir) => ({
+  const editions = listEditionDirs(edition).map((dir) => ({
     files: listFileStamps(dir),
     git: gitQueries.map((args) => queryGit(dir, ...args)),
   }));

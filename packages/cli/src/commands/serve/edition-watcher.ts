@@ -1,7 +1,7 @@
 import { watchSources } from "@fieldbook/site/builder";
 import { statSync } from "node:fs";
 import { setTimeout as wait } from "node:timers/promises";
-import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
+import { listEditionDirs } from "../../edition-dirs.ts";
 
 /** Tracks the changes to an edition and its bases. */
 export class EditionWatcher {

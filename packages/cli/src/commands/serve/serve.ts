@@ -3,8 +3,8 @@ import { readAllSettings, readSettings, startServer } from "@fieldbook/server/ru
 import type { ReloadableServer } from "@fieldbook/server/run";
 import { listenWith } from "@fieldbook/server/serve";
 import { resolve } from "node:path";
-import { listEditionDirs } from "../../../bin/edition-dirs.mjs";
 import type { AddCommand, Environment } from "../../command-line.ts";
+import { listEditionDirs } from "../../edition-dirs.ts";
 import { assertServerNode, findSqliteWarning } from "../../requirements.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
