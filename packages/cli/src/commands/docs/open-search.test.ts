@@ -1,9 +1,11 @@
-import { existsSync, readFileSync, statSync, truncateSync } from "node:fs";
+import { listSearchEntries, SectionIndex } from "@fieldbook/content/internal";
+import { existsSync, readFileSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
-import { locateShippedIndex } from "./index-file.ts";
+import { encodeIndex, locateShippedIndex } from "./index-file.ts";
 import { openSearch } from "./open-search.ts";
+import { identifyIndexer } from "./own-docs.ts";
 import { createDocs, createUser, startSite } from "./site.fixture.ts";
 
 const { dir, writeTempFile } = useTempDir();
@@ -48,4 +50,19 @@ it("doesn't use or replace a package's damaged index", () => {
   const indexFile = { ...locateShippedIndex(join(dir, "package")), path: writeTempFile("package/index", "damaged") };
   expect(openSearch({ ...createDocs("twice"), indexFile }).search("twice")).toHaveLength(1);
   expect(readFileSync(indexFile.path, "utf8")).toBe("damaged");
+});
+
+it("uses a package's index only if this version built it", () => {
+  const docs = createDocs("twice");
+  // The index has a word that the pages lack, so a hit shows that it wasn't rebuilt.
+  const entries = listSearchEntries(createDocs("later").pages);
+  const siteEntriesPath = writeTempFile("shipped/entries.json", JSON.stringify({ handbook: entries }));
+  const indexFile = { kind: "shipped", path: join(dir, "shipped", "index"), siteEntriesPath } as const;
+  const searchIndexFrom = (indexer: string) => {
+    const inputs = { indexer, pages: docs.pages, siteEntries: readFileSync(siteEntriesPath) };
+    writeFileSync(indexFile.path, encodeIndex(new SectionIndex().add(entries), inputs, "fast"));
+    return openSearch({ ...docs, indexFile }).search("later");
+  };
+  expect(searchIndexFrom(identifyIndexer())).toHaveLength(1);
+  expect(searchIndexFrom("0.1.0")).toEqual([]);
 });
