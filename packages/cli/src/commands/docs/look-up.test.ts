@@ -48,3 +48,8 @@ it.each([
 it("reports a section whose redirects form a loop as missing", () => {
   expect(() => readSection(redirected, parseId(redirected, "load/queues#loop")!)).toThrow('has no section "loop"');
 });
+
+it("reports a missing page in a nested directory, instead of searching for its words", () => {
+  const id = parseId(redirected, "pages/db/deleted")!;
+  expect(() => readSection(redirected, id)).toThrow("has no page pages/db/deleted");
+});

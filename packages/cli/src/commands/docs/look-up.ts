@@ -82,7 +82,7 @@ export function parseId({ pages }: Docs, input: string): string | undefined {
   if (merged !== undefined) return merged;
   const isInKnownDir = (id: string): boolean =>
     name.includes("/") && [...pages.keys()].some((page) => page.startsWith(id.replace(/[^/]*$/, "")));
-  const page = known ?? [name, `docs/${name}`].find(isInKnownDir);
+  const page = known ?? [segments.join("/"), name, `docs/${name}`].find(isInKnownDir);
   return page === undefined || anchor === "" ? page : followMoves(pages, `${page}#${anchor}`);
 }
 
