@@ -1,17 +1,17 @@
 /** Records what a site was built from, so that a restart can skip the build. */
 import { hash } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join } from "node:path";
 
 /** It's inside the site, so one rename publishes both. Its first line is a hash, and the rest is the build's warnings. */
 const recordFile = ".build-record";
 
 /** Includes the size of each of the site's files, so that a restart repairs any that a power failure truncated. */
 function hashBuild(siteDir: string, inputsHash: string): string {
-  const files = readdirSync(siteDir, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name !== recordFile)
-    .map(({ parentPath, name }) => join(parentPath, name))
-    .map((path) => `${relative(siteDir, path)} ${lstatSync(path).size}`);
+  const files = readdirSync(siteDir, { recursive: true, encoding: "utf8" }).flatMap((path) => {
+    const stats = lstatSync(join(siteDir, path));
+    return stats.isFile() && path !== recordFile ? `${path} ${stats.size}` : [];
+  });
   return hash("sha256", JSON.stringify([inputsHash, files.toSorted()]));
 }
 
