@@ -2,7 +2,7 @@
 import { queryGit } from "@fieldbook/content";
 import { isPackaged, sourceDir } from "@fieldbook/lab/installation";
 import { hashHandbook, hasLinkPreviews, isOwnOutput } from "@fieldbook/site/builder";
-import { hash } from "node:crypto";
+import { createHash } from "node:crypto";
 import { lstatSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { listEditionDirs } from "../../edition-dirs.ts";
@@ -37,13 +37,15 @@ export function hashEditionInputs(edition: string | undefined): string {
     files: listFileStamps(dir),
     git: gitQueries.map((args) => queryGit(dir, ...args)),
   }));
-  return hash("sha256", JSON.stringify(editions));
+  return createHash("sha256").update(JSON.stringify(editions)).digest("hex");
 }
 
 /** A clone's version pages come from its Git history. The package ships them. */
 function hashHandbookHistory(): string {
   if (isPackaged) return "";
-  return hash("sha256", queryGit(sourceDir, "rev-list", "HEAD") ?? "");
+  return createHash("sha256")
+    .update(queryGit(sourceDir, "rev-list", "HEAD") ?? "")
+    .digest("hex");
 }
 
 /** Returns `undefined` if a file can't be read. The build then runs, and reports that file if it's needed. */

@@ -1,5 +1,5 @@
 /** Records what a site was built from, so that a restart can skip the build. */
-import { hash } from "node:crypto";
+import { createHash } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -12,7 +12,9 @@ function hashBuild(siteDir: string, inputsHash: string): string {
     const stats = lstatSync(join(siteDir, path));
     return stats.isFile() && path !== recordFile ? `${path} ${stats.size}` : [];
   });
-  return hash("sha256", JSON.stringify([inputsHash, files.toSorted()]));
+  return createHash("sha256")
+    .update(JSON.stringify([inputsHash, files.toSorted()]))
+    .digest("hex");
 }
 
 export function recordBuild(siteDir: string, inputsHash: string, warnings: string): void {
