@@ -49,7 +49,10 @@ it("reports a section whose redirects form a loop as missing", () => {
   expect(() => readSection(redirected, parseId(redirected, "load/queues#loop")!)).toThrow('has no section "loop"');
 });
 
-it("reports a missing page in a nested directory, instead of searching for its words", () => {
-  const id = parseId(redirected, "pages/db/deleted")!;
-  expect(() => readSection(redirected, id)).toThrow("has no page pages/db/deleted");
+it.each([
+  ["pages/db/deleted", "pages/db/deleted"],
+  ["pages/deleted/page", "pages/deleted/page"],
+  ["https://a.example/x/pages/db/deleted/", "pages/db/deleted"],
+])("reports that %s is missing, instead of searching for its words", (input, id) => {
+  expect(() => readSection(redirected, parseId(redirected, input)!)).toThrow(`has no page ${id}.`);
 });

@@ -82,7 +82,9 @@ export function parseId({ pages }: Docs, input: string): string | undefined {
   if (merged !== undefined) return merged;
   const isInKnownDir = (id: string): boolean =>
     name.includes("/") && [...pages.keys()].some((page) => page.startsWith(id.replace(/[^/]*$/, "")));
-  const page = known ?? [segments.join("/"), name, `docs/${name}`].find(isInKnownDir);
+  // A company's page can be at any depth, and its directory may have been deleted with it.
+  const companyPage = isInKnownDir("pages/") ? suffixes.find((id) => id.startsWith("pages/")) : undefined;
+  const page = known ?? [name, `docs/${name}`].find(isInKnownDir) ?? companyPage;
   return page === undefined || anchor === "" ? page : followMoves(pages, `${page}#${anchor}`);
 }
 
