@@ -56,3 +56,7 @@ it.each([
 ])("reports that %s is missing, instead of searching for its words", (input, id) => {
   expect(() => readSection(redirected, parseId(redirected, input)!)).toThrow(`has no page ${id}.`);
 });
+
+it("searches for a source file's path, even if it has a pages directory", () => {
+  expect(parseId(redirected, "src/pages/api/orders")).toBeUndefined();
+});
