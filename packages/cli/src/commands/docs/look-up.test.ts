@@ -49,14 +49,11 @@ it("reports a section whose redirects form a loop as missing", () => {
   expect(() => readSection(redirected, parseId(redirected, "load/queues#loop")!)).toThrow('has no section "loop"');
 });
 
-it.each([
-  ["pages/db/deleted", "pages/db/deleted"],
-  ["pages/deleted/page", "pages/deleted/page"],
-  ["https://a.example/x/pages/db/deleted/", "pages/db/deleted"],
-])("reports that %s is missing, instead of searching for its words", (input, id) => {
-  expect(() => readSection(redirected, parseId(redirected, input)!)).toThrow(`has no page ${id}.`);
+it("reports a missing page in a nested directory, instead of searching for its words", () => {
+  const id = parseId(redirected, "pages/db/deleted")!;
+  expect(() => readSection(redirected, id)).toThrow("has no page pages/db/deleted");
 });
 
-it("searches for a source file's path, even if it has a pages directory", () => {
-  expect(parseId(redirected, "src/pages/api/orders")).toBeUndefined();
+it.each(["src/pages/api/orders", "https://other.example/pages/api/orders"])("searches for %s", (input) => {
+  expect(parseId(redirected, input)).toBeUndefined();
 });

@@ -82,10 +82,7 @@ export function parseId({ pages }: Docs, input: string): string | undefined {
   if (merged !== undefined) return merged;
   const isInKnownDir = (id: string): boolean =>
     name.includes("/") && [...pages.keys()].some((page) => page.startsWith(id.replace(/[^/]*$/, "")));
-  // A company's page can be at any depth, and its directory may have been deleted with it.
-  const canBeCompanyPage = isInKnownDir("pages/") && (path.startsWith("pages/") || path.includes("://"));
-  const companyPage = canBeCompanyPage ? suffixes.find((id) => id.startsWith("pages/")) : undefined;
-  const page = known ?? [name, `docs/${name}`].find(isInKnownDir) ?? companyPage;
+  const page = known ?? [segments.join("/"), name, `docs/${name}`].find(isInKnownDir);
   return page === undefined || anchor === "" ? page : followMoves(pages, `${page}#${anchor}`);
 }
 
