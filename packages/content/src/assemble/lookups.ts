@@ -70,12 +70,12 @@ function readTable(dir: string, name: Name, chapterIds: ReadonlySet<string>): re
     readonly chapter?: string;
     readonly chapters?: readonly string[];
   }[];
-  const lines = findListItemLines(text);
   for (const [index, { chapter, chapters = [] }] of rows.entries()) {
     const unknown = [...(chapter === undefined ? [] : [chapter]), ...chapters].find((id) => !chapterIds.has(id));
     if (unknown === undefined) continue;
     const problem = `Unknown chapter "${unknown}". It doesn't exist and isn't planned.`;
-    throw new ContentError({ path, line: lines[index] ?? 1 }, problem, suggestNames(unknown, chapterIds));
+    const line = findListItemLines(text)[index] ?? 1;
+    throw new ContentError({ path, line }, problem, suggestNames(unknown, chapterIds));
   }
   return rows;
 }

@@ -1,3 +1,4 @@
+import { isPackaged } from "@fieldbook/lab/installation";
 import { fork } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
@@ -12,6 +13,12 @@ export interface BuilderOptions {
   /** Called when the background build ends, with an error if it failed. */
   readonly onFinished?: (error: string | undefined) => void;
 }
+
+/**
+ * A clone parses its sources and the book before the first page. Most of that code runs too briefly to be worth
+ * optimizing, so this makes V8's optimizing compiler wait longer. The package also runs on Node 20, which lacks the flag.
+ */
+const builderFlags = isPackaged ? [] : ["--invocation-count-for-turbofan=60000"];
 
 /** Builds the site in a child process, so that the server stays responsive and edited code can be loaded again. */
 export class BuilderProcess {
@@ -63,7 +70,7 @@ export class BuilderProcess {
   #start(): ChildProcess {
     const { dir, env, reloadScript, onFinished } = this.#options;
     const args = reloadScript === undefined ? [dir] : [dir, reloadScript];
-    const child = fork(new URL("on-request.ts", import.meta.url), args, { env, execArgv: [] });
+    const child = fork(new URL("on-request.ts", import.meta.url), args, { env, execArgv: builderFlags });
     child.on("message", (message: BuilderMessage) => {
       if ("finished" in message) onFinished?.(message.error);
       else this.#waiting.get(message.id)?.(message.result);

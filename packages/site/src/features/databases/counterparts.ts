@@ -29,11 +29,15 @@ export const counterparts: Readonly<Record<string, Counterpart>> = {
 
 export const getDatabaseUrl = ({ product }: Report): string => `/databases/${product}/`;
 
-/** Renders "Also observed on…" for a claim. It names only the products whose stored history proves the anomaly. */
-export function renderCounterparts(claim: string, reports: readonly Report[]): string {
+/**
+ * Renders "Also observed on…" for a claim. It names only the products whose stored history proves the anomaly.
+ *
+ * @param getReports Only called if the claim has a counterpart, because loading the reports rechecks every history.
+ */
+export function renderCounterparts(claim: string, getReports: () => readonly Report[]): string {
   const { test = "", settings = {} } = counterparts[claim] ?? {};
   const links = Object.entries(settings).flatMap(([product, setting]) => {
-    const report = reports.find((candidate) => candidate.product === product);
+    const report = getReports().find((candidate) => candidate.product === product);
     const result = report && findResult(report, test, setting);
     if (report === undefined || result?.outcome !== "observed") return [];
     return markup`<a href="${getDatabaseUrl(report)}#${getCellId(result)}" target="_top">${report.title} ${report.version}</a>`.toString();

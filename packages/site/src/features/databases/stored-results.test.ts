@@ -87,16 +87,20 @@ describe("stored results", () => {
 describe("claims", () => {
   it.each(Object.entries(counterparts))("%s links to a proof on every product it names", (id, { settings }) => {
     expect(claims.map((claim) => claim.id)).toContain(id);
-    expect(renderCounterparts(id, reports).match(/<a /g)).toHaveLength(Object.keys(settings).length);
+    expect(renderCounterparts(id, () => reports).match(/<a /g)).toHaveLength(Object.keys(settings).length);
   });
 
   it("name the version, and render nothing without a proof", () => {
     const id = "a-snapshot-does-not-keep-a-rule";
-    expect(renderCounterparts(id, reports).replaceAll(/<.*?>/g, "")).toBe(
+    expect(renderCounterparts(id, () => reports).replaceAll(/<.*?>/g, "")).toBe(
       `Also observed on PostgreSQL ${postgres.version} (write skew).`,
     );
     const results = postgres.results.map((result) => ({ ...result, outcome: "not observed" as const }));
-    expect(renderCounterparts(id, [{ ...postgres, results }])).toBe("");
+    expect(renderCounterparts(id, () => [{ ...postgres, results }])).toBe("");
+  });
+
+  it("don't load the reports unless they have a counterpart", () => {
+    expect(renderCounterparts("hedge-under-load", () => expect.unreachable("The reports were loaded."))).toBe("");
   });
 });
 
