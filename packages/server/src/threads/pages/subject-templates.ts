@@ -38,7 +38,7 @@ const confirmForm = (thread: Thread, confirmLabel: string): Html =>
   markup`<form class="threads-row" method="post" action="/threads/${thread.id}/place">
     <input type="hidden" name="version" value="${thread.version}" />
     <button name="confirm" value="1">${confirmLabel}</button>
-    <button name="confirm" value="0">It doesn't</button>
+    <button name="confirm" value="0">It doesn't belong here</button>
   </form>`;
 
 /**
