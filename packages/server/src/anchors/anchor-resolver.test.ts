@@ -100,6 +100,7 @@ describeEachStore(({ open }) => {
     const listUnconfirmedIds = async () =>
       [...(await readNotificationsPage()).matchAll(/action="\/threads\/([^/]+)\/place"/g)].map(([, id]) => id);
     expect(await listUnconfirmedIds()).toEqual([created[0]]);
+    expect(await readNotificationsPage()).toContain(`value="0">It doesn't belong here<`);
     await resolver.confirmOrReject(ada, created[0]!, 1, true);
     expect(await listUnconfirmedIds()).toEqual([]);
   });

@@ -99,7 +99,7 @@ describe("claims", () => {
     expect(renderCounterparts(id, () => [{ ...postgres, results }])).toBe("");
   });
 
-  it("don't load the reports unless they have a counterpart", () => {
+  it("without a counterpart don't load the reports", () => {
     expect(renderCounterparts("hedge-under-load", () => expect.unreachable("The reports were loaded."))).toBe("");
   });
 });
