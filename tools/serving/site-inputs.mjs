@@ -1,4 +1,4 @@
-import { getTierByName } from "../testing/tiers.mjs";
+import { getTier } from "../testing/tiers.mjs";
 
 /** The packages that the site doesn't import, directly or through another package. */
 export const unusedPackages = ["cli", "export", "faults", "host", "operate", "server", "trials"];
@@ -20,7 +20,5 @@ const unusedDirs = [
  */
 export function isSiteInput(file) {
   if (!file.includes("/")) return /^(package|tsconfig).*\.json$/.test(file);
-  return (
-    getTierByName(file) === undefined && !file.startsWith(".") && !unusedDirs.some((dir) => file.startsWith(`${dir}/`))
-  );
+  return getTier(file) === undefined && !file.startsWith(".") && !unusedDirs.some((dir) => file.startsWith(`${dir}/`));
 }

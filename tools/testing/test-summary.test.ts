@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { isCleanPass, summarize } from "./test-summary.ts";
+import { summarize } from "./test-summary.ts";
 import type { TestRecord, TestRun } from "./test-summary.ts";
 
 const passing: TestRecord = { name: "a.test.ts > adds", state: "passed" };
@@ -8,24 +8,36 @@ const needsEnvoy: TestRecord = { name: "b.slow.test.ts > routes (Envoy isn't ins
 
 const run = (tests: readonly TestRecord[], options: Partial<TestRun> = {}) =>
   summarize({
-    tier: "slow",
+    tiers: ["slow"],
     isCI: false,
-    isWholeTier: false,
-    files: 2,
-    unchanged: [],
-    filesInTier: { fast: 30, slow: 4 },
+    files: ["b.slow.test.ts"],
+    requiredFiles: [],
+    filesInTier: { fast: 30, slow: 4, nightly: 7 },
     tests,
     ...options,
   });
 
-it("ends with the tier that didn't run and the counts", () => {
-  expect(run([passing], { tier: "fast", files: 30 })).toEqual({
+it("prints the counts, and then the tiers that didn't run", () => {
+  expect(run([passing], { tiers: ["fast"], files: ["a.test.ts"] })).toEqual({
     passed: true,
-    text: `Ran 30 of the 30 files in the fast tier.
-Not run: the 4 files in the slow tier (npm run test:slow) and the slow claims (npm run verify).
+    text: `Ran 1 of the 30 fast files.
 1 passed, 0 failed, 0 skipped
+Left out the slow claims. Run them with \`npm run verify\`.
+Left out 4 slow files. Run them with \`npm run test:slow\`.
+Left out 7 nightly files. Run the ones for your change with \`npm run test:slow -- PATH\`, or all of them with \`.ci/run all\`.
 `,
   });
+});
+
+it("ends the slow tier with the nightly files that it left out", () => {
+  expect(run([passing]).text).toMatch(/verify`\.\nLeft out 7 nightly files\..*\n$/);
+});
+
+it("counts each tier's files in a nightly run", () => {
+  const files = ["a.test.ts", "c.nightly.test.ts", "d.nightly.test.ts"];
+  const { text } = run([passing], { tiers: ["slow", "nightly"], files });
+  expect(text).toContain("Ran 1 of the 30 fast files, 0 of the 4 slow files, and 2 of the 7 nightly files.");
+  expect(text).not.toMatch(/Left out \d/);
 });
 
 it("lists a skipped test and passes outside CI", () => {
@@ -44,12 +56,14 @@ it("fails on a skipped test in CI unless its program is allowlisted", () => {
 });
 
 it("fails on any skipped test in the fast tier", () => {
-  expect(run([passing, needsEnvoy], { tier: "fast" }).passed).toBe(false);
+  expect(run([passing, needsEnvoy], { tiers: ["fast"] }).passed).toBe(false);
 });
 
 it("fails an unfiltered run that left out a file", () => {
-  expect(run([passing], { isWholeTier: true, files: 4 }).passed).toBe(true);
-  expect(run([passing], { isWholeTier: true, files: 3 }).passed).toBe(false);
+  expect(run([passing], { requiredFiles: ["b.slow.test.ts"] }).passed).toBe(true);
+  const { passed, text } = run([passing], { requiredFiles: ["b.slow.test.ts", "c.slow.test.ts"] });
+  expect(passed).toBe(false);
+  expect(text).toContain("Failed: c.slow.test.ts didn't run.");
 });
 
 it("passes a flaky test, but lists it", () => {
@@ -61,31 +75,4 @@ it("passes a flaky test, but lists it", () => {
 it("fails a run with a failed test, or with no tests", () => {
   expect(run([passing, { ...passing, state: "failed" }]).passed).toBe(false);
   expect(run([]).passed).toBe(false);
-});
-
-it("prints every unchanged file with its reason, and leaves them out of the counts", () => {
-  const unchanged = ["c.slow.test.ts", "d.slow.test.ts"];
-  expect(run([passing], { isWholeTier: true, unchanged })).toEqual({
-    passed: true,
-    text: `Skipped c.slow.test.ts: a recorded pass had the same inputs.
-Skipped d.slow.test.ts: a recorded pass had the same inputs.
-Ran 2 of the 4 files in the slow tier.
-Skipped 2 unchanged files. .ci/run all runs them.
-Not run: the 30 files in the fast tier (npm test) and the slow claims (npm run verify).
-1 passed, 0 failed, 0 skipped
-`,
-  });
-  expect(run([passing], { isWholeTier: true, unchanged: unchanged.slice(1) }).passed).toBe(false);
-});
-
-it.each<[string, TestRecord[], boolean]>([
-  ["all passed", [passing], true],
-  ["one needs an optional program", [passing, needsEnvoy], true],
-  ["one needs a required program", [passing, needsNginx], false],
-  ["one needs outside data", [passing, { name: "reads (../shared is missing)", state: "skipped" }], false],
-  ["one needed a retry", [passing, { ...passing, state: "flaky" }], false],
-  ["one failed", [passing, { ...needsEnvoy, state: "failed" }], false],
-  ["none ran", [needsEnvoy], false],
-])("decides whether to record a file's tests when %s", (_, tests, expected) => {
-  expect(isCleanPass(tests)).toBe(expected);
 });

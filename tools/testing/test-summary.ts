@@ -1,4 +1,4 @@
-import { commands } from "./tiers.mjs";
+import { allTiers, getTier } from "./tiers.mjs";
 import type { Tier } from "./tiers.mjs";
 
 /** The result of one test, or of a file or hook that failed outside any test. */
@@ -9,39 +9,45 @@ export interface TestRecord {
 }
 
 export interface TestRun {
-  readonly tier: Tier;
+  readonly tiers: readonly Tier[];
   readonly isCI: boolean;
-  /** True if no filter was given, so every file in the tier has to run. */
-  readonly isWholeTier: boolean;
   readonly tests: readonly TestRecord[];
-  /** Number of test files that ran. */
-  readonly files: number;
-  /** The files that were left out because nothing that they read has changed since they passed. */
-  readonly unchanged: readonly string[];
+  /** The test files that ran. */
+  readonly files: readonly string[];
+  /** The files that fail the run if they didn't run. A filtered run has none. */
+  readonly requiredFiles: readonly string[];
   /** Number of test files the project has in each tier. */
   readonly filesInTier: Readonly<Record<Tier, number>>;
 }
 
-/** Programs that neither Debian nor conda-forge has. */
-const optionalPrograms = ["Envoy isn't installed", "OpenTelemetry Collector isn't installed"];
+/** The only skips CI accepts: programs that neither Debian nor conda-forge has, and data that isn't in the repository. */
+const allowedInCI = ["Envoy isn't installed", "OpenTelemetry Collector isn't installed", "../shared is missing"];
 
-/** The only skips CI accepts: those programs, and data that isn't in the repository. */
-const allowedInCI = [...optionalPrograms, "../shared is missing"];
+const howToRun = {
+  slow: "Run them with `npm run test:slow`.",
+  nightly: "Run the ones for your change with `npm run test:slow -- PATH`, or all of them with `.ci/run all`.",
+};
 
-/**
- * Reports whether a file's results can stand in for a later run. Installing an optional program changes the file's
- * inputs, so its skipped tests will run then.
- */
-export const isCleanPass = (tests: readonly TestRecord[]): boolean =>
-  tests.some(({ state }) => state === "passed") &&
-  tests.every(
-    ({ name, state }) =>
-      state === "passed" || (state === "skipped" && optionalPrograms.some((reason) => name.includes(reason))),
-  );
+const isFastRun = ({ tiers }: TestRun): boolean => tiers.includes("fast");
 
-function canSkip({ tier, isCI }: TestRun, { name }: TestRecord): boolean {
-  if (tier === "fast") return false;
-  return !isCI || allowedInCI.some((reason) => name.includes(reason));
+function canSkip(run: TestRun, { name }: TestRecord): boolean {
+  if (isFastRun(run)) return false;
+  return !run.isCI || allowedInCI.some((reason) => name.includes(reason));
+}
+
+function formatFilesRun({ tiers, files, filesInTier }: TestRun): string {
+  const countRun = (tier: Tier): number => files.filter((file) => getTier(file) === tier).length;
+  const counts = allTiers
+    .filter((tier) => tiers.includes(tier) || countRun(tier) > 0)
+    .map((tier) => `${countRun(tier)} of the ${filesInTier[tier]} ${tier} files`);
+  return `Ran ${new Intl.ListFormat("en").format(counts)}.`;
+}
+
+/** Names the slower tiers that the run didn't include. */
+function listLeftOut({ tiers, filesInTier }: TestRun): string[] {
+  return (["slow", "nightly"] as const)
+    .filter((tier) => !tiers.includes(tier))
+    .map((tier) => `Left out ${filesInTier[tier]} ${tier} files. ${howToRun[tier]}`);
 }
 
 const formatSection = (title: string, tests: readonly TestRecord[]): string[] =>
@@ -52,21 +58,19 @@ export function summarize(run: TestRun): { readonly passed: boolean; readonly te
   const filterByState = (state: TestRecord["state"]) => run.tests.filter((test) => test.state === state);
   const skipped = filterByState("skipped").filter((test) => canSkip(run, test));
   const required = filterByState("skipped").filter((test) => !canSkip(run, test));
-  const missedFiles = run.isWholeTier ? Math.max(0, run.filesInTier[run.tier] - run.files - run.unchanged.length) : 0;
-  const failed = filterByState("failed").length + required.length + missedFiles;
+  const missedFiles = run.requiredFiles.filter((file) => !run.files.includes(file));
+  const failed = filterByState("failed").length + required.length + missedFiles.length;
   const passed = filterByState("passed").length + filterByState("flaky").length;
-  const other = run.tier === "fast" ? "slow" : "fast";
   const lines = [
-    ...run.unchanged.map((file) => `Skipped ${file}: a recorded pass had the same inputs.`),
     ...formatSection("Flaky (passed on a retry)", filterByState("flaky")),
     ...formatSection("Skipped", skipped),
-    ...formatSection(`Failed (skips aren't allowed in ${run.tier === "fast" ? "the fast tier" : "CI"})`, required),
+    ...formatSection(`Failed (skips aren't allowed in ${isFastRun(run) ? "the fast tier" : "CI"})`, required),
     ...formatSection("Failed", filterByState("failed")),
-    ...(missedFiles > 0 ? [`Failed: vitest.config.ts excludes ${missedFiles} of this tier's files.`] : []),
-    `Ran ${run.files} of the ${run.filesInTier[run.tier]} files in the ${run.tier} tier.`,
-    ...(run.unchanged.length > 0 ? [`Skipped ${run.unchanged.length} unchanged files. .ci/run all runs them.`] : []),
-    `Not run: the ${run.filesInTier[other]} files in the ${other} tier (${commands[other]}) and the slow claims (npm run verify).`,
+    ...missedFiles.map((file) => `Failed: ${file} didn't run. Check that vitest.config.ts includes it.`),
+    formatFilesRun(run),
     `${passed} passed, ${failed} failed, ${skipped.length} skipped`,
+    "Left out the slow claims. Run them with `npm run verify`.",
+    ...listLeftOut(run),
   ];
   return { passed: failed === 0 && passed + skipped.length > 0, text: `${lines.join("\n")}\n` };
 }
