@@ -20,7 +20,7 @@ jobs:
   test:
     name: ${{ matrix.part }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -39,7 +39,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
       # `probe --run` and `rehearse` need user namespaces.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      # The nightly run and a release skip nothing.
+      # The scheduled run and a release include the nightly tests.
       - run: bash .ci/run ${{ (github.event_name == 'schedule' || github.ref_type == 'tag') && 'all' || '' }} ${{ matrix.part }}
         shell: bash -el {0}
 
@@ -88,8 +88,7 @@ jobs:
       - run: brew install postgresql@17 && echo "$(brew --prefix postgresql@17)/bin" >> "$GITHUB_PATH"
       - run: npm ci
       - run: npx fieldbook run quorum-register
-      - run: npm test -- packages/sim/src/index.test.ts packages/server/src/data/store.test.ts
-      - run: npm run test:slow -- packages/sim/src/databases/run-migration
+      - run: npm run test:slow -- packages/sim/src/index packages/sim/src/databases/run-migration packages/server/src/data/store
       - run: npx fieldbook database postgres
       - name: Serve the handbook
         run: |

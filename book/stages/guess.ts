@@ -17,7 +17,7 @@ export interface Guess {
   readonly target: { readonly atLeast: number } | { readonly atMost: number };
   /** The number of seeds per slider value. */
   readonly runs: number;
-  /** One measurement per slider value, to three significant digits. `guesses.slow.test.ts` checks them. */
+  /** One measurement per slider value, to three significant digits. `guesses.nightly.test.ts` checks them. */
   readonly sweep: readonly number[];
   /** The answer and its reason, with `{}` for the value. */
   readonly answer: string;

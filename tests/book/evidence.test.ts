@@ -6,7 +6,7 @@ import { listProvedClaims, experimentIdentities, findModules, readEvidence } fro
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
 
-// Checks that the stored evidence matches the code and hasn't been edited. `claims.slow.test.ts` reruns the claims.
+// Checks that the stored evidence matches the code and hasn't been edited. `claims.nightly.test.ts` reruns the claims.
 
 const getIdentity = experimentIdentities();
 

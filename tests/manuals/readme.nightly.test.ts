@@ -109,7 +109,7 @@ it("creates an edition that passes its check", { timeout: 300_000 }, async () =>
 });
 
 it("runs the test commands", { timeout: 600_000 }, async () => {
-  // `.ci/run` runs both tiers in full. Doing that here would recurse.
+  // `.ci/run all` runs every tier in full. Doing that here would recurse.
   for (const [prefix, filter] of [
     ["npm test", "packages/kernel"],
     ["npm run test:slow", "try-alerts"],

@@ -1,4 +1,4 @@
-// The fast tier's only browser test. A preview renders on request, so this doesn't need the whole site.
+// A preview renders on request, so this doesn't need the whole site.
 import { launchChromium, whyNoChromium } from "@fieldbook/export/chromium";
 import { expect, it, onTestFinished } from "vitest";
 import { startPreview } from "../browser/start-preview.ts";

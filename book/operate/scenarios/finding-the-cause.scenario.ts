@@ -10,7 +10,7 @@ import { blameLongestBar, investigate, leaveOneOut } from "../hunt/solver.ts";
 
 const events = { label: "simulation events", unit: "", digits: 0 } as const;
 
-/** A small model counts as one event, but these run a whole incident. The real count puts their claims in the slow tier. */
+/** A small model counts as one event, but these run a whole incident. The real count leaves their claims to `npm run verify`. */
 const withEventCount = (model: AnyExperiment): AnyExperiment => ({
   ...model,
   run(values, seed) {

@@ -302,7 +302,9 @@ describe("no verdict", () => {
           for (;;);
         }, 0),
       );
-    await expect(check(spin, { stallLimit: 1000 })).rejects.toThrow(/No verdict: app ran for 1000 ms[^]*index.test.ts/);
+    await expect(check(spin, { stallLimit: 1000 })).rejects.toThrow(
+      /No verdict: app ran for 1000 ms[^]*index.nightly.test.ts/,
+    );
     await check(checkout(2), { faults: [] });
   });
 

@@ -21,11 +21,13 @@ export type Call = CapturedCall | { readonly skipped: string };
 
 const commandFiles = [...replayedCommands, "what-if"].join(",");
 
-/** Lists the CLI's test files, and those among them that test a replayed command without needing another program. */
+/** Lists the CLI's test files, and those among them that test a replayed command, in any tier. */
 export function listTestFiles(checkout: string): { all: string[]; chosen: string[] } {
   const list = (pattern: string): string[] => globSync(`packages/cli/src/${pattern}.test.ts`, { cwd: checkout });
-  const chosen = [...list(`**/{${commandFiles}}`), ...list(`commands/{${commandFiles}}/*`)];
-  return { all: list("**/*"), chosen: [...new Set(chosen)].filter((file) => !file.includes(".slow.")).toSorted() };
+  const files = new Set([...list(`**/{${commandFiles}}{,.slow,.nightly}`), ...list(`commands/{${commandFiles}}/*`)]);
+  // A recording holds a copy of each input, and outside data must stay out of the repository.
+  const readsOutsideData = (file: string): boolean => readFileSync(join(checkout, file), "utf8").includes("../shared/");
+  return { all: list("**/*"), chosen: [...files].filter((file) => !readsOutsideData(file)).toSorted() };
 }
 
 /** Runs a release's tests, and yields their calls. They're streamed, because each one has a copy of its directory. */

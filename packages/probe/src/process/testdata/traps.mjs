@@ -1,4 +1,4 @@
-// Routes that would fool a probe that guesses from timers. traps.slow.test.ts has each one's verdict.
+// Routes that would fool a probe that guesses from timers. traps.nightly.test.ts has each one's verdict.
 import cluster from "node:cluster";
 import { hash } from "node:crypto";
 import { mkdirSync, rmSync } from "node:fs";
