@@ -1,0 +1,50 @@
+import { describe, expect, it } from "vitest";
+import { formatRun } from "../format.ts";
+import { readHandbookRunbook } from "../runbook/read-runbook.ts";
+import { runRunbook } from "../runbook/run-runbook.ts";
+import { listMissingPackages } from "../sandbox/programs.ts";
+import { findSeed, listProblems, runControl } from "../testing/control.ts";
+import type { Control } from "../testing/control.ts";
+import { loadControls, readResult } from "../testing/results.ts";
+import { incidents } from "./index.ts";
+
+// The checkout incident has its own file, because a busy machine can leave it without a verdict.
+const cases = await Promise.all(
+  incidents
+    .filter(({ name }) => name !== "checkout")
+    .map(async (incident) => ({ incident, controls: await loadControls(incident) })),
+);
+
+/** Returns the control that fails the most checks, so that one run tests as much of the grade as it can. */
+const findBroadestControl = (controls: readonly Control[]): Control =>
+  controls.reduce((broadest, control) => (control.fails.length > broadest.fails.length ? control : broadest));
+
+/** Defines a tier's tests. The slow tier has one complication and one control per incident. The rest are nightly. */
+export function testIncidents(tier: "slow" | "nightly"): void {
+  const selectCases = <Case>(all: readonly Case[], example: Case): Case[] =>
+    all.filter((item) => (item === example ? "slow" : "nightly") === tier);
+
+  for (const { incident, controls } of cases) {
+    const complications = selectCases(incident.complications, incident.complications[0]!);
+    const selectedControls = selectCases(controls, findBroadestControl(controls));
+    const missing = listMissingPackages(incident.programs).join(", ");
+    const title = missing === "" ? incident.name : `${incident.name} (Install ${missing})`;
+
+    describe.skipIf(missing !== "")(title, { concurrent: true, timeout: 600_000 }, () => {
+      it.for(complications)("the runbook does what its page says about $name", async ({ name }) => {
+        const run = await runRunbook(incident, readHandbookRunbook(incident), findSeed(incident, name));
+        const { stoppedAt } = readResult(incident).complications.find((stored) => stored.name === name)!;
+        expect({ verdict: run.verdict, stoppedAt: run.stop?.title }, formatRun(run, true)).toEqual({
+          verdict: "passed",
+          stoppedAt,
+        });
+      });
+
+      it.for(selectedControls)("$name fails exactly these checks: $fails", async (control) => {
+        const { checks, output } = await runControl(incident, control, findSeed(incident, control.complication));
+        const evidence = [output, ...checks.map(({ name, saw }) => `${name}: ${saw}`)].join("\n");
+        expect(listProblems(checks), evidence).toEqual(control.fails);
+      });
+    });
+  }
+}

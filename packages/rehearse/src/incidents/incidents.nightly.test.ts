@@ -1,0 +1,3 @@
+import { testIncidents } from "./incident-cases.fixture.ts";
+
+testIncidents("nightly");
