@@ -59,19 +59,19 @@ function mergeKinds(table: string): string {
 
 /**
  * Corrects the parser's descriptions. Editing them in the parser would expire the evidence of every claim that reads a
- * graph, including the evidence in users' editions, so move these there when the parser next changes.
+ * graph, including the evidence in users' editions. Move these corrections into the parser the next time it changes.
  */
-const correctDescriptions = (tables: string): string =>
+const applyCorrections = (tables: string): string =>
   tables
     .replaceAll("The first delay; it doubles with each retry.", "The initial delay, before any jitter.")
     .replace("message is delivered again.", "message is redelivered. At least 10 ms.")
     .replace(
       "; `for` with a duration can be used instead.",
-      ". Or use `for` with a duration. `cache-flush` needs neither.",
+      ". You can give a duration with `for` instead. `cache-flush` needs neither.",
     );
 
 /** The manual shows units once, under Syntax, instead of in every row. */
-const expectedTables = correctDescriptions(formatManualTables(graph))
+const expectedTables = applyCorrections(formatManualTables(graph))
   .replaceAll(/ such as (?:250 ms|40\/s)/g, "")
   .split("\n\n")
   .map(mergeKinds)

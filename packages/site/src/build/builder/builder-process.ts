@@ -15,8 +15,8 @@ export interface BuilderOptions {
 }
 
 /**
- * A clone parses its sources and the book before the first page. Most of that code runs too briefly to be worth
- * optimizing, so this makes V8's optimizing compiler wait longer. The package also runs on Node 20, which lacks the flag.
+ * Makes V8 wait longer before it optimizes a function. Most of the code that a clone runs before its first page never
+ * runs again, so optimizing it only delays that page. The package leaves the flag out, because Node 20 doesn't have it.
  */
 const builderFlags = isPackaged ? [] : ["--invocation-count-for-turbofan=60000"];
 
