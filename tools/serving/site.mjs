@@ -34,6 +34,9 @@ const buildSettings = [
   "FIELDBOOK_URL",
 ];
 
+/** Reports whether a build would make the stock handbook, as the package's does. */
+export const hasDefaultSettings = () => buildSettings.every((name) => !process.env[name]);
+
 /** Hashes the files and settings that the build uses. */
 export function hashInputs() {
   const hash = createHash("sha256").update(findLastBookCommit());
