@@ -109,21 +109,13 @@ async function timeCommand(cwd: string, command: string): Promise<number> {
   return elapsed;
 }
 
-/** Times `.ci/run` after a change to one chapter and one of the site's modules. */
-function measureCi(commit: string): Promise<number> {
-  const cwd = clone(commit, "ci");
-  editChapter(cwd);
-  appendFileSync(join(cwd, "packages/site/src/shared/site-root.ts"), "// This comment was just added.\n");
-  return timeCommand(cwd, "bash .ci/run");
-}
-
 const waits = [
   { name: "start", measure: measureStart, target: 1 },
   { name: "build", measure: measureBuild, target: undefined },
   { name: "edit", measure: measureEdit, target: undefined },
   { name: "test", measure: (commit: string) => timeCommand(clone(commit, "test"), "npm test"), target: 0.45 },
-  // 30 minutes, on a machine where 0.7.0 takes 56.
-  { name: "ci", measure: measureCi, target: 30 / 56 },
+  // 25 minutes, on a machine where 0.7.0 takes 56.
+  { name: "ci", measure: (commit: string) => timeCommand(clone(commit, "ci"), "bash .ci/run"), target: 25 / 56 },
 ];
 
 /** Two CI runs take over an hour, so `ci` is only measured when it's named. */
