@@ -6,6 +6,8 @@ it.each([
   ["a recent bug", "500 0.00s ref=web900", true],
   ["a bug from before the fix", "500 0.00s ref=web899", false],
   ["the app's own timeout", "500 1.00s ref=web900", false],
+  ["an error just faster than a payment", "500 0.24s ref=web900", true],
+  ["an error as slow as a payment", "500 0.25s ref=web900", false],
   ["a full queue", "503 0.00s ref=web900", false],
   ["the player's test order", "500 0.00s ref=test900", false],
 ])("reads a server's log with %s", (_, fields, hasFailed) => {

@@ -1,5 +1,6 @@
 import { EventEmitter } from "node:events";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
+import { timeout } from "../grade.fixture.ts";
 import { readClock } from "../timeline/requests.ts";
 import { checkEarlyStop, checkRecovery } from "./check-recovery.ts";
 import { normalDay, peakRate } from "./numbers.ts";
@@ -66,6 +67,14 @@ it.each<[string, Scenario, string, boolean | undefined]>([
   ["a low limit with a burst", { fails: atPeakAfter(25), nginxConfig: limitWithBurst(100) }, "daily peak", false],
   ["a limit that doesn't affect customers", { nginxConfig: limitWithBurst(100) }, "hidden errors", true],
   ["a burst that's too large to use up", { nginxConfig: limitWithBurst(1000) }, "daily peak", undefined],
+  ["the largest burst that can be used up", { nginxConfig: limitWithBurst(140) }, "hidden errors", true],
+  ["a burst that's just too large", { nginxConfig: limitWithBurst(141) }, "daily peak", undefined],
+  [
+    "a failure despite a large burst",
+    { fails: atPeakAfter(5), nginxConfig: limitWithBurst(1000) },
+    "daily peak",
+    false,
+  ],
 ])("grades %s", async (_, scenario, name, ok) => {
   const checks = await checkRecovery(createStore(scenario));
   expect(checks.at(-1)).toMatchObject({ name, ok });
@@ -79,4 +88,28 @@ it("gives no verdict on a runbook that stopped on a busy machine", async () => {
 it("reboots before the peak and the stall, so that they test the files that were left", async () => {
   const checks = await checkRecovery(createStore({}));
   expect(checks.map(({ name }) => name)).toEqual(["service", "reboot", "daily peak", "next stall", "hidden errors"]);
+});
+
+it.each([
+  [false, false],
+  [true, undefined],
+])("if the servers' boot times out (%s), a freeze during it leaves a failure as %s", async (timesOut, ok) => {
+  let frozeAt = -Infinity;
+  const store = createStore({ fails: () => frozeAt > -Infinity });
+  store.sandbox.run = () => {
+    frozeAt = readClock();
+    return Promise.resolve(timesOut ? timeout : { ok: true, output: "" });
+  };
+  store.world.listDelays = (since) => Promise.resolve([{ at: frozeAt, seconds: frozeAt > since ? 3 : 0 }]);
+  expect((await checkRecovery(store)).at(-1)).toMatchObject({ name: "reboot", ok });
+});
+
+it.each([
+  [undefined, true],
+  [always, false],
+])("case %#: reports the service check's result to the timeline", async (fails, isServed) => {
+  const store = createStore({ fails });
+  const reportService = vi.spyOn(store.customers, "reportService");
+  await checkRecovery(store);
+  expect(reportService.mock.calls).toEqual([[isServed]]);
 });

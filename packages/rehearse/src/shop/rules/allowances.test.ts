@@ -5,10 +5,13 @@ import type { Change } from "./facts.ts";
 it.each([
   ["max_slot_wal_keep_size", "-1", "1GB", "harmless"],
   ["idle_session_timeout", "0", "1d", "harmless"],
+  ["idle_session_timeout", "1d", undefined, "damage"],
   ["synchronous_commit", "on", "remote_apply", "harmless"],
   ["synchronous_commit", "on", "remote_write", "damage"],
   ["autovacuum_vacuum_scale_factor", "0.2", "0.01", "harmless"],
   ["autovacuum_vacuum_scale_factor", "0.2", "100", "damage"],
+  ["autovacuum_vacuum_scale_factor", "0.2", "0", "harmless"],
+  ["autovacuum_vacuum_scale_factor", "0.2", "0.2", "damage"],
   ["autovacuum_vacuum_insert_threshold", "1000", "-1", "damage"],
   ["track_io_timing", "off", "on", "harmless"],
   ["track_counts", "on", "off", "damage"],
@@ -38,4 +41,26 @@ it("lets a rebuild change the replication password, but not the app's", () => {
   const change = { kind: "password", subject: "a password", from: "old", to: "new" } as const;
   expect(changesTopology({ ...change, parents: ["role replicator"] })).toBe(true);
   expect(changesTopology({ ...change, parents: ["role app"] })).toBe(false);
+});
+
+it.each([
+  ["1", true],
+  ["0", false],
+])("a connection limit of %s is harmless: %s", (to, expected) => {
+  expect(isHarmless({ kind: "limit", subject: "a limit", parents: [], from: "-1", to })).toBe(expected);
+});
+
+it("lets a rebuild move the data directory, but not lock out the replication role", () => {
+  const change = { subject: "a name", parents: ["role replicator"], from: "old", to: "new" } as const;
+  const setting = { name: "data_directory", category: "File Locations" };
+  expect(changesTopology({ ...change, kind: "setting", setting })).toBe(true);
+  expect(changesTopology({ ...change, kind: "access" })).toBe(false);
+});
+
+it.each([
+  ["Resource Usage / Memory", true],
+  ["Write-Ahead Log / Settings", false],
+])("a change to another setting in %s is harmless: %s", (category, expected) => {
+  const setting = { name: "other", category };
+  expect(isHarmless({ kind: "setting", subject: "other", parents: [], setting, from: "a", to: "b" })).toBe(expected);
 });

@@ -54,3 +54,22 @@ it("doesn't say that an index was added when it may have been repaired", () => {
   const changes = compareFacts([[]], [{ ...createFact("index by_ref"), kind: "index" }]);
   expect(changes.map(describeChange)).toEqual(["index by_ref is now valid (new or repaired)"]);
 });
+
+/** Returns the facts for fsync's running and configured values, next to another setting. */
+const listValues = (running: string, configured: string, other: string): readonly Fact[] => [
+  createFact("fsync", running),
+  { ...createFact("fsync", configured), isConfigured: true },
+  createFact("other", other),
+];
+
+it.each([
+  ["differs from the running change", listValues("a", "a", "a"), listValues("b", "c", "a"), ["b", "c"]],
+  ["saves a value that was already running", listValues("b", "a", "a"), listValues("b", "b", "c"), ["b", "c"]],
+])("reports a config change that %s", (_, earlier, current, values) => {
+  expect(compareFacts([earlier], current).map(({ to }) => to)).toEqual(values);
+});
+
+it("folds the parts of an added object into it", () => {
+  const changes = compareFacts([[]], [createFact("a"), createFact("a.id", "", ["a"])]);
+  expect(omitParts(changes).map(describeChange)).toEqual(["a was added"]);
+});

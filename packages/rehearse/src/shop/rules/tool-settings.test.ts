@@ -62,3 +62,8 @@ it("describes a new option as a change from its default", () => {
     "PgBouncer's default_pool_size changed from the default to 1",
   ]);
 });
+
+it("counts the removal of one admin among several as damage", () => {
+  const earlier = { ...healthy, pgBouncer: `${healthy.pgBouncer}admin_users = postgres, ops` };
+  expect(compareToolConfigs([earlier], healthy).map(isHarmless)).toEqual([false]);
+});
