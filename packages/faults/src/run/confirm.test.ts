@@ -37,3 +37,38 @@ it.each<[(keyof typeof verdicts)[], string, number[]]>([
   });
   expect([confirmed.verdicts[0]!.result, waits]).toEqual([result, expectedWaits]);
 });
+
+const { hung, late, passed, stalled } = verdicts;
+
+// The brief wait is 8 s.
+it.each<[string, Verdict[], Verdict[], number[]]>([
+  ["a response at the end of the brief wait", [{ ...late, facts: { responseMs: 8000 } }], [passed], [35_000]],
+  ["a response after it", [{ ...late, facts: { responseMs: 8001 } }], [passed], [8000]],
+  ["an endless body", [{ ...hung, check: "slow-body" }], [{ ...stalled, check: "slow-body" }], [8000, 35_000]],
+  ["a crash", [{ ...hung, facts: undefined }], [passed], [35_000]],
+  ["an inconclusive measurement", [{ ...stalled, facts: {} }], [stalled], [35_000]],
+  ["a hang and a duplicate", [hung, { ...hung, check: "late-reply" }], [passed], [35_000]],
+  ["a hang, then an unknown that no stall explains", [hung], [{ ...passed, result: "unknown" }], [8000]],
+  ["a hang, then an uncertain pass", [hung], [{ ...passed, rerun: true }], [8000]],
+  ["a hang, then a stall in another check", [hung], [passed, { ...stalled, check: "late-reply" }], [8000]],
+])("picks the reruns' waits after %s", async (_, first, alone, expectedWaits) => {
+  const waits: number[] = [];
+  await confirm({ verdicts: first }, resolveConfig(undefined, flags), (config) => {
+    waits.push(config.hangWait ?? config.wait);
+    return Promise.resolve({ verdicts: alone });
+  });
+  expect(waits).toEqual(expectedWaits);
+});
+
+it("reports the first run's longer wait when a brief rerun confirms it", async () => {
+  const first = { verdicts: [{ ...hung, summary: "No response in 35 s." }] };
+  const runAlone = () => Promise.resolve({ verdicts: [hung] });
+  expect(await confirm(first, resolveConfig(undefined, flags), runAlone)).toEqual(first);
+});
+
+it("leaves a failure unknown if the service doesn't start again", async () => {
+  const confirmed = await confirm({ verdicts: [hung] }, resolveConfig(undefined, flags), () =>
+    Promise.resolve(undefined),
+  );
+  expect(confirmed.verdicts).toMatchObject([{ result: "unknown" }]);
+});

@@ -132,6 +132,7 @@ it("doesn't pass a bulkhead without a request that could show a hang spreading",
 it.each([
   [[], "unknown"],
   [["closed", "closed"], "failed"],
+  [["closed", "truncated"], "failed"],
   [["closed", 503], "unknown"],
 ] as const)("a shutdown during a stall, with requests that end in %j: %s", (outcomes, result) => {
   const inFlight = outcomes.map((outcome) => request(outcome));
