@@ -18,7 +18,7 @@ export const failure = (output = ""): CommandResult => ({ ok: false, output });
 export const timeout: CommandResult = { ok: false, output: "", ended: "timed out" };
 
 /** Returns a function that returns each item in turn, and then keeps returning the last one. */
-export function inTurn<Item>(items: readonly Item[]): () => Item {
+function inTurn<Item>(items: readonly Item[]): () => Item {
   let calls = 0;
   return () => items[Math.min(calls++, items.length - 1)]!;
 }
