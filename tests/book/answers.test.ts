@@ -140,7 +140,7 @@ it.each([
   [
     "operate/progressive-delivery",
     "release is failing",
-    ["don.t run kubectl rollout pause", "pause it now", "kubectl rollout undo"],
+    ["kubectl rollout pause deployment/web", "Check whether", "kubectl rollout undo", "fix first", "rollout resume"],
   ],
 ])("the steps of %s's answer on %s don't cause a second outage", (page, question, phrases) => {
   expect(listTexts(page, question).slice(1).join("\n")).toMatch(inOrder(...phrases));
