@@ -5,7 +5,7 @@ import type { Copy } from "./saved-copy.ts";
 /** The server responded, and doesn't let this user read the handbook. */
 export class AccessDeniedError extends UserError {}
 
-/** A failed download that doesn't mean access was lost, such as an outage or a 404. A saved copy may be used. */
+/** A failed download that doesn't mean access was lost, such as a 404 or a redirect to a maintenance page. */
 export class UnreachableError extends UserError {}
 
 /** With a copy to fall back on, a query doesn't wait long for the response to start. */
@@ -32,13 +32,6 @@ function createSignInError(site: string, hasToken: boolean): AccessDeniedError {
   );
 }
 
-/** A redirect may lead to a sign-in page or to the site's new URL, so the saved copy is neither used nor deleted. */
-function createStatusError(url: string, response: Response): UserError {
-  const message = `${url} ${describeStatus(response)}`;
-  if (response.status === 403) return new AccessDeniedError(message);
-  return getRedirectTarget(response) === undefined ? new UnreachableError(message) : new UserError(message);
-}
-
 /**
  * Downloads a site's Markdown with one conditional request.
  *
@@ -58,7 +51,8 @@ export async function fetchDocs(site: string, token: string | undefined, saved?:
     const response = await fetch(url, { headers, redirect: "manual", signal: request.signal });
     if (response.status === 304 && saved !== undefined) return saved;
     if (response.status === 401) throw createSignInError(site, token !== undefined);
-    if (!response.ok) throw createStatusError(url, response);
+    if (response.status === 403) throw new AccessDeniedError(`${url} ${describeStatus(response)}`);
+    if (!response.ok) throw new UnreachableError(`${url} ${describeStatus(response)}`);
     clearTimeout(timer);
     timer = abortAfter(downloadTimeoutMs);
     const docs = parseDocsBundle(await response.text());

@@ -81,7 +81,7 @@ it("only sends a token to the origin that it's paired with", async () => {
   await logIn(ours.url, "paired", saved.environment);
   ours.respond = (response) => response.writeHead(302, { Location: `${other.url}docs.json` }).end();
   for (const { docs } of [saved, createUser(dir, { FIELDBOOK_TOKEN: "paired", FIELDBOOK_DOCS: ours.url })]) {
-    expect((await docs(ours.url, "--json")).err).toContain("redirects to");
+    expect(JSON.stringify(await docs(ours.url, "--json"))).toContain("redirects to");
     await docs(other.url);
   }
   expect(ours.requests.map(({ authorization }) => authorization)).toEqual(Array(3).fill("Bearer paired"));

@@ -28,8 +28,10 @@ it("deletes the copy when FIELDBOOK_TOKEN was sent and rejected", async () => {
   expect([site, bystander].map(({ url }) => existsSync(user.locateCopy(url)))).toEqual([false, true]);
 });
 
-it.each([301, 302, 303, 307])("keeps the copy after %i, but doesn't print it", async (status) => {
-  expect(await failWith(status)).toMatchObject({ code: 2, out: "", hasCopy: true });
+it.each([301, 302, 303, 307, 308])("prints the copy after a %i, and says where it redirects", async (status) => {
+  const { code, out, hasCopy } = await failWith(status);
+  expect([code, hasCopy]).toEqual([0, true]);
+  expect(out).toMatch(/^Warning: using a saved copy.*redirects to \S+sign-in.*twice/s);
 });
 
 it.each([404, 407, 408, 429, 500, 502, 504])("prints the copy after a %i", async (status) => {
