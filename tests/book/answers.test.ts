@@ -88,7 +88,7 @@ it.each([
   [
     "secure/how-a-breach-spreads",
     "hacked",
-    ["Keep a way in", "Suspend", "Save the evidence", "Revoke exposed", "Isolate all", "machine.s cloud role"],
+    ["Keep a way in", "Suspend", "Save the evidence", "Revoke exposed", "Isolate every", "machine.s cloud role"],
   ],
   [
     "secure/how-a-breach-spreads",
@@ -128,12 +128,25 @@ it.each([
   [
     "secure/how-a-breach-spreads",
     "access key leaked",
-    ["cut off whatever issued it", "revoke its role", "AWSReservedSSO_", "Deactivate it"],
+    [
+      "sessions now",
+      "cut off whatever issued it",
+      "revoke them again",
+      "AWSReservedSSO_",
+      "follow all",
+      "Deactivate it",
+    ],
   ],
   [
     "robust/metastable-failure",
     "still down",
     ["purge a durable queue", "Shed load", "a few servers at a time", "Bring the load back", "retries last", "expire"],
+  ],
+  ["secure/people-and-agents", "Ransomware", ["Isolate", "both directions", "outbound rule", "open connections"]],
+  [
+    "secure/how-a-breach-spreads",
+    "hacked",
+    ["Disable what the intruder added", "intruder could reach", "outbound rule", "saving a copy of each one first"],
   ],
   ["physics/consensus", "Replacing an etcd member", ["--config-file", "unstarted", "member promote"]],
   ["robust/rate-limiting", "DDoS", ["Undo", "that provider.s DS record", "Never restore the old record"]],
@@ -144,6 +157,14 @@ it.each([
   ],
 ])("the steps of %s's answer on %s don't cause a second outage", (page, question, phrases) => {
   expect(listTexts(page, question).slice(1).join("\n")).toMatch(inOrder(...phrases));
+});
+
+// We can't keep checking someone else's page. One that we linked to left an isolated machine's outbound traffic open.
+it("no security emergency sends the reader to another site for its steps", () => {
+  const blocks = answerPages.filter(({ topic }) => topic.id === "security-and-cost").flatMap(({ body }) => body);
+  expect(blocks).not.toEqual([]);
+  const linked = blocks.filter((block) => JSON.stringify(block).includes('"url":"http'));
+  expect(linked.map(({ text }) => text).filter((text) => !text.startsWith("Basis:"))).toEqual([]);
 });
 
 // Pasting an error leads to the answer that lists it, and choosing a key type doesn't get inserts working again.
