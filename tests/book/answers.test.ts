@@ -53,6 +53,7 @@ it.each([
     "hacked",
     ["clean administrator login", "suspend autoscaling", "If data is leaving", "Otherwise"],
   ],
+  ["robust/regions-and-recovery", "We deleted", ["ROLLBACK", "TRUNCATE and DROP", "committed"]],
   ["robust/rate-limiting", "DDoS", ["Don't change name servers with DNSSEC on"]],
   ["operate/ducks-in-a-row", "disk is full", ["starting with any synchronous standbys", "commits hang"]],
 ])("the first paragraph of %s's answer on %s is safe to follow by itself", (page, question, phrases) => {
@@ -148,6 +149,12 @@ it.each([
     "hacked",
     ["Disable what the intruder added", "intruder could reach", "outbound rule", "saving a copy of each one first"],
   ],
+  [
+    "robust/regions-and-recovery",
+    "We deleted",
+    ["don.t query the table", "Advance any sequence", "Restore a separate"],
+  ],
+  ["robust/regions-and-recovery", "restored server", ["cron.max_running_jobs at 0", "switch to production.s groups"]],
   ["physics/consensus", "Replacing an etcd member", ["--config-file", "unstarted", "member promote"]],
   ["robust/rate-limiting", "DDoS", ["Undo", "that provider.s DS record", "Never restore the old record"]],
   [
