@@ -143,6 +143,7 @@ it.each([
     "still down",
     ["purge a durable queue", "Shed load", "a few servers at a time", "Bring the load back", "retries last", "expire"],
   ],
+  ["robust/metastable-failure", "still down", ["limit the queue", "a few servers at a time", "Keep the shorter queue"]],
   ["secure/people-and-agents", "Ransomware", ["Isolate", "both directions", "outbound rule", "open connections"]],
   [
     "secure/how-a-breach-spreads",
