@@ -1,6 +1,7 @@
 import { listSearchEntries, SectionSearch } from "@fieldbook/content/internal";
 import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/internal";
 import { expect, it } from "vitest";
+import releasedErrors from "../released-names/errors.json" with { type: "json" };
 
 const entries = listSearchEntries(buildMarkdownPages(await readSiteBook(), readManuals()));
 const answers = entries.filter(({ lead }) => lead !== undefined);
@@ -10,8 +11,24 @@ it("every answer and runbook has at least six questions in book/questions.yaml",
   expect(answers.filter(({ questions = [] }) => questions.length < 6).map(({ id }) => id)).toEqual([]);
 });
 
+const search = new SectionSearch().add(entries);
+
+// An error that's no longer listed finds nothing, or an unrelated page.
+it("every released error is still listed", () => {
+  const listed = new Set(answers.flatMap(({ errors = [] }) => errors));
+  expect(releasedErrors.filter((error) => !listed.has(error))).toEqual([]);
+});
+
+it.each([
+  ["WARNING: canceling wait for synchronous replication due to user request", "should-i-fail-over"],
+  ["ERROR: invalid page in block 1234 of relation base/16384/24576", "when-you-find-wrong-data"],
+  ['ERROR: nextval: reached maximum value of sequence "orders_id_seq" (2147483647)', "which-schema-changes"],
+  ["error: you cannot rollback a paused deployment; resume it first", "a-release-is-failing"],
+])("%s finds the page that helps", (query, page) => {
+  expect(search.search(query)[0]?.entry.id).toContain(page);
+});
+
 it("every listed error puts its answer first, alone, in quotes, or in a log line", () => {
-  const search = new SectionSearch().add(entries);
   const pastes = answers.flatMap(({ id, errors = [] }) =>
     errors.flatMap((error) => {
       const message = error.replaceAll(/<[\w -]+>/g, "orders_42");
