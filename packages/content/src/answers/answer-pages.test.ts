@@ -185,3 +185,16 @@ it.each([
   const { body } = renderAnswer(listAnswerPages(book)[0]!, { ...book, renderClaim: () => "" });
   expect(body.includes("runbook-outline")).toBe(hasOutline);
 });
+
+it("names each alternative in an outline, so that they don't read as one sequence", () => {
+  const [first, second] = ["1. **A**\n2. **B**\n3. **C**", "4. **D**\n5. **E**\n6. **F**"];
+  writeQueue(
+    `Use a table.\n\n**For jobs:**\n\n${first}\n\n**For events:** Be quick.\n\n${second}\n\n**Warning:** Wait.\n\n7. **G**`,
+  );
+  const book = assemble();
+  const { body } = renderAnswer(listAnswerPages(book)[0]!, { ...book, renderClaim: () => "" });
+  const outline = /<ul class="runbook-outline.*?<\/ul>/su.exec(body)![0];
+  expect(outline.replaceAll("</li>", "|").replaceAll(/<[^>]+>/gu, "")).toBe(
+    "For jobs|1. A|2. B|3. C|For events|4. D|5. E|6. F|7. G|",
+  );
+});

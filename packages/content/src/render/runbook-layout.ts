@@ -14,6 +14,8 @@ interface Step {
   /** Such as "3" or "3a". The settings have none. */
   readonly number?: string;
   readonly title: string;
+  /** Set if this names the case that the following steps are for. */
+  readonly isBranch?: true;
 }
 
 interface Outline {
@@ -31,8 +33,8 @@ function getBoldTitle(node: Nodes | undefined): string | undefined {
 }
 
 function renderOutline(steps: readonly Step[]): Element {
-  const items = steps.map(({ id, number, title }) =>
-    element("li", {}, [
+  const items = steps.map(({ id, number, title, isBranch }) =>
+    element("li", isBranch ? { className: ["runbook-branch"] } : {}, [
       element("a", { href: `#${id}` }, [
         element("span", {}, [text(number === undefined ? "" : `${number}. `)]),
         text(title),
@@ -66,6 +68,14 @@ function outlineParagraphs(body: readonly Block[]): Outline | undefined {
   return { steps: [...setup, ...steps], index: last + 1 };
 }
 
+/** Reads a label such as `**For a public certificate:**`, so that alternatives aren't outlined as one sequence. */
+function readBranch(block: Block | undefined): readonly Step[] {
+  if (block?.kind !== "paragraph" || isWarning(block) || isManagedServiceLine(block)) return [];
+  const title = getBoldTitle(block.content);
+  const isLabel = title !== undefined && block.text[title.length] === ":";
+  return isLabel ? [{ id: block.id, title, isBranch: true }] : [];
+}
+
 /** Outlines a numbered list whose items all have a bold title, and gives them IDs in place. Other blocks may split it. */
 function outlineLists(body: readonly Block[], elements: ReadonlyMap<unknown, Element>): Outline | undefined {
   const items = body.flatMap((block, index) => {
@@ -74,6 +84,7 @@ function outlineLists(body: readonly Block[], elements: ReadonlyMap<unknown, Ele
     const rendered = elements.get(block.id)!.children.filter((node) => node.type === "element");
     return children.map((item, offset) => ({
       index,
+      branch: offset === 0 ? readBranch(body[index - 1]) : [],
       number: (start ?? 1) + offset,
       title: getBoldTitle(item.children[0]),
       properties: rendered[offset]!.properties,
@@ -81,9 +92,9 @@ function outlineLists(body: readonly Block[], elements: ReadonlyMap<unknown, Ele
   });
   const isOneSequence = items.every(({ number, title }, offset) => title !== undefined && number === offset + 1);
   if (items.length < minListSteps || !isOneSequence) return undefined;
-  const steps = items.map(({ index, number, title, properties }) => {
+  const steps = items.flatMap(({ index, branch, number, title, properties }): readonly Step[] => {
     properties["id"] ??= `${body[index]!.id}-step-${number}`;
-    return { id: properties["id"], number: String(number), title: title! };
+    return [...branch, { id: properties["id"], number: String(number), title: title! }];
   });
   const { index } = items[0]!;
   const hasLeadIn = index > 1 && body[index - 1]!.text.endsWith(":");
