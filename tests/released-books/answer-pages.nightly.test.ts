@@ -151,8 +151,9 @@ describe.each(versions)("an edition that replaced every first paragraph of %s", 
     for (const [url, group] of Map.groupBy(entries, (entry) => entry.url)) {
       const { body, chapter, heading } = pages.get(url)!;
       const texts = group.map(({ text }) => text);
-      // Sections that were merged have one entry each.
-      expect.soft(texts, url).toContain(body[0]!.text);
+      // Sections that were merged have one entry each, which follows its old title.
+      const first = body[0]!.override?.keepsOriginal ? body[0]!.text.split(" ").at(-1) : body[0]!.text;
+      expect.soft(texts, url).toContain(first);
       expect.soft(texts.map(findUrls), url).toEqual(texts.map(() => [url]));
       const section = sections.find(({ id }) => id === `${chapter.id}#${heading.id}`)!;
       expect.soft(toSearchEntry(section).lead, url).toContain(body[0]!.text);

@@ -1,4 +1,11 @@
-import { anchorChapter, indexRevision, listAnswerPages, resolveAnchors, selectorsFor } from "@fieldbook/content";
+import {
+  anchorChapter,
+  findAnswerUrl,
+  indexRevision,
+  listAnswerPages,
+  resolveAnchors,
+  selectorsFor,
+} from "@fieldbook/content";
 import { buildMarkdownPages } from "@fieldbook/site/internal";
 import { describe, expect, it } from "vitest";
 import { readSource } from "../../packages/cli/src/commands/docs/answer-source.ts";
@@ -47,6 +54,19 @@ function expectBystandersUnchanged({ pages }: Awaited<ReturnType<typeof build>>)
         url,
       )
       .toEqual(body.map(({ text }) => text));
+}
+
+/** Checks that each merged page ends with all of our text, and that `fieldbook docs` prints it for the old IDs. */
+function expectOurStepsKept({ book, pages }: Awaited<ReturnType<typeof build>>): void {
+  const docs = { title: "Acme", pages: buildMarkdownPages(book, []) };
+  for (const { page, fragment } of halves) {
+    const hashes = pages.get(page.url)?.body.map(({ hash }) => hash);
+    expect.soft(hashes?.slice(-page.body.length), fragment).toEqual(page.body.map(({ hash }) => hash));
+    const text = readSection(docs, parseId(docs, `answers/${fragment}`)!);
+    expect.soft(text, fragment).toContain(`### ${page.heading.text}`);
+    expect.soft(text.replaceAll(/Edition passage:.*?End of edition passage/gs, ""), fragment).toContain("**Check:**");
+  }
+  expect(book.edition!.warnings).toEqual([]);
 }
 
 it("forwards a merged page's URL and docs IDs", { timeout: 300_000 }, async () => {
@@ -104,21 +124,53 @@ describe.each(["0.6.0", "0.7.0"])("an edition written for %s", { timeout: 300_00
     expectBystandersUnchanged(edition);
   });
 
-  it("hides the merged answer with the half that it hid", async () => {
-    const entries = released.filter(({ isKept }) => !isKept).map((half) => ({ ...half, action: "hide" }));
+  it.each(["hide", "replace"])("keeps our steps when it would %s each ID that was merged away", async (action) => {
+    const entries = released
+      .filter(({ isKept }) => !isKept)
+      .map((half, index) => ({ ...half, action, text: action === "hide" ? undefined : `Ours${index}x` }));
     const edition = await build("blocks", entries);
-    const shown = edition.book.parts.flatMap(({ chapters }) => chapters).flatMap(({ blocks }) => blocks);
-    for (const { page, fragment } of entries) {
-      expect(shown.some(({ hash }) => hash === page.body[0]!.hash)).toBe(false);
-      for (const id of [page.id, `answers/${fragment}`])
-        expect(edition.redirects[`${id}/index.html`]).toContain(`url=../../${page.chapter.id}/#in-production`);
-    }
-    expect(edition.book.edition!.warnings).toEqual([]);
+    for (const { page, text } of entries) if (text !== undefined) expect(edition.findUrls(text)).toEqual([page.url]);
+    expect(edition.book.edition!.notices).toEqual(entries.map(() => expect.stringContaining("was merged into")));
+    expectOurStepsKept(edition);
     expectBystandersUnchanged(edition);
   });
 });
 
-it.each(["deleted", "all"])("shows only a 0.7.0 edition's files for %s halves", { timeout: 300_000 }, async (which) => {
+it(
+  "keeps our steps when a 0.5.0 edition hides any section that leads to a merged page",
+  { timeout: 300_000 },
+  async () => {
+    const entries = readChapters("0.5.0").flatMap(({ id, blocks }) =>
+      blocks.flatMap((base) => {
+        const target = `${id}#${base.id}`;
+        const page = halves.find((half) => half.page.url === findAnswerUrl(stock, target))?.page;
+        return page === undefined || page.heading.id === base.id ? [] : { action: "hide", target, base };
+      }),
+    );
+    expect(entries.map(({ target }) => target)).toContain("robust/metastable-failure#during");
+    expectOurStepsKept(await build("blocks", entries));
+  },
+);
+
+it(
+  "keeps a 0.7.0 edition's paragraphs in place of the ones that lesson 18 reworded",
+  { timeout: 300_000 },
+  async () => {
+    const id = "secure/people-and-agents";
+    const { blocks } = readChapters("0.7.0").find((chapter) => chapter.id === id)!;
+    const entries = ["With single sign-on", "The usual protection", "A passkey can sync"].map((start, index) => {
+      const base = blocks.find(({ text }) => text.startsWith(start))!;
+      return { action: "replace", target: `${id}#${base.id}`, base, text: `Ours${index}x` };
+    });
+    const { book } = await build("blocks", entries);
+    const { blocks: shown } = book.parts.flatMap(({ chapters }) => chapters).find((chapter) => chapter.id === id)!;
+    const text = shown.flatMap((block) => (block.section === "phishing-and-passkeys" ? block.text : [])).join("|");
+    expect(text).toMatch(/^Ours0x\|Ours1x\|A passkey gives.*Cloudflare[^|]*\|Ours2x\|Our attacker/s);
+    expect(book.edition!.warnings).toEqual([]);
+  },
+);
+
+it.each(["deleted", "all"])("shows a 0.7.0 edition's files for %s halves", { timeout: 300_000 }, async (which) => {
   const own = listReleasedHalves("0.7.0").filter(({ isKept }) => which === "all" || !isKept);
   const files = own.map(
     ({ fragment, section }, index) =>
@@ -132,9 +184,10 @@ it.each(["deleted", "all"])("shows only a 0.7.0 edition's files for %s halves", 
   for (const [index, { page }] of own.entries()) {
     expect(edition.findUrls(`Ours${index}x`)).toEqual([page.url]);
     expect(markdown.get(page.chapter.id)).toContain(`Error${index}x`);
-    for (const { override } of edition.pages.get(page.url)!.body)
-      expect(override?.now?.text).toContain(page.body[0]!.text);
+    const { body } = edition.pages.get(page.url)!;
+    expect(body.every(({ override }) => override !== undefined)).toBe(which === "all");
   }
+  if (which === "deleted") expectOurStepsKept(edition);
   expect(edition.book.edition!.warnings).toEqual([]);
   expectBystandersUnchanged(edition);
 });

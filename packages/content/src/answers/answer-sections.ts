@@ -23,7 +23,10 @@ function findSuccessor(chapter: Chapter, { anchors: [anchor] }: BaseAnswer): Hea
   const current = findCurrentId(chapter, anchor);
   return (
     headings.find(({ id }) => id === current) ??
-    headings.find(({ override }) => override?.action === "replace" && override.now?.id === anchor)
+    headings.find(
+      ({ override }) =>
+        override?.action === "replace" && override.now?.id === anchor && override.keepsOriginal !== true,
+    )
   );
 }
 
@@ -70,7 +73,9 @@ function groupByPage({ blocks }: Chapter, headings: Headings): ReadonlyMap<Block
       page = baseBlocks?.some(({ hash }) => hash === block.hash) === false ? undefined : section;
       return page;
     }
-    if (override.now !== undefined && override !== blocks[index - 1]?.override) page = findTargetPage(block, headings);
+    // Text for a merged-away answer is already below the right heading.
+    const hasTarget = override.now !== undefined && override.keepsOriginal !== true;
+    if (hasTarget && override !== blocks[index - 1]?.override) page = findTargetPage(block, headings);
     if (!startsSection(block)) return page;
     if (headings.get(block) !== undefined) section = block;
     const isInsideAnswer = block.depth === 3 && page !== undefined && blocks.indexOf(page) < index;

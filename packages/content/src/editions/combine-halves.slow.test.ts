@@ -88,49 +88,74 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
   const kafkaFile = { "answers/queue.md": "Use Kafka." };
   const redisFile = { "answers/cache.md": "Use Redis." };
   const titled = { replace: queue, text: "### Which queue?\n\nUse Kafka." };
-  const both = ["Use Redis.", "Which queue?", "Use Kafka."];
+  const lead = "Which queue? Use Kafka.";
+  const both = [lead, "Use Redis."];
+  const onOwnPage = { "answers/queue": ["Use Kafka."] };
+  const onMergedPage = (...texts: string[]) => ({ "answers/cache": texts });
   beforeEach(() => writeBook(home));
 
-  it.each<[string, object[], Record<string, string>, string[] | undefined]>([
-    ["an entry", [kafka], {}, ["Use Kafka."]],
-    ["an entry with a title", [titled], {}, ["Use Kafka."]],
-    ["a file", [], kafkaFile, ["Use Kafka."]],
-    ["two entries", [titled, redis], {}, both],
-    ["two files", [], { ...kafkaFile, ...redisFile }, both],
-    ["an entry and the other half's file", [kafka], redisFile, both],
-    ["a file and the other half's entry", [redis], kafkaFile, both],
-    ["a hide", [{ hide: queue }], {}, undefined],
-    ["two hides", [{ hide: queue }, { hide: cache }], {}, undefined],
-    ["a hide and the other half's file", [{ hide: queue }], redisFile, ["Use Redis."]],
-    ["an entry and the other half's hide", [{ hide: cache }, kafka], {}, ["Use Kafka."]],
-    ["a note", [{ after: queue, text: "Ask Ann." }], {}, ["Ask Ann.", ...ours]],
+  it.each<[string, object[], Record<string, string>, object]>([
+    ["an entry", [kafka], {}, onMergedPage(lead, ...ours)],
+    ["an entry with a title", [titled], {}, onMergedPage(lead, ...ours)],
+    ["a file", [], kafkaFile, onMergedPage(lead, ...ours)],
+    ["two entries", [titled, redis], {}, onMergedPage(...both)],
+    ["two files", [], { ...kafkaFile, ...redisFile }, onMergedPage(...both)],
+    ["an entry and the page's own file", [kafka], redisFile, onMergedPage(...both)],
+    ["a file and the page's own entry", [redis], kafkaFile, onMergedPage(...both)],
+    ["a file and a new question", [{ ...redis, text: "### Why?\n\nUse Redis." }], kafkaFile, onMergedPage(...both)],
+    ["a hide", [{ hide: queue }], {}, onMergedPage(...ours)],
+    ["two hides", [{ hide: queue }, { hide: cache }], {}, {}],
+    ["a hide and the page's own file", [{ hide: queue }], redisFile, onMergedPage("Use Redis.")],
+    ["an entry and the page's own hide", [{ hide: cache }, kafka], {}, onOwnPage],
+    ["a file and the page's own hide", [{ hide: cache }], kafkaFile, onOwnPage],
+    ["a note", [{ after: queue, text: "Ask Ann." }], {}, onMergedPage("Ask Ann.", ...ours)],
+    [
+      "a note and the page's own hide",
+      [{ before: queue, text: "Ask Ann." }, { hide: cache }],
+      {},
+      { "answers/queue": ["Ask Ann."] },
+    ],
+    [
+      "an entry that adds an answer",
+      [{ ...kafka, text: "Use Kafka.\n\n### Which topic?\n\nOne." }],
+      {},
+      { ...onMergedPage(lead, ...ours), "answers/which-topic": ["One."] },
+    ],
   ])("follows %s, before and after pinning again", (_, blocks, files, expected) => {
     plan({ blocks }, files);
     pin();
     merge(home);
     for (const isPinned of [false, true]) {
       if (isPinned) pin();
-      expect(listPages()).toEqual({ ...bystander, "answers/cache": expected });
+      expect(listPages()).toEqual({ ...bystander, ...expected });
       expect(listProblems()).toEqual([]);
       const book = assemble();
       expect(new Set(book.overrides.map(({ state }) => state))).toEqual(new Set([isPinned ? "fits" : "base changed"]));
-      expect(listRemovedAnswerPages(book).get("answers/queue")).toContain(`${keptChapter}#`);
+      for (const id of ["answers/queue", "answers/cache"].filter((item) => !(item in expected)))
+        expect(listRemovedAnswerPages(book).get(id)).toContain(`${keptChapter}#`);
     }
   });
 
-  it.each<[string, Layer, Layer, string[]]>([
-    ["the kept half", [[], redisFile], [[kafka]], both],
-    ["the removed half", [[], kafkaFile], [[redis]], both],
-    ["a half and its title", [[titled]], [[], redisFile], both],
-    ["both halves", [[kafka, { ...redis, text: "Use RAM." }]], [[], redisFile], both],
-    ["the same half", [[{ ...kafka, text: "Use SQS." }]], [[], kafkaFile], ["Use Kafka."]],
-    ["the half that isn't hidden", [[], kafkaFile], [[{ hide: cache }]], ["Use Kafka."]],
-    ["a half with a note", [[{ after: queue, text: "Ask Ann." }]], [[redis]], ["Use Redis.", "Ask Ann."]],
+  it.each<[string, Layer, Layer, object]>([
+    ["the page", [[], redisFile], [[kafka]], onMergedPage(...both)],
+    ["the page, and hides the other ID", [[], redisFile], [[{ hide: queue }]], onMergedPage("Use Redis.")],
+    ["the old ID", [[], kafkaFile], [[redis]], onMergedPage(...both)],
+    ["the old ID and its title", [[titled]], [[], redisFile], onMergedPage(...both)],
+    ["both IDs", [[kafka, { ...redis, text: "Use RAM." }]], [[], redisFile], onMergedPage(...both)],
+    ["the same ID", [[{ ...kafka, text: "Use SQS." }]], [[], kafkaFile], onMergedPage(lead, ...ours)],
+    ["the same ID, and hides that section", [[kafka]], [[{ hide: queue }]], onMergedPage(...ours)],
+    ["the old ID, and hides the page", [[], kafkaFile], [[{ hide: cache }]], { "answers/queue": [lead] }],
+    [
+      "the old ID with a note",
+      [[{ after: queue, text: "Ask Ann." }]],
+      [[redis]],
+      onMergedPage("Ask Ann.", "Use Redis."),
+    ],
   ])("extends a base edition that changed %s", (_, base, own, expected) => {
     pinLayers(base, own);
     const { length } = assemble().overrides;
     merge(home);
-    expect(listPages()).toEqual({ ...bystander, "answers/cache": expected });
+    expect(listPages()).toEqual({ ...bystander, ...expected });
     expect(listProblems()).toEqual([]);
     expect(assemble().overrides).toHaveLength(length);
   });
@@ -139,31 +164,46 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
     [queue, [[], redisFile], { "answers/cache": ["Use Redis."] }],
     [queue, [[redis]], { "answers/cache": ["Use Redis."] }],
     [cache, [[], kafkaFile], { "answers/queue": ["Use Kafka."] }],
-  ])("keeps the page for its own half when a base edition hides %s", (hide, own, expected) => {
+  ])("keeps its own text when a base edition hides %s", (hide, own, expected) => {
     pinLayers([[{ hide }]], own);
     merge(home);
     expect(listPages()).toEqual({ ...bystander, ...expected });
   });
 
-  it.each([queue, cache])("reports that hiding %s hides both halves, until it's confirmed", (hide) => {
+  it.each([
+    [
+      queue,
+      /edition\.yaml:5: "Which queue\?" was merged .* hides none of the handbook's text.*"hide: operate\/series#cache"/,
+      1,
+    ],
+    [cache, /edition\.yaml:5: This page was merged with "Which queue\?", so this hides all of it/, 0],
+  ])("reports what hiding %s does", (hide, notice, noticesAfterPinning) => {
     plan({ blocks: [{ hide }] });
     pin();
     merge(home);
-    expect(assemble().notices).toEqual([expect.stringMatching(/edition\.yaml:5: .*hides both: "Which cache\?"/)]);
+    expect(assemble().notices).toEqual([expect.stringMatching(notice)]);
     pin();
-    expect(assemble().notices).toHaveLength(hide === queue ? 1 : 0);
-    plan({ blocks: [{ hide: cache }] });
-    pin();
-    expect(assemble().notices).toEqual([]);
+    expect(assemble().notices).toHaveLength(noticesAfterPinning);
+  });
+
+  it("keeps a file's search terms, and the links to its subheadings", () => {
+    const text = "---\nerrors: [Lag]\nquestions: [Kafka?]\n---\n\n[Go](#steps)\n\n## Steps\n\nUse Kafka.";
+    plan({}, { "answers/queue.md": text });
+    merge(home);
+    expect(listPages()).toEqual({ ...bystander, ...onMergedPage("Which queue? Go", "Steps Use Kafka.", ...ours) });
+    const { heading, anchors } = listAnswerPages(assemble()).at(-1)!;
+    expect(heading.answer).toMatchObject({ errors: ["Lag"], questions: ["Kafka?"] });
+    expect(anchors.get("steps")).toBe("/answers/cache/");
+    expect(listProblems()).toEqual([]);
   });
 
   it("follows an entry that was never pinned", () => {
     plan({ blocks: [kafka] });
     merge(home);
-    expect(listPages()).toEqual({ ...bystander, "answers/cache": ["Use Kafka."] });
+    expect(listPages()).toEqual({ ...bystander, "answers/cache": [lead, ...ours] });
   });
 
-  it("keeps replaced paragraphs in order when a file replaces the other half", () => {
+  it("keeps replaced paragraphs in order when a file replaces the page", () => {
     plan({});
     const ids = listAnswerPages(assemble())
       .find(({ id }) => id === "answers/queue")!
@@ -172,16 +212,25 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
     plan({ blocks: ids.map((id, index) => ({ replace: `${home}#${id}`, text: `Step ${index}.` })) }, redisFile);
     pin();
     merge(home);
-    expect(listPages()).toEqual({ ...bystander, "answers/cache": ["Use Redis.", "Step 0.", "Step 1."] });
+    expect(listPages()).toEqual({ ...bystander, "answers/cache": ["Which queue? Step 0.", "Step 1.", "Use Redis."] });
   });
 
-  it("keeps and reports a note when the other half is hidden", () => {
-    plan({ blocks: [{ hide: queue }, { after: cache, text: "Ask Ann." }] });
+  it.each([
+    ["replace", "Use Kafka.", [lead]],
+    ["hide", undefined, []],
+  ])("doesn't let a paragraph's entry %s one that covers both answers now", (action, text, first) => {
+    plan({});
+    const { id } = listAnswerPages(assemble()).find((page) => page.id === "answers/queue")!.body[0]!;
+    write("released-sections.json", JSON.stringify({ [home]: { queue: id } }), paths.book);
+    plan({ blocks: [{ [action]: `${home}#${id}`, text }] });
     pin();
     merge(home);
-    expect(listPages()).toEqual(bystander);
-    expect(listBlockTexts(keptChapter).join("|")).toContain("Ask Ann.|In production");
-    expect(listProblems()).toHaveLength(1);
+    editBase("answers/cache.md", "Use a table.", "Use a table, uncached.");
+    for (const isPinned of [false, true]) {
+      if (isPinned) pin();
+      expect(listPages()).toEqual({ ...bystander, ...onMergedPage(...first, "Use none.", "Use a table, uncached.") });
+      expect(listProblems()).toEqual([]);
+    }
   });
 
   it("keeps links to it, and from it to its old chapter", () => {
@@ -189,7 +238,7 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
       "answers/queue.md": "[A](#limits)",
       "answers/disk.md": `[B](queue.md) [C](../${keptChapter}.md#cache)`,
     };
-    plan({ blocks: [{ hide: cache }] }, files);
+    plan({}, files);
     pin();
     merge(home);
     const book = assemble();
@@ -203,7 +252,7 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
   });
 
   it.each([
-    ["includes it", include("queue"), kafkaFile, { "answers/cache": ["Use Kafka."] }],
+    ["includes it", include("queue"), kafkaFile, { "answers/cache": [lead, ...ours] }],
     ["rewrote it", "### Queue\n\nUse SQS.\n\n", {}, { "answers/cache": ours, "answers/queue": ["Use SQS."] }],
   ])("works with a copy of its chapter that %s", (_, section, files, expected) => {
     const copy = readFileSync(join(paths.book, `${home}.md`), "utf8").replace(

@@ -49,7 +49,7 @@ export function findFormerSection(
 export const startsSection = (node: Nodes): boolean => node.type === "heading" && node.depth <= 3;
 
 /** Turns headings into bold lead-ins, because the handbook's text below one would look like part of the edition's. */
-const flattenHeadings = (nodes: readonly RootContent[]): readonly RootContent[] =>
+export const flattenHeadings = (nodes: readonly RootContent[]): readonly RootContent[] =>
   nodes.flatMap((node, index): RootContent[] => {
     const next = nodes[index + 1];
     if (node.type === "paragraph" && nodes[index - 1]?.type === "heading") return [];
@@ -97,7 +97,7 @@ export function placePassage(
 /**
  * Reports whether an answer's ID now leads to a section that's more than that answer under a new title: a part of the
  * lesson, or a section that continues another answer of the same release. Replacing that section would hide advice
- * that the edition never overrode. It isn't asked about an answer listed under `merged`, which covered the same problem.
+ * that the edition never overrode.
  */
 export function isMergedAnswer(
   home: Chapter,

@@ -4,16 +4,16 @@ import { toKey } from "../answers/merges.ts";
 import type { BookDraft } from "../assemble/assemble-book.ts";
 import type { Chapter } from "../chapter.ts";
 import { toTitle } from "../pages/draft-page.ts";
-import { slugify } from "../parse/block-ids.ts";
-import { toCanonicalText } from "../parse/canonical-text.ts";
 import { findCurrentId } from "../parse/former-ids.ts";
 import type { BaseAnswer, FrontMatter, Merge, MovedTarget } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import type { ChapterDraft } from "../parse/parse-chapter.ts";
+import { findBlock } from "./find-block.ts";
 import type { FoundBlock } from "./find-block.ts";
 import { addFormerTitle, findFormerSection, placePassage } from "./former-section.ts";
 import type { Placement } from "./former-section.ts";
-import { readReleasedAnswers } from "./released-book.ts";
+import { listHeadingIds } from "./overlay-answer.ts";
+import { findReleasedHeading, readReleasedAnswers } from "./released-book.ts";
 
 const findReleasedTitle = ({ chapter, fragment }: MovedTarget, book: Pick<Vocabulary, "readFile">): string =>
   readReleasedAnswers(book).titles[chapter]?.[fragment] ?? toTitle(fragment);
@@ -35,20 +35,39 @@ export function listMerges(handbook: BookDraft): readonly Merge[] {
     );
 }
 
-/** Returns the merges into a heading's answer, even if a base edition has retitled it. */
-export const listMergesInto = (chapter: Chapter, headingId: string, { merges = [] }: Vocabulary): readonly Merge[] =>
-  merges.filter(({ into }) => into.chapter === chapter.id && findCurrentId(chapter, into.fragment) === headingId);
-
-/** Returns the merge that removed an answer, unless the edition's version of the chapter still has that answer. */
-export function findMerge(home: Chapter, id: string, vocabulary: Vocabulary): Merge | undefined {
-  if (home.blocks.some((block) => block.id === id)) return undefined;
+/**
+ * Returns the merge that removed an answer, unless the edition's version of the chapter still has that answer.
+ *
+ * @param key The answer's heading or one of its blocks, as `CHAPTER#ID`.
+ */
+export function findMerge(key: string, chapters: readonly Chapter[], vocabulary: Vocabulary): Merge | undefined {
   const { merges = [] } = vocabulary;
-  const key = `${home.id}#${id}`;
-  const kept = merges.find(({ into }) => toKey(into) === key);
-  if (kept === undefined) return merges.find(({ from }) => toKey(from) === key);
-  if (home.isEditionPage || findCurrentId(home, id) !== undefined) return undefined;
-  // The half that we kept is gone too if a base edition hides the other one.
-  return { ...kept, from: kept.into, title: findReleasedTitle(kept.into, vocabulary) };
+  const [chapter = "", blockId = ""] = key.split("#");
+  const from = { chapter, fragment: findReleasedHeading(chapter, blockId, vocabulary) ?? blockId };
+  const home = chapters.find(({ id }) => id === chapter);
+  if (home === undefined || home.blocks.some(({ id }) => id === from.fragment)) return undefined;
+  const listed = merges.find((merge) => toKey(merge.from) === toKey(from));
+  if (listed !== undefined) return listed;
+  // A section that was merged before answers had pages is only forwarded.
+  const successor = findBlock(home, from.fragment, undefined, chapters)?.block;
+  const merge = successor && merges.find((item) => findMergedHeading(item, chapters)?.block === successor);
+  if (merge === undefined || toKey(merge.into) === toKey(from)) return undefined;
+  return { ...merge, from, title: findReleasedTitle(from, vocabulary) };
+}
+
+/** Returns the indexes of a base edition's text for a merged-away answer. It's the only section that the answer has. */
+export function listMergedSection(
+  { from }: Merge,
+  chapter: string,
+  chapters: readonly Chapter[],
+  vocabulary: Vocabulary,
+): readonly number[] {
+  const { blocks } = chapters.find(({ id }) => id === chapter)!;
+  return blocks.flatMap(({ override }, index) =>
+    override?.keepsOriginal === true && findMerge(override.id, chapters, vocabulary)?.from.fragment === from.fragment
+      ? index
+      : [],
+  );
 }
 
 /** Returns the merged answer's heading, unless the edition hid its chapter or rewrote it in a copy of that chapter. */
@@ -61,7 +80,7 @@ export function findMergedHeading({ into }: Merge, chapters: readonly Chapter[])
   return { chapter: chapter.id, index: chapter.blocks.indexOf(block), block };
 }
 
-/** Keeps an edition's answer as a section of its old chapter, for when there's no merged answer to replace. */
+/** Keeps an edition's answer as a section of its old chapter, for when there's no merged page to put it on. */
 export function placeInFormerChapter(
   nodes: readonly RootContent[],
   { from, title }: Merge,
@@ -77,12 +96,8 @@ export function placeInFormerChapter(
   return placePassage(section, findFormerSection(home, "in-production", [home], vocabulary), false);
 }
 
-const hasHeading = ({ nodes }: ChapterDraft, id: string): boolean =>
-  nodes.some(
-    ({ node }) =>
-      node.type === "heading" &&
-      (node.data?.answer?.id ?? node.data?.headingId ?? slugify(toCanonicalText(node))) === id,
-  );
+export const hasHeading = ({ nodes }: Pick<ChapterDraft, "nodes">, id: string): boolean =>
+  listHeadingIds(nodes.map(({ node }) => node)).includes(id);
 
 /** Forwards the anchors of merged answers in a copy of their chapter, whose front matter may predate the merge. */
 export function forwardMergedAnchors(copy: ChapterDraft, { merges = [] }: Vocabulary): ChapterDraft {

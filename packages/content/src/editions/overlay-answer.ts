@@ -34,9 +34,8 @@ interface Target {
  * answer, and an override of an answer doesn't shrink when its question is reworded.
  */
 function coversSection({ action, blockId, pin, pinnedText, merge }: Target, heading: HeadingBlock): boolean {
-  // Hiding a runbook's heading removed its page, so it removes the merged page too.
-  const isHalf = merge !== undefined || (blockId === heading.id && heading.answer?.merged !== undefined);
-  if (action === "hide" && isHalf) return true;
+  // Hiding a runbook's heading always removed its page.
+  if (action === "hide" && (merge ?? heading.answer?.merged) !== undefined) return true;
   if (pinnedText !== undefined) return isAnswerPin(pin, pinnedText);
   const title = blockId === heading.id ? heading.text : merge?.title;
   return title?.endsWith("?") === true && pin !== heading.hash;
@@ -75,15 +74,18 @@ export function coverAnswer(chapter: Chapter, block: Block, section: readonly Bl
 export const keepsQuestion = (answer: CoveredAnswer | undefined, [first]: readonly RootContent[]): boolean =>
   answer?.isWhole === true && first !== undefined && (first.type !== "heading" || first.depth > 3);
 
+export const listHeadingIds = (nodes: readonly RootContent[]): readonly string[] =>
+  nodes
+    .filter(({ type }) => type === "heading")
+    .map((node) => node.data?.answer?.id ?? node.data?.headingId ?? slugify(toCanonicalText(node)));
+
 /** Passes an answer's anchors and emergency status on to its replacement, which is empty for a hidden answer. */
 export function forwardAnswer(
   frontMatter: FrontMatter,
   answer: CoveredAnswer,
   replacement: readonly RootContent[],
 ): FrontMatter {
-  const ids = replacement
-    .filter(({ type }) => type === "heading")
-    .map((node) => node.data?.headingId ?? slugify(toCanonicalText(node)));
+  const ids = listHeadingIds(replacement);
   const id = keepsQuestion(answer, replacement) ? answer.id : ids[0];
   const others = Object.entries(frontMatter.formerly ?? {}).filter(([former]) => !answer.anchors.includes(former));
   if (id === undefined) return { ...frontMatter, formerly: Object.fromEntries(others) };

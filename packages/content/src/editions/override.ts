@@ -25,6 +25,8 @@ export interface Override {
   readonly state: "fits" | "base changed" | "base gone" | "not tracked";
   /** The block's current location as page#block, if the base has moved it to another chapter or merged its answer. */
   readonly movedTo?: string;
+  /** Set if it was written for an answer that was merged away, so it removes none of the handbook's text. */
+  readonly keepsOriginal?: true;
   /** A 12-digit hex hash. Absent for additions. */
   readonly pin?: string;
   /** The base's current content. Absent for additions and deleted targets. */
@@ -39,15 +41,13 @@ export interface Override {
 export const isOutdated = ({ state }: Pick<Override, "state">): boolean =>
   state === "base changed" || state === "base gone";
 
-/** Returns the IDs of hidden pages and blocks. A merged answer stays if the edition also replaces one of its halves. */
-export function listHiddenIds(overrides: readonly Override[]): ReadonlySet<string> {
-  const getKey = ({ edition, id, movedTo = id }: Override): string => `${edition}\n${movedTo}`;
-  const replaced = new Set(
-    overrides.filter(({ target, action }) => target === "block" && action === "replace").map(getKey),
+/** Returns the IDs of hidden pages and blocks. */
+export const listHiddenIds = (overrides: readonly Override[]): ReadonlySet<string> =>
+  new Set(
+    overrides
+      .filter(({ action }) => action === "hide")
+      .flatMap(({ id, movedTo = id, keepsOriginal }) => (keepsOriginal === true ? id : [id, movedTo])),
   );
-  const hidden = overrides.filter((override) => override.action === "hide" && !replaced.has(getKey(override)));
-  return new Set(hidden.flatMap(({ id, movedTo = id }) => [id, movedTo]));
-}
 
 /**
  * Returns the state of an addition whose name the base may have started using since. The edition's version wins.

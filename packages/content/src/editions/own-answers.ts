@@ -23,7 +23,7 @@ import type { EditionPlan } from "./edition-file.ts";
 import { findBlock } from "./find-block.ts";
 import { addFormerTitle, findFormerSection, isMergedAnswer, placePassage } from "./former-section.ts";
 import type { FormerSection } from "./former-section.ts";
-import { findMerge, findMergedHeading, placeInFormerChapter } from "./merged-answers.ts";
+import { findMerge, findMergedHeading, listMergedSection, placeInFormerChapter } from "./merged-answers.ts";
 import { coverAnswer } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
 import type { Patch } from "./patch.ts";
@@ -68,7 +68,14 @@ function fitUnderHeading({ title, body, errors = [], questions }: AnswerDraft, p
   return [{ type: "heading", depth: 3, children: content, data: { headingId: heading.id, answer } }, ...nodes];
 }
 
-export const toSlug = (file: string): string => slugify(posix.parse(file).name);
+function toNodes(draft: AnswerDraft, replaced: ReplacedAnswer, baseThen: string | undefined): readonly RootContent[] {
+  const { title, body } = draft;
+  if ("section" in replaced) return addFormerTitle(body, title || baseThen);
+  if (replaced.merge === undefined) return fitUnderHeading(draft, replaced.page);
+  return addFormerTitle(fitUnderHeading({ title: "", body }, replaced.page), title || undefined);
+}
+
+const toSlug = (file: string): string => slugify(posix.parse(file).name);
 
 /** Follows a slug to its answer, even if the base has renamed, merged, or cut it since. */
 function findReplacedAnswer(
@@ -90,7 +97,7 @@ function findReplacedAnswer(
     lastHome === undefined ? Object.hasOwn(releases[id] ?? {}, slug) : id === lastHome,
   );
   if (home === undefined) return undefined;
-  const merge = findMerge(home, slug, vocabulary);
+  const merge = findMerge(`${home.id}#${slug}`, chapters, vocabulary);
   if (merge !== undefined) {
     const found = findMergedHeading(merge, chapters);
     const page = pages.find(({ heading }) => heading === found?.block);
@@ -118,7 +125,12 @@ function getPinState(pin: string | undefined, currentHash: string | undefined): 
 }
 
 /** Returns no patches if the file has no text, as when the editor's template is saved unchanged. */
-function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswerContext): readonly Patch[] {
+function readOwnAnswer(
+  file: string,
+  replaced: ReplacedAnswer,
+  chapters: readonly Chapter[],
+  context: OwnAnswerContext,
+): readonly Patch[] {
   const { plan, dir, base, vocabulary, reader } = context;
   const page = "page" in replaced ? replaced.page : undefined;
   const { merge } = replaced;
@@ -129,7 +141,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
   const pin = readBasedOn(text);
   const current = page && pinAnswer([page.heading, ...page.body]);
   const baseThen = current !== undefined && pin === current.hash ? current.text : base.text(pin);
-  const nodes = page === undefined ? addFormerTitle(draft.body, draft.title || baseThen) : fitUnderHeading(draft, page);
+  const nodes = toNodes(draft, replaced, baseThen);
   for (const root of nodes) visit(root, (node) => void (node.data = { ...node.data, file: path }));
   const override: Override = {
     edition: plan.title,
@@ -144,7 +156,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
     baseThen,
     now: current,
     ours: text.trim(),
-    ...(merge && page && { movedTo: `${page.chapter.id}#${page.heading.id}` }),
+    ...(merge && page && { movedTo: `${page.chapter.id}#${page.heading.id}`, keepsOriginal: true }),
   };
   const patch = { override, merge, report: (problem: ContentError) => void reader.warnings.push(problem) };
   if ("section" in replaced) {
@@ -156,6 +168,10 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
   }
   const { chapter, heading, body } = replaced.page;
   const position = { chapter: chapter.id, blockIndex: chapter.blocks.indexOf(heading) };
+  if (merge !== undefined) {
+    const splitOffIndexes = listMergedSection(merge, chapter.id, chapters, vocabulary);
+    return [{ ...patch, ...position, action: "after", nodes, splitOffIndexes, terms: draft }];
+  }
   return [{ ...patch, ...position, action: "replace", answer: coverAnswer(chapter, heading, body), nodes }];
 }
 
@@ -189,11 +205,11 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
     } else if (answers.has(replaced.id)) {
       skip(`${answers.get(replaced.id)![0]!.override.file} replaces the same answer`, "Combine them.");
     } else {
-      const patches = readOwnAnswer(file, replaced, context);
+      const patches = readOwnAnswer(file, replaced, chapters, context);
       if (patches.length === 0) skip("The answer is empty", "Add your text, or delete the file.");
       else {
         answers.set(replaced.id, patches);
-        if ("page" in replaced)
+        if ("page" in replaced && replaced.merge === undefined)
           reader.notices.push(`${path}: This file replaces the answer "${replaced.page.heading.text}"`);
       }
     }

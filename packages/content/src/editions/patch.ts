@@ -1,4 +1,5 @@
 import type { RootContent } from "mdast";
+import type { AnswerMetadata } from "../chapter.ts";
 import type { ContentError } from "../content-error.ts";
 import type { Merge } from "../parse/front-matter.ts";
 import type { CoveredAnswer } from "./overlay-answer.ts";
@@ -17,9 +18,15 @@ export interface Patch {
   readonly answer?: CoveredAnswer;
   /** Set if it was written for an answer that was merged into the target. */
   readonly merge?: Merge | undefined;
+  /** Set if it goes first on a merged page. These are the IDs of its former headings, which now lead to that page. */
+  readonly leadAnchors?: readonly string[];
+  /** Whether it starts a page for its merged-away answer. */
+  readonly startsPage?: boolean;
+  /** The search terms in a merged-away answer's file. */
+  readonly terms?: Partial<Pick<AnswerMetadata, "errors" | "questions">>;
   /** Whether it puts back a base edition's text, whose override has already been listed. */
   readonly isInherited?: boolean;
-  /** The indexes of the paragraphs that were split off the target, which go away with it. */
+  /** The indexes of other blocks that it removes, such as the paragraphs that were split off the target. */
   readonly splitOffIndexes?: readonly number[];
   readonly nodes: readonly RootContent[];
   readonly override: Override;

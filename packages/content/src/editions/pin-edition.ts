@@ -94,8 +94,8 @@ export function pinEdition(
 
 /** Updates an entry whose target block has a new hash-based ID. */
 function followBlock(entry: unknown, { target, id, now: current, movedTo }: Override): void {
-  // The passage's links and files are relative to the page that the entry names. An entry for a merged answer
-  // keeps its old ID too, or it would clash with an entry for the other half.
+  // The passage's links and files are relative to the page that the entry names. An entry for a merged-away answer
+  // keeps its old ID too, or it would start to cover the whole merged page.
   if (movedTo !== undefined) return;
   if (target !== "block" || current?.id === undefined || !isMap(entry)) return;
   const [page = ""] = id.split("#");

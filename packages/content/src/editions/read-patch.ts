@@ -4,7 +4,7 @@ import type { RootContent } from "mdast";
 import type { Block, Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
 import { isLeadersBlock } from "../leaders/leaders-blocks.ts";
-import { isWarning } from "../parse/answers.ts";
+import { getSectionBody, isWarning } from "../parse/answers.ts";
 import type { Merge } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { removeCopiedEvidence } from "./copied-evidence.ts";
@@ -12,9 +12,9 @@ import { parseAction } from "./edition-file.ts";
 import type { BlockEntry } from "./edition-file.ts";
 import { findBlock } from "./find-block.ts";
 import type { FoundBlock } from "./find-block.ts";
-import { addFormerTitle, findFormerSection, isMergedAnswer, placePassage } from "./former-section.ts";
-import { findMerge, findMergedHeading, placeInFormerChapter } from "./merged-answers.ts";
-import { findCoveredAnswer } from "./overlay-answer.ts";
+import { addFormerTitle, findFormerSection, isMergedAnswer, placePassage, startsSection } from "./former-section.ts";
+import { findMerge, findMergedHeading, listMergedSection, placeInFormerChapter } from "./merged-answers.ts";
+import { coverAnswer, findCoveredAnswer } from "./overlay-answer.ts";
 import type { CoveredAnswer } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
 import type { OwnAnswerContext } from "./own-answers.ts";
@@ -53,22 +53,56 @@ function isNewWarning({ action, blockId, pinnedText = "", rewordedHashes }: Targ
   return action === "replace" && !isVerbatimIn(pinnedText, block.text);
 }
 
-/** Returns the target's successor, or nothing if the entry would remove text that it wasn't written for. */
-function findSuccessor(
+interface Successor {
+  readonly found?: FoundBlock | undefined;
+  readonly answer?: CoveredAnswer | undefined;
+  /** Set if `found` is a merged page's heading, which stands in for a target that was merged away. */
+  readonly isMergedPage?: true;
+}
+
+/** A block on a merged page may serve its other answers too, so an entry only removes one that says nothing new. */
+function findMergedPage(
   target: Target,
+  similar: Block | undefined,
   chapters: readonly Chapter[],
-  vocabulary: Vocabulary,
-): { readonly found?: FoundBlock; readonly answer?: CoveredAnswer } {
+): Successor | undefined {
+  const { blockId, pin, pinnedText = "", rewordedHashes, merge } = target;
+  const found = merge && findMergedHeading(merge, chapters);
+  if (found?.block.kind !== "heading") return undefined;
+  if (blockId === merge?.from.fragment)
+    return {
+      found,
+      answer: removesBlock(target) ? findCoveredAnswer(target, found, chapters) : undefined,
+      isMergedPage: true,
+    };
+  const chapter = chapters.find(({ id }) => id === found.chapter)!;
+  const body = getSectionBody(chapter.blocks, found.block);
+  if (similar !== undefined && !isAnswerPin(pin, pinnedText)) {
+    const isSame = similar.id === blockId || isTakenFrom(similar, { pinnedText, rewordedHashes });
+    if (isSame || !removesBlock(target) || !body.includes(similar)) return undefined;
+  }
+  return { found, answer: coverAnswer(chapter, found.block, body), isMergedPage: true };
+}
+
+/** Returns the paragraph that the book lists as a target's new wording, for when too few words match. */
+function findRewording({ home, rewordedHashes }: Target): FoundBlock | undefined {
+  const index = home.blocks.findIndex((block) => rewordedHashes.includes(block.hash) && !isWarning(block));
+  return index < 0 ? undefined : { chapter: home.id, index, block: home.blocks[index]! };
+}
+
+/** Returns the target's successor, or nothing if the entry would remove text that it wasn't written for. */
+function findSuccessor(target: Target, chapters: readonly Chapter[], vocabulary: Vocabulary): Successor {
   const { home, blockId, pin, pinnedText, merge } = target;
-  const found = merge
-    ? findMergedHeading(merge, chapters)
-    : findBlock(home, blockId, pinnedText, chapters, () => findReleasedHeading(home.id, blockId, vocabulary));
+  const found =
+    findBlock(home, blockId, pinnedText, chapters, () => findReleasedHeading(home.id, blockId, vocabulary)) ??
+    findRewording(target);
+  const page = findMergedPage(target, found?.block, chapters);
+  if (page !== undefined) return page;
+  if (blockId === merge?.from.fragment) return {};
   if (found === undefined || !removesBlock(target)) return { found };
   const answer = findCoveredAnswer(target, found, chapters);
   if (!isAnswerPin(pin, pinnedText)) return isNewWarning(target, found.block) ? {} : { found, answer };
-  if (answer === undefined) return {};
-  const isUnlistedMerge = merge === undefined && isMergedAnswer(home, blockId, found, chapters, vocabulary);
-  return isUnlistedMerge ? {} : { found, answer };
+  return answer === undefined || isMergedAnswer(home, blockId, found, chapters, vocabulary) ? {} : { found, answer };
 }
 
 /** Finds the paragraphs that were split off the target, and pins them with it, so that pinning again keeps them. */
@@ -95,7 +129,8 @@ function placeLostEntry(
   vocabulary: Vocabulary,
 ) {
   const isAnswer = isAnswerPin(pin, pinnedText);
-  if (merge !== undefined && action === "replace") return placeInFormerChapter(nodes, merge, home, vocabulary);
+  if (blockId === merge?.from.fragment && action === "replace")
+    return placeInFormerChapter(nodes, merge, home, vocabulary);
   const section = findFormerSection(home, blockId, chapters, vocabulary);
   const { blocks } = section.chapter;
   const body = action === "replace" && !isAnswer ? blocks.slice(section.start, section.end) : [];
@@ -124,9 +159,9 @@ export function readPatches(
     throw new ContentError(location, `Unknown page "${page}".`, suggestNames(page, ids));
   }
   const rewordedHashes = listRewordedSplits(entry.pin, vocabulary);
-  const merge = findMerge(home, blockId, vocabulary);
+  const merge = findMerge(id, chapters, vocabulary);
   const target = { action, home, blockId, pin: entry.pin, pinnedText: base.text(entry.pin), rewordedHashes, merge };
-  const { found, answer } = findSuccessor(target, chapters, vocabulary);
+  const { found, answer, isMergedPage } = findSuccessor(target, chapters, vocabulary);
   if (found === undefined && target.pinnedText === undefined && merge === undefined) {
     const ids = home.blocks.map((item) => item.id);
     const problem = `Unknown block "${id}" in the base.`;
@@ -143,7 +178,7 @@ export function readPatches(
   const nodes = (text === undefined ? [] : readPassage(text, passage)).flatMap((node) =>
     removeCopiedEvidence(node, { chapter: home, vocabulary, path: location.path, notices: context.reader.notices }),
   );
-  const hasMoved = found !== undefined && (found.chapter !== page || merge !== undefined);
+  const hasMoved = found !== undefined && (found.chapter !== page || isMergedPage === true);
   const override: Override = {
     edition: plan.title,
     target: "block",
@@ -156,9 +191,31 @@ export function readPatches(
     now: current,
     ours: text?.trim(),
     ...(hasMoved && { movedTo: `${found.chapter}#${found.block.id}` }),
+    ...(isMergedPage && { keepsOriginal: true }),
   };
   if (found === undefined)
     return placeLostEntry(target, nodes, chapters, vocabulary).map((placement) => ({ ...placement, override, report }));
+  if (isMergedPage === true) {
+    const isWhole = blockId === merge!.from.fragment && answer?.isWhole === true;
+    const splitOffIndexes = isWhole ? listMergedSection(merge!, found.chapter, chapters, vocabulary) : [];
+    return [
+      {
+        action: "before",
+        chapter: found.chapter,
+        blockIndex: found.index,
+        nodes,
+        override,
+        report,
+        merge,
+        splitOffIndexes,
+      },
+    ];
+  }
+  // Text in place of its heading would leave a merged answer without a title, and so without a page.
+  const isTitle =
+    found.block.kind === "heading" && found.block.answer?.merged !== undefined && answer?.isWhole === false;
+  if (isTitle && !startsSection(nodes[0]!))
+    return [{ action: "after", chapter: found.chapter, blockIndex: found.index, nodes, override, report }];
   const isBelow = isAddedBelow(action, blockId, found.block, nodes);
   const position = { action: isBelow ? "after" : action, chapter: found.chapter, blockIndex: found.index } as const;
   return [{ ...position, nodes, override, report, answer, merge, splitOffIndexes: parts?.indexes }];

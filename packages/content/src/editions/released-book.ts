@@ -34,7 +34,7 @@ export function findReleasedHeading(page: string, blockId: string, book: BookFil
   return Object.entries(sections[page] ?? {}).find(([, ids]) => ids.split(" ").includes(blockId))?.[0];
 }
 
-/** Returns the hashes of the paragraphs that were split off a pinned one and reworded. Contributors keep this list. */
+/** Returns the hashes of the paragraphs that reword all or part of a pinned one. Contributors keep this list. */
 export function listRewordedSplits(pin: string | undefined, book: BookFiles): readonly string[] {
   const splits = readJson("split-paragraphs.json", book) as Readonly<Partial<Record<string, readonly string[]>>>;
   return splits[pin ?? ""] ?? [];

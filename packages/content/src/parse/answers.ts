@@ -24,7 +24,8 @@ export const getSectionBody = (blocks: readonly Block[], heading: HeadingBlock):
   );
 
 /** Whether an edition's text is beside the base's. A replacement is too, once the text that it replaced is gone. */
-const isNote = ({ override }: Block): boolean => override?.action === "add" || override?.state === "base gone";
+const isNote = ({ override }: Block): boolean =>
+  override?.action === "add" || override?.state === "base gone" || override?.keepsOriginal === true;
 
 function findLead(heading: HeadingBlock, body: readonly Block[]): readonly Block[] {
   const prose = body

@@ -4,11 +4,13 @@ import type { Override } from "../editions/override.ts";
 import { element, text } from "./elements.ts";
 
 /** Describes an override in one sentence for readers. */
-export function describeOverride({ edition, action, target, state }: Override): string {
+export function describeOverride({ edition, action, target, state, keepsOriginal }: Override): string {
   if (target === "claim" && action === "add" && state === "base gone")
     return `${edition}: added here. It's not verified, because its simulation can no longer run.`;
+  if (action === "hide" && keepsOriginal === true)
+    return `${edition}: hid text that has since been merged into another page, where it's still shown.`;
   const description =
-    action === "add"
+    action === "add" || keepsOriginal === true
       ? "added here"
       : action === "hide"
         ? target === "page"

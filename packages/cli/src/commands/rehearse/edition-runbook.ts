@@ -20,7 +20,8 @@ const digestSteps = ({ body }: AnswerPage): string =>
 
 /** Whether a rehearsal of a page runs the edition's commands. Our steps reappear when an override's target is gone. */
 const hasOwnCommands = (page: AnswerPage, stock: AnswerPage): boolean =>
-  digestSteps(page) !== digestSteps(stock) && page.body.every(({ override }) => override?.state !== "base gone");
+  digestSteps(page) !== digestSteps(stock) &&
+  page.body.every(({ override }) => override?.state !== "base gone" && override?.keepsOriginal !== true);
 
 /** Returns a command that tests the page as an edition's readers see it, wherever its text comes from. */
 const formatPipedCommand = ({ name, runbook }: IncidentRunbook, source: string): string =>

@@ -23,7 +23,7 @@ export function listOutdatedAnswers(book: SiteBook) {
   if (book.edition === undefined) return [];
   const { title, owner } = book.edition.edition;
   return listAnswerPages(book).flatMap(({ heading, body, url }) => {
-    // A merged answer can have a file for each half.
+    // A merged answer can have a file for each of the answers that it absorbed.
     const overrides = new Set([heading, ...body].flatMap(({ override }) => override ?? []));
     return [...overrides].flatMap(({ edition, state, file, now }) =>
       edition === title && state === "base changed" && file !== undefined && now !== undefined
