@@ -167,6 +167,23 @@ it.each([
   expect(listTexts(page, question).slice(1).join("\n")).toMatch(inOrder(...phrases));
 });
 
+it("steps that we haven't run say so above the first one, and tested steps don't", () => {
+  const admission = /^Basis:.*haven.t (?:run|used) (?:th(?:is|em|e(?:se)? steps)|the (?:checklists|rest|other steps))/u;
+  const notice = /^We haven.t run these steps/u;
+  const pages = answerPages.flatMap(({ heading, body }) => {
+    const start = body.findIndex(
+      (block) => block.kind === "list" && block.content.type === "list" && block.content.ordered === true,
+    );
+    const basis = body.find(({ text }) => text.startsWith("Basis:"));
+    const isTested = basis?.kind === "paragraph" && basis.content.data?.runbook?.test !== undefined;
+    const isUnrun = admission.test(basis?.text ?? "");
+    const hasNotice = body.slice(0, start).some(({ text }) => notice.test(text));
+    return start < 0 ? [] : { id: heading.id, isTested, isUnrun, hasNotice };
+  });
+  expect(pages.filter(({ isUnrun }) => isUnrun)).not.toEqual([]);
+  expect(pages.filter(({ isTested, isUnrun, hasNotice }) => (hasNotice ? isTested : isUnrun))).toEqual([]);
+});
+
 // We can't keep checking someone else's page. One that we linked to left an isolated machine's outbound traffic open.
 it("no security emergency sends the reader to another site for its steps", () => {
   const blocks = answerPages.filter(({ topic }) => topic.id === "security-and-cost").flatMap(({ body }) => body);

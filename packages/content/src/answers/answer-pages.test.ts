@@ -198,3 +198,14 @@ it("names each alternative in an outline, so that they don't read as one sequenc
     "For jobs|1. A|2. B|3. C|For events|4. D|5. E|6. F|7. G|",
   );
 });
+
+it("stops saying that we haven't run the steps once an edition replaces them", () => {
+  const notice = "We haven't run these steps.";
+  writeQueue(`Use a table.\n\n${notice}\n\n1. Create it.\n\n::runbook[Not run.]`);
+  editBase(`${chapter}.md`, "Pause it.", notice);
+  const { body } = listAnswerPages(assemble())[0]!;
+  override(["replace", body[2]!.id, "1. Ask Ann."]);
+  const { queue: edited, draining } = readPages();
+  expect(edited![2]).toBe("The handbook's tests don't cover this version.");
+  expect(draining![1]).toBe(notice);
+});

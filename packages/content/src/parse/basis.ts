@@ -10,6 +10,21 @@ export const basisQualifier = "(the handbook's text only)";
 
 export const isBasis = ({ kind, text }: Block): boolean => kind === "paragraph" && text.startsWith("Basis:");
 
+/** Whether a block is the line above a runbook's first step that says that we haven't run it. */
+const isUnrunNotice = ({ text, override }: Block): boolean =>
+  override === undefined && text.startsWith("We haven't run these steps");
+
+/** Rewords that line once an edition has changed the steps, since the company may well have run its own. */
+export function reviseUnrunNotices(blocks: readonly Block[]): readonly Block[] {
+  const edited = blocks.filter((block) => block.kind === "paragraph" && block.content.data?.editScope === "steps");
+  return blocks.map((block) => {
+    if (block.kind !== "paragraph" || !isUnrunNotice(block)) return block;
+    if (!edited.some(({ section }) => section === block.section)) return block;
+    const content: Paragraph = { type: "paragraph", children: [{ type: "text", value: untestedBasis }] };
+    return { ...block, content, text: untestedBasis };
+  });
+}
+
 /** Applies a paragraph's `editScope`. It keeps its ID and hash, which threads and other editions refer to. */
 export function reviseBasis(block: Block): Block {
   if (block.kind !== "paragraph" || block.content.type !== "paragraph") return block;

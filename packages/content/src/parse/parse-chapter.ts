@@ -2,7 +2,7 @@ import type { Nodes, RootContent } from "mdast";
 import { checkEmergencies } from "./answers.ts";
 import { assignLenses } from "./assign-lenses.ts";
 import { resolveAttachments } from "./attachments.ts";
-import { reviseBasis } from "./basis.ts";
+import { reviseBasis, reviseUnrunNotices } from "./basis.ts";
 import { BlockReader } from "./blocks.ts";
 import { lintLimits } from "./book-lint.ts";
 import { toCanonicalText } from "./canonical-text.ts";
@@ -80,7 +80,7 @@ export function buildChapter(draft: ChapterDraft, vocabulary: Vocabulary): Chapt
     const block = reviseBasis(reader.read(node, isLenient));
     return override === undefined ? block : { ...block, override };
   });
-  const blocks = assignLenses(dropReplacedChecklist(parsedBlocks));
+  const blocks = assignLenses(dropReplacedChecklist(reviseUnrunNotices(parsedBlocks)));
   if (!isLenient) {
     checkShape(blocks, draft);
     checkCues(blocks);
