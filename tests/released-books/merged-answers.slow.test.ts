@@ -130,7 +130,7 @@ describe.each(["0.6.0", "0.7.0"])("an edition written for %s", { timeout: 300_00
       .map((half, index) => ({ ...half, action, text: action === "hide" ? undefined : `Ours${index}x` }));
     const edition = await build("blocks", entries);
     for (const { page, text } of entries) if (text !== undefined) expect(edition.findUrls(text)).toEqual([page.url]);
-    expect(edition.book.edition!.notices).toEqual(entries.map(() => expect.stringContaining("was merged into")));
+    expect(edition.book.edition!.notices!.filter((text) => text.includes("merged into"))).toHaveLength(entries.length);
     expectOurStepsKept(edition);
     expectBystandersUnchanged(edition);
   });

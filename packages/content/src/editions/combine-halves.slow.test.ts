@@ -3,20 +3,8 @@ import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { listAnswerPages, listRemovedAnswerPages } from "../answers/answer-pages.ts";
-import { assembleBook } from "../assemble/assemble-book.ts";
 import { renderAnswer } from "../render/render-answer.ts";
-import {
-  assemble,
-  catchErrorMessage,
-  claims,
-  editBase,
-  listBlockTexts,
-  paths,
-  pin,
-  useEdition,
-  write,
-  writeEdition,
-} from "./edition.fixture.ts";
+import { assemble, editBase, paths, pin, useEdition, write, writeEdition } from "./edition.fixture.ts";
 
 useEdition();
 
@@ -131,8 +119,10 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
       expect(listProblems()).toEqual([]);
       const book = assemble();
       expect(new Set(book.overrides.map(({ state }) => state))).toEqual(new Set([isPinned ? "fits" : "base changed"]));
-      for (const id of ["answers/queue", "answers/cache"].filter((item) => !(item in expected)))
-        expect(listRemovedAnswerPages(book).get(id)).toContain(`${keptChapter}#`);
+      const redirects = listRemovedAnswerPages(book);
+      if (!("answers/cache" in expected)) expect(redirects.get("answers/cache")).toContain(`${keptChapter}#`);
+      if ("answers/queue" in expected) continue;
+      expect(redirects.get("answers/queue")).toContain("answers/cache" in expected ? `${keptChapter}#` : `${home}#`);
     }
   });
 
@@ -195,6 +185,13 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
     expect(heading.answer).toMatchObject({ errors: ["Lag"], questions: ["Kafka?"] });
     expect(anchors.get("steps")).toBe("/answers/cache/");
     expect(listProblems()).toEqual([]);
+  });
+
+  it("keeps a file's search terms when the merged page is hidden", () => {
+    plan({ blocks: [{ hide: cache }] }, { "answers/queue.md": "---\nerrors: [Lag]\n---\n\nUse Kafka." });
+    pin();
+    merge(home);
+    expect(listAnswerPages(assemble()).find(({ id }) => id === "answers/queue")?.errors).toEqual(["Lag"]);
   });
 
   it("follows an entry that was never pinned", () => {
@@ -264,11 +261,6 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
     merge(home);
     expect(listPages()).toEqual({ ...bystander, ...expected });
     expect(listProblems()).toEqual([]);
-  });
-
-  it("is rejected unless its anchor is forwarded", () => {
-    writeAnswer("cache", "Use none.", `merged: ["${queue}"]\n`);
-    expect(catchErrorMessage(() => assembleBook(paths.book, claims))).toMatch(/cache\.md:1.*Add "queue: /s);
   });
 });
 

@@ -55,21 +55,6 @@ export function findMerge(key: string, chapters: readonly Chapter[], vocabulary:
   return { ...merge, from, title: findReleasedTitle(from, vocabulary) };
 }
 
-/** Returns the indexes of a base edition's text for a merged-away answer. It's the only section that the answer has. */
-export function listMergedSection(
-  { from }: Merge,
-  chapter: string,
-  chapters: readonly Chapter[],
-  vocabulary: Vocabulary,
-): readonly number[] {
-  const { blocks } = chapters.find(({ id }) => id === chapter)!;
-  return blocks.flatMap(({ override }, index) =>
-    override?.keepsOriginal === true && findMerge(override.id, chapters, vocabulary)?.from.fragment === from.fragment
-      ? index
-      : [],
-  );
-}
-
 /** Returns the merged answer's heading, unless the edition hid its chapter or rewrote it in a copy of that chapter. */
 export function findMergedHeading({ into }: Merge, chapters: readonly Chapter[]): FoundBlock | undefined {
   const chapter = chapters.find(({ id }) => id === into.chapter);
@@ -83,15 +68,15 @@ export function findMergedHeading({ into }: Merge, chapters: readonly Chapter[])
 /** Keeps an edition's answer as a section of its old chapter, for when there's no merged page to put it on. */
 export function placeInFormerChapter(
   nodes: readonly RootContent[],
-  { from, title }: Merge,
-  home: Chapter,
+  { from, title, topic }: Merge,
+  chapters: readonly Chapter[],
   vocabulary: Vocabulary,
 ): readonly Placement[] {
+  const home = chapters.find(({ id }) => id === from.chapter)!;
+  const answer = { id: from.fragment, topic, errors: [] };
   const section = addFormerTitle(nodes, title).map((node, index): RootContent => {
     if (node.type !== "heading") return node;
-    return index === 0
-      ? { ...node, depth: 3, data: { ...node.data, headingId: from.fragment } }
-      : { ...node, depth: 4 };
+    return index === 0 ? { ...node, depth: 3, data: { ...node.data, answer } } : { ...node, depth: 4 };
   });
   return placePassage(section, findFormerSection(home, "in-production", [home], vocabulary), false);
 }
@@ -115,20 +100,12 @@ export function forwardMergedAnchors(copy: ChapterDraft, { merges = [] }: Vocabu
   return { ...copy, frontMatter: { ...copy.frontMatter, formerly: Object.fromEntries(formerly), moved } };
 }
 
-/**
- * Reserves the URLs of a chapter's merged answers for the edition's versions of them.
- *
- * @param changed The IDs of the chapters that the edition copied or hid, and of everything that its bases hid.
- */
-export function reserveMergedPages(
-  { id, frontMatter }: ChapterDraft,
-  changed: ReadonlySet<string>,
-  { merges = [] }: Vocabulary,
-): FrontMatter {
+/** Reserves the URLs of a chapter's merged-away answers for the edition's versions of them. */
+export function reserveMergedPages({ id, frontMatter }: ChapterDraft, { merges = [] }: Vocabulary): FrontMatter {
   const { baseAnswers = [], formerly = {} } = frontMatter;
   const reserved = merges.flatMap(({ from: { chapter, fragment }, into, topic }): BaseAnswer[] => {
-    if (chapter !== id || ![id, into.chapter, toKey(into)].some((key) => changed.has(key))) return [];
-    if (formerly[fragment] === into.fragment || baseAnswers.some((base) => base.id === fragment)) return [];
+    if (chapter !== id || formerly[fragment] === into.fragment || baseAnswers.some((base) => base.id === fragment))
+      return [];
     return [{ id: fragment, topic, errors: [], anchors: [fragment], pin: "", blocks: undefined }];
   });
   return reserved.length === 0 ? frontMatter : { ...frontMatter, baseAnswers: [...reserved, ...baseAnswers] };

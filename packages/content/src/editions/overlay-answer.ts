@@ -76,7 +76,7 @@ export const keepsQuestion = (answer: CoveredAnswer | undefined, [first]: readon
 
 export const listHeadingIds = (nodes: readonly RootContent[]): readonly string[] =>
   nodes
-    .filter(({ type }) => type === "heading")
+    .filter((node) => node.type === "heading")
     .map((node) => node.data?.answer?.id ?? node.data?.headingId ?? slugify(toCanonicalText(node)));
 
 /** Passes an answer's anchors and emergency status on to its replacement, which is empty for a hidden answer. */

@@ -133,11 +133,10 @@ function overlayPages(
       .map(getTargetPage)
       .filter((id) => draftFiles.has(`pages/${id}.md`) && findPartByPage(parts, id) === undefined),
   );
-  const changedIds = new Set([...overrides.map(({ id }) => id), ...listHiddenIds(baseDraft.overrides)]);
   parts = addPlaceholders(parts, unpublished, context).map((part) => ({
     ...part,
     pages: part.pages.map(({ draft, text }) => ({
-      draft: { ...draft, frontMatter: reserveMergedPages(draft, changedIds, context.vocabulary) },
+      draft: { ...draft, frontMatter: reserveMergedPages(draft, context.vocabulary) },
       text,
     })),
   }));

@@ -23,7 +23,7 @@ import type { EditionPlan } from "./edition-file.ts";
 import { findBlock } from "./find-block.ts";
 import { addFormerTitle, findFormerSection, isMergedAnswer, placePassage } from "./former-section.ts";
 import type { FormerSection } from "./former-section.ts";
-import { findMerge, findMergedHeading, listMergedSection, placeInFormerChapter } from "./merged-answers.ts";
+import { findMerge, findMergedHeading, placeInFormerChapter } from "./merged-answers.ts";
 import { coverAnswer } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
 import type { Patch } from "./patch.ts";
@@ -125,12 +125,7 @@ function getPinState(pin: string | undefined, currentHash: string | undefined): 
 }
 
 /** Returns no patches if the file has no text, as when the editor's template is saved unchanged. */
-function readOwnAnswer(
-  file: string,
-  replaced: ReplacedAnswer,
-  chapters: readonly Chapter[],
-  context: OwnAnswerContext,
-): readonly Patch[] {
+function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswerContext): readonly Patch[] {
   const { plan, dir, base, vocabulary, reader } = context;
   const page = "page" in replaced ? replaced.page : undefined;
   const { merge } = replaced;
@@ -162,16 +157,13 @@ function readOwnAnswer(
   if ("section" in replaced) {
     const { section } = replaced;
     const placements = merge
-      ? placeInFormerChapter(nodes, merge, section.chapter, vocabulary)
+      ? placeInFormerChapter(nodes, merge, [section.chapter], vocabulary)
       : placePassage(nodes, section, true);
     return placements.map((placement) => ({ ...placement, ...patch }));
   }
   const { chapter, heading, body } = replaced.page;
   const position = { chapter: chapter.id, blockIndex: chapter.blocks.indexOf(heading) };
-  if (merge !== undefined) {
-    const splitOffIndexes = listMergedSection(merge, chapter.id, chapters, vocabulary);
-    return [{ ...patch, ...position, action: "after", nodes, splitOffIndexes, terms: draft }];
-  }
+  if (merge !== undefined) return [{ ...patch, ...position, action: "after", nodes, terms: draft }];
   return [{ ...patch, ...position, action: "replace", answer: coverAnswer(chapter, heading, body), nodes }];
 }
 
@@ -205,7 +197,7 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
     } else if (answers.has(replaced.id)) {
       skip(`${answers.get(replaced.id)![0]!.override.file} replaces the same answer`, "Combine them.");
     } else {
-      const patches = readOwnAnswer(file, replaced, chapters, context);
+      const patches = readOwnAnswer(file, replaced, context);
       if (patches.length === 0) skip("The answer is empty", "Add your text, or delete the file.");
       else {
         answers.set(replaced.id, patches);

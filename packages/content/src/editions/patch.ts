@@ -20,8 +20,6 @@ export interface Patch {
   readonly merge?: Merge | undefined;
   /** Set if it goes first on a merged page. These are the IDs of its former headings, which now lead to that page. */
   readonly leadAnchors?: readonly string[];
-  /** Whether it starts a page for its merged-away answer. */
-  readonly startsPage?: boolean;
   /** The search terms in a merged-away answer's file. */
   readonly terms?: Partial<Pick<AnswerMetadata, "errors" | "questions">>;
   /** Whether it puts back a base edition's text, whose override has already been listed. */

@@ -13,7 +13,7 @@ import type { BlockEntry } from "./edition-file.ts";
 import { findBlock } from "./find-block.ts";
 import type { FoundBlock } from "./find-block.ts";
 import { addFormerTitle, findFormerSection, isMergedAnswer, placePassage, startsSection } from "./former-section.ts";
-import { findMerge, findMergedHeading, listMergedSection, placeInFormerChapter } from "./merged-answers.ts";
+import { findMerge, findMergedHeading, placeInFormerChapter } from "./merged-answers.ts";
 import { coverAnswer, findCoveredAnswer } from "./overlay-answer.ts";
 import type { CoveredAnswer } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
@@ -69,19 +69,16 @@ function findMergedPage(
   const { blockId, pin, pinnedText = "", rewordedHashes, merge } = target;
   const found = merge && findMergedHeading(merge, chapters);
   if (found?.block.kind !== "heading") return undefined;
+  const page = { found, isMergedPage: true } as const;
   if (blockId === merge?.from.fragment)
-    return {
-      found,
-      answer: removesBlock(target) ? findCoveredAnswer(target, found, chapters) : undefined,
-      isMergedPage: true,
-    };
+    return removesBlock(target) ? { ...page, answer: findCoveredAnswer(target, found, chapters) } : page;
   const chapter = chapters.find(({ id }) => id === found.chapter)!;
   const body = getSectionBody(chapter.blocks, found.block);
   if (similar !== undefined && !isAnswerPin(pin, pinnedText)) {
     const isSame = similar.id === blockId || isTakenFrom(similar, { pinnedText, rewordedHashes });
     if (isSame || !removesBlock(target) || !body.includes(similar)) return undefined;
   }
-  return { found, answer: coverAnswer(chapter, found.block, body), isMergedPage: true };
+  return { ...page, answer: coverAnswer(chapter, found.block, body) };
 }
 
 /** Returns the paragraph that the book lists as a target's new wording, for when too few words match. */
@@ -130,7 +127,7 @@ function placeLostEntry(
 ) {
   const isAnswer = isAnswerPin(pin, pinnedText);
   if (blockId === merge?.from.fragment && action === "replace")
-    return placeInFormerChapter(nodes, merge, home, vocabulary);
+    return placeInFormerChapter(nodes, merge, chapters, vocabulary);
   const section = findFormerSection(home, blockId, chapters, vocabulary);
   const { blocks } = section.chapter;
   const body = action === "replace" && !isAnswer ? blocks.slice(section.start, section.end) : [];
@@ -195,30 +192,13 @@ export function readPatches(
   };
   if (found === undefined)
     return placeLostEntry(target, nodes, chapters, vocabulary).map((placement) => ({ ...placement, override, report }));
-  if (isMergedPage === true) {
-    const isWhole = blockId === merge!.from.fragment && answer?.isWhole === true;
-    const splitOffIndexes = isWhole ? listMergedSection(merge!, found.chapter, chapters, vocabulary) : [];
-    return [
-      {
-        action: "before",
-        chapter: found.chapter,
-        blockIndex: found.index,
-        nodes,
-        override,
-        report,
-        merge,
-        splitOffIndexes,
-      },
-    ];
-  }
+  const patch = { chapter: found.chapter, blockIndex: found.index, nodes, override, report, merge };
+  if (isMergedPage === true) return [{ ...patch, action: "before" }];
   // Text in place of its heading would leave a merged answer without a title, and so without a page.
-  const isTitle =
-    found.block.kind === "heading" && found.block.answer?.merged !== undefined && answer?.isWhole === false;
-  if (isTitle && !startsSection(nodes[0]!))
-    return [{ action: "after", chapter: found.chapter, blockIndex: found.index, nodes, override, report }];
+  const isTitle = found.block.kind === "heading" && found.block.answer?.merged && answer?.isWhole === false;
+  if (isTitle && !startsSection(nodes[0]!)) return [{ ...patch, action: "after" }];
   const isBelow = isAddedBelow(action, blockId, found.block, nodes);
-  const position = { action: isBelow ? "after" : action, chapter: found.chapter, blockIndex: found.index } as const;
-  return [{ ...position, nodes, override, report, answer, merge, splitOffIndexes: parts?.indexes }];
+  return [{ ...patch, action: isBelow ? "after" : action, answer, splitOffIndexes: parts?.indexes }];
 }
 
 /**

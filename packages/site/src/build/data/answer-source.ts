@@ -8,7 +8,7 @@ export function findAnswerSource(page: AnswerPage, { edition }: Pick<SiteBook, "
   const { chapter, heading } = page;
   const title = edition?.edition.title ?? "";
   const isStock = chapter.overrides?.every((override) => override.edition === title) ?? true;
-  return isStock && heading.answer !== undefined
+  return isStock && heading.answer !== undefined && heading.override === undefined
     ? readAnswerSource(bookDir, heading.answer.id, findBasePin(page, title))
     : undefined;
 }
