@@ -70,10 +70,11 @@ function outlineParagraphs(body: readonly Block[]): Outline | undefined {
 
 /** Reads a label such as `**For a public certificate:**`, so that alternatives aren't outlined as one sequence. */
 function readBranch(block: Block | undefined): readonly Step[] {
-  if (block?.kind !== "paragraph" || isWarning(block) || isManagedServiceLine(block)) return [];
+  if (block?.kind !== "paragraph") return [];
+  const { id } = block;
   const title = getBoldTitle(block.content);
-  const isLabel = title !== undefined && block.text[title.length] === ":";
-  return isLabel ? [{ id: block.id, title, isBranch: true }] : [];
+  if (title === undefined || block.text[title.length] !== ":") return [];
+  return isManagedServiceLine(block) || isWarning(block) ? [] : [{ id, title, isBranch: true }];
 }
 
 /** Outlines a numbered list whose items all have a bold title, and gives them IDs in place. Other blocks may split it. */
