@@ -30,16 +30,19 @@ describe.skipIf(whyNoChromium !== undefined)("a runbook", () => {
 
   it.each([true, false])("collapses scripts only on a phone's screen (JavaScript: %s)", async (javaScriptEnabled) => {
     await site.visit(failover, { viewport: narrow, javaScriptEnabled, hasTouch: true }, async (page) => {
-      const total = await page.locator(".runbook-code").count();
+      const scripts = await page.locator(".runbook-code").allTextContents();
+      const total = scripts.length;
+      const oneLiners = scripts.filter((script) => !script.trim().includes("\n")).length;
+      expect(oneLiners).toBeGreaterThan(0);
       const shown = page.locator(".runbook-code:visible");
       const toggles = page.locator(".runbook-toggle > summary:visible");
-      expect([await shown.count(), await toggles.count()]).toEqual([0, total]);
+      expect([await shown.count(), await toggles.count()]).toEqual([oneLiners, total - oneLiners]);
       await toggles.nth(1).tap();
-      expect(await shown.count()).toBe(1);
+      expect(await shown.count()).toBe(oneLiners + 1);
       await toggles.nth(2).press("Enter");
-      expect(await shown.count()).toBe(2);
+      expect(await shown.count()).toBe(oneLiners + 2);
       await page.goto(`${site.url}${failover}#${await page.locator(".runbook-code").last().getAttribute("id")}`);
-      expect(await shown.count()).toBe(3);
+      expect(await shown.count()).toBe(oneLiners + 3);
       await page.emulateMedia({ media: "print" });
       expect([await shown.count(), await toggles.count()]).toEqual([total, 0]);
       await page.emulateMedia({ media: "screen" });
@@ -53,8 +56,8 @@ describe.skipIf(whyNoChromium !== undefined)("a runbook", () => {
     await site.visit(failover, { viewport: narrow, permissions }, async (page) => {
       await page.locator(".threads-footer").waitFor();
       await page.locator(".runbook-toggle > summary").nth(1).click();
-      const code = page.locator(".runbook-code:visible > code");
-      await page.locator(".runbook-code + .code-note .code-copy:visible").click();
+      const code = page.locator(".runbook-toggle[open] + .runbook-code > code");
+      await page.locator(".runbook-toggle[open] + .runbook-code + .code-note .code-copy").click();
       expect(await page.evaluate("navigator.clipboard.readText()")).toBe((await code.textContent())!.trimEnd());
       await code.selectText();
       await page.locator(".threads-select").click();

@@ -110,12 +110,14 @@ function renderScriptToggle(block: Block, { properties }: Element): readonly Ele
   const step = readScript(block);
   if (step === undefined || ![properties["className"]].flat().includes("runbook-code")) return [];
   const lines = step.code.split("\n").length;
-  const label = `${step.kind === "settings" ? "Settings" : "Script"} (${lines} ${lines === 1 ? "line" : "lines"})`;
+  // One line takes no more room than its toggle would.
+  if (lines === 1) return [];
+  const label = `${step.kind === "settings" ? "Settings" : "Script"} (${lines} lines)`;
   const summary = element("summary", { ariaControls: [block.id] }, [text(label)]);
   return [element("details", { className: ["runbook-toggle"] }, [summary])];
 }
 
-/** Adds an outline of the steps to an answer's rendered blocks, and a toggle above each rehearsed script. */
+/** Adds an outline of the steps to an answer's rendered blocks, and a toggle above each rehearsed script of several lines. */
 export function layOutRunbook(nodes: readonly ElementContent[], body: readonly Block[]): ElementContent[] {
   const elements = new Map<unknown, Element>(
     nodes.filter((node) => node.type === "element").map((node) => [node.properties["id"], node]),
