@@ -111,6 +111,14 @@ has_last_write() {
   ref=$(grep -o ' ok web[0-9]*' /var/log/shop.log | tail -1 | cut -c5-)
   psql -XAtqh "$1" -c 'BEGIN ISOLATION LEVEL READ COMMITTED' -c "SELECT ref FROM orders WHERE ref = '$ref'" | grep .
 }
+resend_outbox() {
+  # Replica mode turns off foreign key actions, so the delete doesn't cascade.
+  psql -Xqh "$1" -v ON_ERROR_STOP=1 -v since="$2" <<< "BEGIN ISOLATION LEVEL READ COMMITTED;
+    SET LOCAL session_replication_role = replica;
+    WITH sent AS (DELETE FROM outbox WHERE created_at >= :'since' RETURNING *)
+    INSERT INTO outbox OVERRIDING SYSTEM VALUE SELECT * FROM sent ORDER BY position;
+    COMMIT"
+}
 route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.ini && sudo systemctl reload pgbouncer; }`,
 
   async start(sandbox) {

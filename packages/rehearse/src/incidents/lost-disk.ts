@@ -48,6 +48,8 @@ const logChange = (text: string): string => `echo "$(date -u '+%F %T.%6N+00') ${
 
 const choices: Choices = {
   TIME: (printed) => /^(\S+ \S+) running TRUNCATE/mu.exec(printed)?.[1] ?? "latest",
+  // If no old server is up, the operator has to know the shop's time zone.
+  ZONE: () => "UTC",
 };
 
 /** Takes a backup, and then some orders that are only in the WAL archive. */
