@@ -34,6 +34,8 @@ export interface Change extends Omit<Fact, "value"> {
   readonly to: string | undefined;
   /** Set if the fact belongs to one server, and isn't replicated. */
   readonly host?: string;
+  /** Set on a backup retention setting if the new config keeps at least as much as the old one. */
+  readonly retainsAsMuch?: true;
 }
 
 const indexFacts = (facts: readonly Fact[]): ReadonlyMap<string, Fact> =>

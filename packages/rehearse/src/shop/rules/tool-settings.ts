@@ -68,19 +68,47 @@ const toFact = (tool: string, [name, value]: Setting): Fact => ({
   inherited: knownDefaults.get(name) ?? defaultValue,
 });
 
+const isRetention = (name: string): boolean => name.startsWith("repo1-retention-");
+
+/** pgBackRest's largest retention value, which means forever. */
+const forever = 9_999_999;
+
+/** Days and backups can only be compared with a schedule, so this assumes weekly full backups: two reach back 7 days. */
+function countFullBackups(settings: ReadonlyMap<string, string>): number {
+  const value = Number(settings.get("repo1-retention-full") ?? forever);
+  return value !== forever && settings.get("repo1-retention-full-type") === "time" ? value / 7 + 1 : value;
+}
+
+/** Whether a changed retention setting keeps at least as much as before, given the settings that it depends on. */
+function retainsAsMuch(name: string, before: ReadonlyMap<string, string>, after: ReadonlyMap<string, string>): boolean {
+  if (/^repo1-retention-full(?:-type)?$/u.test(name)) return countFullBackups(after) >= countFullBackups(before);
+  // WAL expires along with its full backup. Without a setting, nothing else expires sooner.
+  const limit = name === "repo1-retention-archive" ? countFullBackups(before) : forever;
+  return Number(after.get(name) ?? forever) >= Math.min(Number(before.get(name) ?? forever), limit);
+}
+
 /** Compares the values that take effect. Each backup command is separate, so one's section can't hide another's change. */
 export function compareToolConfigs(earlier: readonly ToolConfigs[], current: ToolConfigs): readonly Change[] {
   const compare = (tool: string, listSettings: (configs: ToolConfigs) => readonly Setting[]): readonly Change[] => {
     const listFacts = (configs: ToolConfigs) => listSettings(configs).map((setting) => toFact(tool, setting));
     return compareFacts(earlier.map(listFacts), listFacts(current));
   };
+  const compareBackups = (command: string): readonly Change[] => {
+    const listSettings = ({ pgBackRest }: ToolConfigs) => listBackupSettings(pgBackRest, command);
+    return compare("pgBackRest", listSettings).map((change) => {
+      const { name } = change.setting!;
+      const isSafe =
+        isRetention(name) &&
+        retainsAsMuch(name, new Map(listSettings(earlier.at(-1)!)), new Map(listSettings(current)));
+      return isSafe ? { ...change, retainsAsMuch: true } : change;
+    });
+  };
   const changes = [
     ...compare("PgBouncer", ({ pgBouncer }) => listPoolerSettings(pgBouncer)),
-    ...backupCommands.flatMap((command) =>
-      compare("pgBackRest", ({ pgBackRest }) => listBackupSettings(pgBackRest, command)),
-    ),
+    ...backupCommands.flatMap(compareBackups),
   ];
-  return [...new Map(changes.map((change) => [describeChange(change), change])).values()];
+  // The same change can be safe for one command and harmful for another.
+  return [...Map.groupBy(changes, describeChange).values()].map((same) => same.find(isHarmfulToolChange) ?? same[0]!);
 }
 
 /** Reads the pooler's config and the primary's backup config. Returns `undefined` if a file can't be read. */
@@ -100,24 +128,15 @@ export async function readToolConfigs({ sandbox }: Servers, primary: string): Pr
 const protectedSettings = new Set(["pool_mode", "auth_type", "archive-push-queue-max", "exclude", "repo1-cipher-type"]);
 
 /** With one of these off, a backup can succeed and still be impossible to restore. */
-const backupSafeguards = new Set([
-  "archive-check",
-  "archive-header-check",
-  "archive-mode-check",
-  "checksum-page",
-  "online",
-]);
+const backupSafeguards = new Set(["archive-check", "archive-header-check", "archive-mode-check", "checksum-page"]);
 
 const splitList = (list: string): readonly string[] => list.split(",").map((item) => item.trim());
 
 /** Matches the changes that are known to do harm. Any other change is shown without being graded. */
-export function isHarmfulToolChange({ setting, from, to }: Change): boolean {
+export function isHarmfulToolChange(change: Change): boolean {
+  const { setting, from, to } = change;
   const { name } = setting!;
-  if (name.startsWith("repo1-retention-")) {
-    // Without a retention setting, no backup ever expires.
-    const keepsMore = to === defaultValue || Number(to) > Number(from);
-    return !keepsMore;
-  }
+  if (isRetention(name)) return change.retainsAsMuch !== true;
   if (name === "admin_users") return splitList(from!).some((user) => !splitList(to!).includes(user));
   if (backupSafeguards.has(name)) return to === "n";
   return protectedSettings.has(name);
