@@ -31,11 +31,23 @@ it("picks a variation that you haven't passed, until there are none", () => {
   expect(pick().size).toBe(incident.complications.length);
 });
 
-it.each(["", "{", "null", "[1]", '"text"', `{"${incident.name}":7}`])("starts over if the file holds %j", (text) => {
-  writeTempFile("corrupt/fieldbook/rehearsals.json", text);
-  expect(open("corrupt").countPassed(incident)).toBe(0);
-  expect(open("corrupt").recordPass(incident, first)).toBeUndefined();
-  expect(open("corrupt").countPassed(incident)).toBe(1);
+it("starts over if the file is empty", () => {
+  writeTempFile("empty/fieldbook/rehearsals.json", "");
+  expect(open("empty").recordPass(incident, first)).toBeUndefined();
+  expect(open("empty").countPassed(incident)).toBe(1);
+});
+
+it("warns about a corrupt file, and keeps a backup of each one", () => {
+  const texts = [`{"${incident.name}":["${second}"],}`, "{", "null", "[1]", '"text"', `{"${incident.name}":7}`];
+  const backups = texts.map((text) => {
+    writeTempFile("corrupt/fieldbook/rehearsals.json", text);
+    expect(open("corrupt").countPassed(incident)).toBe(0);
+    const warning = open("corrupt").recordPass(incident, first);
+    expect(warning).toContain("was corrupt");
+    expect(open("corrupt").countPassed(incident)).toBe(1);
+    return /from (.*)\.$/u.exec(warning!)![1]!;
+  });
+  expect(backups.map((file) => readFileSync(file, "utf8"))).toEqual(texts);
 });
 
 it("uses the home directory unless XDG_STATE_HOME is absolute", () => {
@@ -53,10 +65,10 @@ it("only warns if there's nowhere to save", () => {
 });
 
 it("doesn't write through a link to another file", () => {
-  const bystander = writeTempFile("linked/fieldbook/notes", "mine");
+  const bystander = writeTempFile("linked/fieldbook/notes", '{"mine":1}');
   symlinkSync(bystander, join(dir, "linked/fieldbook/rehearsals.json"));
   expect(open("linked").recordPass(incident, first)).toBeUndefined();
-  expect(readFileSync(bystander, "utf8")).toBe("mine");
+  expect(readFileSync(bystander, "utf8")).toBe('{"mine":1}');
 });
 
 it("doesn't replace a file that it can't read", () => {

@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { isAbsolute, join } from "node:path";
 import type { Environment } from "../../command-line.ts";
-import { writePrivateFile } from "../docs/private-files.ts";
+import { hashText, writePrivateFile } from "../docs/private-files.ts";
 
 /** The names of the variations passed, by incident. Another version may have written other entries, which are kept. */
 type Passes = Readonly<Record<string, unknown>>;
@@ -13,13 +13,31 @@ function locateFile({ XDG_STATE_HOME: stateHome = "", HOME: home = "" }: Environ
   return dir === undefined ? undefined : join(dir, "fieldbook", "rehearsals.json");
 }
 
-/** A missing or corrupt file has no passes. One that can't be read may have some, so that returns `undefined`. */
-function readPasses(file: string): Passes | undefined {
+interface Saved {
+  readonly passes: Passes;
+  readonly content: Buffer;
+  /** Set if the content can't be parsed. It may still have passes that a person can recover. */
+  readonly isCorrupt?: true;
+}
+
+function parsePasses(content: Buffer): Saved {
+  const text = content.toString().trim();
+  if (text === "") return { passes: {}, content };
   try {
-    const value: unknown = JSON.parse(readFileSync(file, "utf8"));
-    return typeof value === "object" && !Array.isArray(value) ? { ...value } : {};
+    const value: unknown = JSON.parse(text);
+    if (typeof value === "object" && value !== null && !Array.isArray(value)) return { passes: { ...value }, content };
   } catch (error) {
-    return error instanceof SyntaxError || (error as NodeJS.ErrnoException).code === "ENOENT" ? {} : undefined;
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  return { passes: {}, content, isCorrupt: true };
+}
+
+/** A missing file has no passes. One that can't be read may have some, so that returns `undefined`. */
+function readPasses(file: string): Saved | undefined {
+  try {
+    return parsePasses(readFileSync(file));
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "ENOENT" ? parsePasses(Buffer.alloc(0)) : undefined;
   }
 }
 
@@ -35,7 +53,7 @@ export class Progress {
 
   constructor(environment: Environment) {
     this.#file = locateFile(environment);
-    this.#passes = this.#read();
+    this.#passes = this.#read()?.passes;
   }
 
   countPassed(incident: Incident): number {
@@ -51,23 +69,32 @@ export class Progress {
     return index + length * randomInt(100);
   }
 
-  /** Records a pass, and returns a warning if it couldn't be saved. */
+  /** Records a pass, and returns a warning if it couldn't be saved, or if it replaced a corrupt file. */
   recordPass(incident: Incident, variation: string): string | undefined {
     // A rehearsal in another terminal may have ended since this one began.
     const saved = this.#read();
-    this.#passes = { ...saved, [incident.name]: [...new Set([...listPassed(saved, incident), variation])] };
+    this.#passes = {
+      ...saved?.passes,
+      [incident.name]: [...new Set([...listPassed(saved?.passes, incident), variation])],
+    };
     const warning = "Warning: your progress wasn't saved.";
     if (this.#file === undefined) return `${warning} Set HOME or XDG_STATE_HOME.`;
     if (saved === undefined) return `${warning} Can't read ${this.#file}.`;
+    const isCorrupt = saved.isCorrupt === true || !Array.isArray(saved.passes[incident.name] ?? []);
+    // It's named after its content, so that it can't replace an earlier backup.
+    const backup = `${this.#file}.${hashText(saved.content.toString("latin1")).slice(0, 8)}.bak`;
     try {
+      if (isCorrupt) writePrivateFile(backup, saved.content);
       writePrivateFile(this.#file, `${JSON.stringify(this.#passes, null, 2)}\n`);
-      return undefined;
+      return isCorrupt
+        ? `Warning: ${this.#file} was corrupt, so it may be missing earlier passes. To get them back, copy them from ${backup}.`
+        : undefined;
     } catch (error) {
       return `${warning} ${(error as Error).message}`;
     }
   }
 
-  #read(): Passes | undefined {
+  #read(): Saved | undefined {
     return this.#file === undefined ? undefined : readPasses(this.#file);
   }
 
