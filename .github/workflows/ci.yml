@@ -44,9 +44,19 @@ jobs:
         shell: bash -el {0}
 
   container:
-    name: rehearsals in the container
-    runs-on: ubuntu-24.04
+    name: rehearsals in ${{ matrix.engine }} on ${{ matrix.runner }}
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        engine: [podman, docker]
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+        include:
+          - engine: podman
+            flags: --security-opt unmask=ALL --security-opt label=disable
+          - engine: docker
+            flags: --security-opt systempaths=unconfined --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v6
         with:
@@ -62,12 +72,12 @@ jobs:
         working-directory: ${{ runner.temp }}
         shell: bash
         run: |
-          podman build -t rehearse -f node_modules/fieldbook/deploy/rehearse.Containerfile node_modules/fieldbook
-          incidents=$(podman run --rm rehearse fieldbook rehearse --json | jq -er '.incidents[].name')
+          ${{ matrix.engine }} build -t rehearse -f node_modules/fieldbook/deploy/rehearse.Containerfile node_modules/fieldbook
+          incidents=$(${{ matrix.engine }} run --rm rehearse fieldbook rehearse --json | jq -er '.incidents[].name')
           for incident in $incidents; do
-            podman run --rm -v rehearse:/home/node \
+            ${{ matrix.engine }} run --rm -v rehearse:/home/node \
               --network none --cap-drop ALL --read-only --security-opt no-new-privileges \
-              --security-opt unmask=ALL --security-opt seccomp=unconfined \
+              --security-opt seccomp=unconfined ${{ matrix.flags }} \
               rehearse fieldbook rehearse "$incident" --runbook --seed 0
           done
 

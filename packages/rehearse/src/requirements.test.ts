@@ -74,8 +74,8 @@ describe.skipIf(process.platform !== "linux")("server versions", () => {
 
 const readProjectFile = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 
-const listIsolationFlags = (path: string): readonly string[] =>
-  readProjectFile(path).match(/--(?:network|cap-\w+|security-opt) [\w=-]+|--read-only/gu) ?? [];
+const listIsolationFlags = (text: string): readonly string[] =>
+  text.match(/--(?:network|cap-\w+|security-opt) [\w=-]+|--read-only/gu) ?? [];
 
 describe("the container", () => {
   it("installs every incident's packages", () => {
@@ -88,9 +88,16 @@ describe("the container", () => {
     );
   });
 
-  it("runs in CI with the flags that the guide gives", () => {
-    const flags = listIsolationFlags("docs/guides/rehearse.md");
-    expect(flags).toContain("--cap-drop ALL");
-    expect(listIsolationFlags(".github/workflows/ci.yml")).toEqual(flags);
+  it.each([
+    ["podman", "label=disable"],
+    ["docker", "apparmor=unconfined"],
+  ])("runs in CI with the flags that the guide gives for %s, including %s", (engine, option) => {
+    const guide = readProjectFile("docs/guides/rehearse.md");
+    const flags = listIsolationFlags(new RegExp(`^${engine} run [^\`]*`, "mu").exec(guide)?.[0] ?? "");
+    expect(flags).toEqual(expect.arrayContaining(["--cap-drop ALL", `--security-opt ${option}`]));
+    const workflow = readProjectFile(".github/workflows/ci.yml");
+    const engineFlags = new RegExp(`- engine: ${engine}\\n +flags: (.*)`, "u").exec(workflow)![1]!;
+    const script = workflow.slice(workflow.indexOf("for incident in")).replace("${{ matrix.flags }}", engineFlags);
+    expect(listIsolationFlags(script)).toEqual(flags);
   });
 });

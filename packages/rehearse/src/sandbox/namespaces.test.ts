@@ -3,11 +3,20 @@ import { explainNamespaceError } from "./namespaces.ts";
 import { containerAdvice } from "./programs.ts";
 
 it("gives the real error and points to the container, without blaming user namespaces", () => {
-  expect(explainNamespaceError("unshare: mount /proc failed\nmore", false)).toBe(
-    `A rehearsal can't create its sandbox (unshare: mount /proc failed). ${containerAdvice}`,
+  expect(explainNamespaceError("unshare: unshare failed\nmore", false, false)).toBe(
+    `A rehearsal can't create its sandbox (unshare: unshare failed). ${containerAdvice}`,
+  );
+});
+
+it.each([
+  ["unshare: mount /proc failed: Operation not permitted", false],
+  ["unshare: unshare failed: Operation not permitted", true],
+])("names the container flags for %j", (reason, isInContainer) => {
+  expect(explainNamespaceError(reason, false, isInContainer)).toMatch(
+    /seccomp=unconfined.*unmask=ALL.*label=disable.*Podman.*systempaths=unconfined.*apparmor=unconfined.*Docker/u,
   );
 });
 
 it("suggests the sysctl where it applies, and says what it gives up", () => {
-  expect(explainNamespaceError("denied", true)).toMatch(/sudo sysctl .* whole machine until it reboots/u);
+  expect(explainNamespaceError("denied", true, false)).toMatch(/sudo sysctl .* whole machine until it reboots/u);
 });

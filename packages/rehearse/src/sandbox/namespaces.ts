@@ -24,12 +24,20 @@ export const getSpawnOptions = () => ({
   ...(process.getuid!() === 0 && { uid: 65_534, gid: 65_534 }),
 });
 
+const containerFlagsAdvice =
+  "In a container, pass `--security-opt` for `seccomp=unconfined`, and for `unmask=ALL` and `label=disable` in Podman, or `systempaths=unconfined` and `apparmor=unconfined` in Docker.";
+
 /** Returns one line with the reason that the namespaces failed, and what to do. */
-export function explainNamespaceError(reason: string, isRestrictedByAppArmor: boolean): string {
-  const advice = isRestrictedByAppArmor
-    ? `AppArmor restricts user namespaces here. \`${namespaceFixes.ubuntu}\` lifts that for the whole machine until it reboots.`
-    : containerAdvice;
-  return `A rehearsal can't create its sandbox (${reason.split("\n")[0]}). ${advice}`;
+export function explainNamespaceError(reason: string, isRestrictedByAppArmor: boolean, isInContainer: boolean): string {
+  // The kernel won't mount a new /proc while part of the old one is covered, as it is in any kind of container.
+  const needsFlags = isInContainer || reason.includes("mount /proc");
+  const advice = [
+    ...(needsFlags ? [containerFlagsAdvice] : []),
+    isRestrictedByAppArmor
+      ? `AppArmor restricts user namespaces here. \`${namespaceFixes.ubuntu}\` lifts that for the whole machine until it reboots.`
+      : containerAdvice,
+  ];
+  return `A rehearsal can't create its sandbox (${reason.split("\n")[0]}). ${advice.join(" ")}`;
 }
 
 /** @throws UserError with one line that says what to do */
@@ -44,5 +52,6 @@ export function assertNamespaces(): void {
     );
   }
   const isRestricted = existsSync(appArmorSetting) && readFileSync(appArmorSetting, "utf8").trim() === "1";
-  throw new UserError(explainNamespaceError(reason, isRestricted));
+  const isInContainer = ["/.dockerenv", "/run/.containerenv"].some((file) => existsSync(file));
+  throw new UserError(explainNamespaceError(reason, isRestricted, isInContainer));
 }
