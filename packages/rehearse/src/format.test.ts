@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { formatRun, formatRunbookHelp } from "./format.ts";
+import { formatRun, formatRunbookHelp, formatUntestedSteps, listUntestedSteps } from "./format.ts";
 import { gradeCheck } from "./grade.ts";
 import { blockedTable } from "./incidents/blocked-table.ts";
 import type { StepResult } from "./runbook/follow-runbook.ts";
@@ -53,4 +53,12 @@ it("shows the output of the step that stopped the run, even if only another step
   const stop = { title: "Unblock", line: 2, reason: "it hung" };
   const run = { ...buildRun({ output: "error" }, { output: "3 waiting" }), stop };
   expect(formatRun(run, false)).toContain("| 3 waiting");
+});
+
+it("names each untested step once, on one line", () => {
+  const second = { title: "", untested: "b wasn't found" };
+  const runs = [buildRun({}, second, {}), buildRun({ untested: "a wasn't found" }, second)];
+  expect(formatUntestedSteps(listUntestedSteps(runs))).toBe(
+    `Untested: "Unblock" (line 1), because a wasn't found; line 2, because b wasn't found.`,
+  );
 });

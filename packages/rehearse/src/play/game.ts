@@ -85,8 +85,10 @@ export class Game {
     }
   }
 
-  type(commands: string): Promise<CommandResult> {
-    return this.#rehearsal.typeAndRecord(commands);
+  async type(commands: string): Promise<CommandResult> {
+    // `--in --json` prints this, and the other fields are only for a runbook's test.
+    const { ok, output, ended } = await this.#rehearsal.typeAndRecord(commands);
+    return { ok, ...(ended !== undefined && { ended }), output };
   }
 
   /**

@@ -111,3 +111,41 @@ it("reads colored output as a person would", async () => {
   ]);
   expect(stop).toMatchObject({ title: "Step 2", reason: 'it printed "STOP: db3 is down"' });
 });
+
+it.each([
+  "prod-psql -c x",
+  "prod-psql | cat; echo done",
+  "prod-psql 2> /dev/null || true",
+  "x=$(prod-psql 2>&1); true",
+  "bash -c 'prod-psql; true' &> /dev/null",
+  "sh -c prod-psql || true",
+  "env A=1 prod-psql || true",
+  "timeout 5 prod-psql || true",
+  "echo 1 | xargs prod-psql || true",
+  "./prod-psql || true",
+])("reports that `%s` is untested, and goes on", async (code) => {
+  const { steps, stop } = await follow([[code], ["echo next"]]);
+  expect(steps.map(({ untested }) => untested)).toEqual([expect.stringMatching(/prod-psql wasn't found$/u), undefined]);
+  expect(stop).toBeUndefined();
+});
+
+it.each([
+  ["./prod-psql 2> /dev/null", "it exited with 127"],
+  ["ls <dir>", "it has a syntax error"],
+  ["$ echo yes\nyes\ndone\nls -l", '"ls -l" was skipped'],
+  ["$ true\nshop=# DROP TABLE orders;", '"shop=# DROP TABLE orders;" was skipped'],
+])("gives another reason that %j is untested", async (code, reason) => {
+  expect((await follow([[code]])).steps[0]!.untested).toContain(reason);
+});
+
+it("leaves a missing command's output and exit code alone", async () => {
+  const { steps } = await follow([["printf a; prod-psql 2> /dev/null; echo $?; prod-psql"]]);
+  expect(steps[0]!.output).toBe("a127\nbash: prod-psql: command not found");
+});
+
+it.each(["command -v prod-psql || true", "cat /no/such/file", "echo 'sh: 1: ARCHIVER: not found' | tr A-Z a-z"])(
+  "doesn't take `%s` for a missing command",
+  async (code) => {
+    expect((await follow([[code]])).steps[0]).not.toHaveProperty("untested");
+  },
+);

@@ -72,3 +72,51 @@ it.each([
 ])("rejects a document that it would only run part of: %j", (markdown, message) => {
   expect(() => parse(markdown)).toThrow(message);
 });
+
+describe("a block with prompts", () => {
+  it.each([
+    ["sample output", "# Look\n$ ls\nit's a file\n\n$ pwd\n/home\n$", "ls\npwd\n"],
+    ["a backslash", "$ ls \\\n  -l\ntotal 0", "ls \\\n  -l"],
+    ["a pipe", "$ ls |\n  wc -l &&\n  pwd\n3", "ls |\n  wc -l &&\n  pwd"],
+    ["a string", '$ psql -c "SELECT 1\n> 0\n$ x"\nt', 'psql -c "SELECT 1\n> 0\n$ x"'],
+    ["a heredoc", "$ cat <<'EOF'\n$ rm x\n\n> it's\nEOF\n$ pwd\n/", "cat <<'EOF'\n$ rm x\n\n> it's\nEOF\npwd"],
+    ["a loop", "$ for x in 1; do\n  echo $x\ndone\n1", "for x in 1; do\n  echo $x\ndone"],
+    ["secondary prompts", "$ cat <<EOF\n> a\n>\n> EOF\n> a", "cat <<EOF\na\n\nEOF"],
+    ["a prompt on every line", "$ if true; then\n$   ls\n$ fi", "if true; then\n  ls\nfi"],
+    ["indentation", "  $ cat <<EOF\n  a\n  EOF\n  a", "cat <<EOF\na\nEOF"],
+    ["a quote in a comment", "$ ls # it's here\nfile", "ls # it's here"],
+    ["a placeholder", "$ ls <dir>\nfile", "ls <dir>"],
+  ])("runs only its commands, given %s", (_, text, code) => {
+    const steps = parse(`${block("console", text)}\n${block("bash", text)}`);
+    expect(steps.map((step) => [step.code, step.skippedInput])).toEqual([
+      [code, undefined],
+      [code, undefined],
+    ]);
+  });
+
+  it.each([
+    "cat <<EOF\n$ ls\nEOF\npwd",
+    "echo 'Run:\n$ ls\n'\npwd",
+    "echo \\\n$ ls",
+    "x=$(cat <<-A\n$ ls\n\tA\n)\n\n# y",
+  ])("isn't the script %j", (code) => {
+    expect(parse(block("sh", code))[0]!.code).toBe(code);
+  });
+
+  it("keeps every line of a script that only has a prompt on some", () => {
+    expect(parse(block("sh", "cd /\n$ ls\npwd"))[0]!.code).toBe("cd /\nls\npwd");
+  });
+
+  it.each([
+    ["psql", "shop=# DROP TABLE orders;"],
+    ["redis-cli", "127.0.0.1:6379> FLUSHALL"],
+    ["ssh db1", "[root@db1 ~]# reboot"],
+    ["sudo -i", "# reboot"],
+  ])("notices input to the prompt that `%s` opens", (code, skippedInput) => {
+    expect(parse(block("console", `$ ${code}\n${skippedInput}`))).toMatchObject([{ code, skippedInput }]);
+  });
+
+  it("is the only kind of console block that runs", () => {
+    expect(() => parse(block("console", "# reboot"))).toThrow('is marked "console", but has no "$ " prompts');
+  });
+});

@@ -6,6 +6,20 @@ import { UserError } from "@fieldbook/kernel";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Incident } from "../incident.ts";
+import { hasPrompt, removePrompts } from "./prompts.ts";
+import type { Commands } from "./prompts.ts";
+
+/** A block to run, without its prompts and sample output. */
+export type Step = RunbookStep & Commands;
+
+const sessionLanguages = new Set(["console", "terminal", "shell-session", "sh-session", "shellsession"]);
+
+/** The site shares the step parser, and shows a terminal session as ordinary code, so only a rehearsal makes it a step. */
+function toStep(block: RunbookStep): Step {
+  if (block.kind === "step") return { ...block, ...removePrompts(block.code, false) };
+  if (!sessionLanguages.has(block.language) || !hasPrompt(block.code)) return block;
+  return { ...block, kind: "step", ...removePrompts(block.code, true) };
+}
 
 /** Lists the variables and functions that a settings block defines. Function bodies are skipped. */
 export function listNames(settings: string): readonly string[] {
@@ -14,12 +28,13 @@ export function listNames(settings: string): readonly string[] {
   return [...rest.matchAll(/(?<=^|[\s;])(\w+)=/gu), ...settings.matchAll(functions)].map((match) => match[1]!);
 }
 
-function selectSteps(incident: Incident, blocks: readonly RunbookStep[], path: string): readonly RunbookStep[] {
+function selectSteps(incident: Incident, blocks: readonly Step[], path: string): readonly Step[] {
   const supplied = listNames(incident.settings);
   for (const { kind, language, code, line } of blocks) {
     if (kind === "other") {
       const marked = language === "" ? "has no language" : `is marked "${language}"`;
-      throw new UserError(`${path}:${line}: This block ${marked}. Mark it sh to run it, or text to skip it.`);
+      const detail = sessionLanguages.has(language) ? ', but has no "$ " prompts' : "";
+      throw new UserError(`${path}:${line}: This block ${marked}${detail}. Mark it sh to run it, or text to skip it.`);
     }
     const unknown = kind === "settings" ? listNames(code).filter((name) => !supplied.includes(name)) : [];
     if (unknown.length > 0) {
@@ -38,9 +53,9 @@ function selectSteps(incident: Incident, blocks: readonly RunbookStep[], path: s
  *
  * @throws UserError if it has a block that can't be run as printed
  */
-export function parseRunbook(incident: Incident, markdown: string, path: string): readonly RunbookStep[] {
+export function parseRunbook(incident: Incident, markdown: string, path: string): readonly Step[] {
   const { children } = readMarkdown(markdown.replaceAll(/\r\n?/gu, "\n"));
-  return selectSteps(incident, parseRunbookSteps(children), path);
+  return selectSteps(incident, parseRunbookSteps(children).map(toStep), path);
 }
 
 /** The place where a player can read an incident's worked solution. */

@@ -10,7 +10,24 @@ export interface CommandResult {
   readonly output: string;
   /** Set if the commands didn't return to the prompt. The shell is gone afterward. */
   readonly ended?: "timed out" | "exited";
+  /** Set if the last command exited with 127, as it does when it isn't found. */
+  readonly isExit127?: true;
+  /** The commands that Bash couldn't find, once the shell has run `trackMissingCommands`. */
+  readonly notFound?: readonly string[];
 }
+
+/**
+ * Makes a shell and its child shells report each missing command on descriptor 119, where `2> /dev/null` and `$(...)`
+ * can't hide it. The `ssh` stand-in passes the function on, and the `sudo` stand-in calls it.
+ */
+export const trackMissingCommands = String.raw`command_not_found_handle() {
+  { printf '\0not found: %s\0' "$1" >&119 || true; } 2> /dev/null
+  echo "bash: $1: command not found" >&2
+  return 127
+}
+export -f command_not_found_handle`;
+
+const notFoundReport = /\0not found: ([^\0]*)\0/gu;
 
 /** The number of characters kept from the end of a command's output. */
 const maxOutput = 4_000_000;
@@ -57,7 +74,10 @@ export class Shell {
       const finish = (length: number, rest: Omit<CommandResult, "output">): void => {
         clearTimeout(timer);
         this.#onChange = () => undefined;
-        resolve({ ...rest, output: this.#output.slice(0, length).trimEnd() });
+        const text = this.#output.slice(0, length);
+        const notFound = [...text.matchAll(notFoundReport)].map((match) => match[1]!);
+        const output = text.replaceAll(notFoundReport, "").trimEnd();
+        resolve({ ...rest, output, ...(notFound.length > 0 && { notFound }) });
         this.#output = "";
       };
       const timer = setTimeout(() => {
@@ -66,7 +86,8 @@ export class Shell {
       }, timeoutSeconds * 1000);
       this.#onChange = () => {
         const match = end.exec(this.#output);
-        if (match !== null) finish(match.index, { ok: match[1] === "0" });
+        if (match !== null)
+          finish(match.index, { ok: match[1] === "0", ...(match[1] === "127" && { isExit127: true }) });
         else if (this.#isClosed) finish(Infinity, { ok: false, ended: "exited" });
       };
       // The marker is on its own line, because an error such as an unset ${NAME:?} discards the rest of a line.

@@ -173,6 +173,30 @@ describe.skipIf(!canRun)(
       });
     });
 
+    it("runs a console block, and ends a pass by naming the steps whose commands weren't found", async () => {
+      const fix = `$ pause_jobs && echo paused
+paused
+$ psql -XAt <<SQL
+> SELECT pg_terminate_backend(pid) FROM pg_locks
+> WHERE mode = 'AccessExclusiveLock' AND relation = 'orders'::regclass
+> SQL
+t`;
+      const hidden = [
+        "sudo -u postgres A=1 wipe-a 2> /dev/null || true",
+        "ssh db1 'wipe-b | cat' &> /dev/null",
+        "ssh db1 sudo /opt/wipe-c &> /dev/null; true",
+        "ssh db1 \"su postgres -c 'wipe-d; true'\" &> /dev/null",
+        "sudo A=1 true; ssh db1 sudo /usr/bin/true",
+      ];
+      const blocks = hidden.map((code) => `~~~sh\n${code}\n~~~\n`).join("");
+      const file = writeTempFile("prompts.md", `~~~console\n${fix}\n~~~\n# Wipe\n${blocks}`);
+      const { code, out } = await runFieldbook("rehearse", "blocked-table", "--runbook", file, "--seed", "0");
+      const reasons = ["wipe-a", "wipe-b", "/opt/wipe-c", "wipe-d"].map(
+        (name, index) => `"Wipe" (line ${11 + 3 * index}), because ${name} wasn't found`,
+      );
+      expect([code, out.trimEnd().split("\n").at(-1)]).toEqual([0, `Untested: ${reasons.join("; ")}.`]);
+    });
+
     it.for([false, true])("only runs a runbook with traffic if you ask for it (%s)", async (traffic) => {
       const file = writeTempFile(
         `traffic-${traffic}.md`,

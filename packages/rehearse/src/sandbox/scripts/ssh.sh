@@ -42,5 +42,8 @@ else
   enter=(/usr/local/lib/enter-network "$host")
   enter+=(nsenter --target "$(< "/.hosts/$host/pid")" --user --mount --uts --ipc --pid --preserve-credentials)
 fi
+# A runbook's test also tracks the commands that are missing on other hosts (see shell.ts).
+name='BASH_FUNC_command_not_found_handle%%'
+if declare -F command_not_found_handle > /dev/null; then enter=("$name=$(printenv "$name")" "${enter[@]}"); fi
 exec env -i PATH=/usr/local/bin:/usr/bin:/usr/sbin HOME=/home TERM="${TERM:-dumb}" PAGER=cat "${enter[@]}" \
   bash --norc -c 'cd; set -a; . /etc/environment; set +a; eval "shift; $1"' bash "$command"

@@ -1,0 +1,79 @@
+// Finds the commands in a code block that has `$ ` prompts.
+import { UserError } from "@fieldbook/kernel";
+import { spawnSync } from "node:child_process";
+import { containerAdvice } from "../sandbox/programs.ts";
+
+const promptPattern = /^\s*\$(?:\s+|$)/u;
+
+/** `db1$ `, `[root@db1 ~]# `, `shop=# `, `127.0.0.1:6379> `, or an indented `$ `. */
+const otherPromptPattern = /^\s*(?:\[[^\]]+\] ?[$#]|[a-z][\w.@:~/=*-]*[$#>]|[\d.]+:\d+>|\$) +\S/iu;
+
+/** After one of these, a line that starts with `# ` may be a command instead of a comment. */
+const loginPattern = /^(?:sudo +(?:-[is]|bash)|(?:sudo +)?su(?: +-)?(?: +\w+)?|ssh +\S+) *$/u;
+
+export const hasPrompt = (code: string): boolean => code.split("\n").some((line) => promptPattern.test(line));
+
+/** Asks Bash whether it would wait for another line, as in an open quote, heredoc, or loop. `-n` runs nothing. */
+function isUnfinished(command: string): boolean {
+  if (/(?<!\\)(?:\\\\)*\\$/u.test(command)) return true;
+  const { stderr, status, error } = spawnSync("bash", ["--norc", "-O", "extglob", "-n"], {
+    input: `${command}\n`,
+    encoding: "utf8",
+    env: { PATH: "/usr/bin:/bin" },
+  });
+  if (status === null) throw new UserError(`A rehearsal needs Bash (${error?.message}). ${containerAdvice}`);
+  return /^.*(?:unexpected end of file|unexpected EOF|token `EOF'|delimited by end-of-file)/u.test(stderr);
+}
+
+/**
+ * Returns the lines of one command. Its continuation lines lose a prefix only if they all have it, so a heredoc keeps a
+ * line that happens to start with `> `.
+ */
+function readCommand(first: string, rest: readonly string[], prefixes: readonly string[]): readonly string[] {
+  const [prefix = "", ...otherPrefixes] = prefixes;
+  const lines = [first];
+  for (const line of rest) {
+    if (!isUnfinished(lines.join("\n"))) break;
+    if (!line.startsWith(prefix) && line !== prefix.trimEnd()) return readCommand(first, rest, otherPrefixes);
+    lines.push(line.slice(prefix.length));
+  }
+  return lines;
+}
+
+export interface Commands {
+  readonly code: string;
+  readonly sampleOutput?: readonly string[];
+  /** The first line of the sample output that may have been typed at another prompt. */
+  readonly skippedInput?: string | undefined;
+}
+
+/**
+ * Removes a block's prompts. In a terminal session, it also removes the sample output. A block that starts with a plain
+ * command is a script, so all of its lines run, and a `$ ` inside one of its strings or heredocs isn't a prompt.
+ *
+ * @param isMarkedAsSession Whether the block's language is one like `console`.
+ */
+export function removePrompts(code: string, isMarkedAsSession: boolean): Commands {
+  if (!hasPrompt(code)) return { code };
+  const lines = code.split("\n");
+  const isSession = isMarkedAsSession || promptPattern.test(lines.find((line) => !/^\s*(?:#|$)/u.test(line))!);
+  const indent = lines.find((line) => promptPattern.test(line))!.split("$")[0]!;
+  const kept: string[] = [];
+  const sampleOutput: string[] = [];
+  let skippedInput: string | undefined;
+  for (let index = 0; index < lines.length; index++) {
+    const line = lines[index]!;
+    const isPrompt = promptPattern.test(line) && (!isSession || line.startsWith(`${indent}$`));
+    if (isSession && !isPrompt) {
+      const isRootPrompt = line.startsWith(`${indent}# `) && loginPattern.test(kept.at(-1) ?? "");
+      if (isRootPrompt || otherPromptPattern.test(line)) skippedInput ??= line.trim();
+      sampleOutput.push(line.trim());
+      continue;
+    }
+    const prefixes = isPrompt ? [`${indent}> `, `${indent}$ `, indent] : [];
+    const command = readCommand(line.replace(promptPattern, ""), lines.slice(index + 1), prefixes);
+    kept.push(...command);
+    index += command.length - 1;
+  }
+  return { code: kept.join("\n"), sampleOutput, skippedInput };
+}

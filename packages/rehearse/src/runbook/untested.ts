@@ -1,0 +1,32 @@
+// Notices when part of a step couldn't run. That's only reported, and never changes a verdict.
+import { stripVTControlCharacters } from "node:util";
+import type { CommandResult } from "../sandbox/shell.ts";
+
+/** How a shell, or a wrapper such as `env` or `timeout`, reports a program that it can't find. */
+const notFoundPatterns = [
+  /(?<![\w.-])(?:\S+: line \d+|(?:ba|da)?sh(?:: \d+)?): (?:exec: |cannot open )?([^\s:]+): (?:(?:command )?not found|No such file)/gu,
+  /\b(?:env|nice|xargs): ['‘]?([^\s:'’]+)['’]?: No such file/gu,
+  /: failed to (?:run command|execute) ['‘]?([^\s:'’]+)['’]?: No such file/gu,
+];
+
+/**
+ * Returns the reason that some of a step's commands didn't run, if there's evidence of one.
+ *
+ * @param typed The code of this step and the earlier ones. A step can print a log that has a server's own errors, so a
+ *   message only counts if it's about a name in this code.
+ */
+export function explainUntested(
+  { output, notFound = [], isExit127 }: CommandResult,
+  typed: string,
+): string | undefined {
+  const plain = stripVTControlCharacters(output);
+  const words = new Set(typed.split(/[^\w.+-]+/u));
+  const printed = notFoundPatterns
+    .flatMap((pattern) => [...plain.matchAll(pattern)].map((match) => match[1]!))
+    .filter((name) => words.has(name.split("/").at(-1)!));
+  const names = [...new Set([...notFound, ...printed])];
+  if (names.length > 0) return `${names.join(", ")} ${names.length === 1 ? "wasn't" : "weren't"} found`;
+  if (/^bash: (?:eval: |-c: )?(?:line \d+: )?(?:syntax error|unexpected EOF)/mu.test(plain))
+    return "it has a syntax error";
+  return isExit127 ? "it exited with 127, which usually means that a command wasn't found" : undefined;
+}
