@@ -72,3 +72,26 @@ describe("an alerting rule", () => {
     expect(listFiredAlerts([alert('hits{code="500"} > 0')], hits)).toEqual([[]]);
   });
 });
+
+describe("an alert with its value in a label", () => {
+  const climbing = series({ __name__: "heat" }, 1, 6, 7, 8, 9, 10, 11, 1);
+  const fire = (label: string, history: TimeSeries, wait = 2 * minute) =>
+    listFiredAlerts([alert("heat > 5", { wait, labels: { label } })], history)[0];
+
+  it.each(["{{ $value }}", "at {{$value | humanize}}", '{{ printf "%.1f" .Value }}', "{{ $.Value }}"])(
+    "is unknown while the value keeps changing: %s",
+    (label) => expect(fire(label, climbing)).toContain('"for" starts over'),
+  );
+
+  it("fires once the value settles", () => {
+    expect(fire("{{ $value }}", series({ __name__: "heat" }, 1, 6, 7, 7, 7, 7, 1))).toEqual([[4, 5]]);
+  });
+
+  it("fires at once without `for`", () => {
+    expect(fire("{{ $value }}", climbing, 0)).toEqual([[1, 6]]);
+  });
+
+  it.each(["{{ $labels.value }}", "{{ .Labels.Value }}", "$value"])("isn't confused with %s", (label) => {
+    expect(fire(label, climbing)).toEqual([[3, 6]]);
+  });
+});

@@ -19,6 +19,7 @@ import type { Caveats } from "./caveats.ts";
 import { collectCaveats, mergeCaveats, noCaveats, findUnmatchedSelectors } from "./caveats.ts";
 import { findFiringSpans } from "./firing.ts";
 import type { AlertingRule, Rule, RuleGroup } from "./rule.ts";
+import { findValueLabel, waitForSteadyValue } from "./value-labels.ts";
 
 /** A period in Unix ms. Both ends are inclusive. */
 export interface Firing {
@@ -118,6 +119,27 @@ const isOutputOf = ({ name, labels }: Rule, series: TimeSeries): boolean =>
   series.labels["__name__"] === name &&
   Object.entries(labels).every(([label, value]) => (series.labels[label] ?? value) === value);
 
+const moveValueHint = "Move the value to an annotation.";
+
+/** Finds the label sets that an alert certainly fires for. */
+function findInstances(columns: readonly Column[], rule: AlertingRule, { start, step }: Grid) {
+  const label = findValueLabel(rule);
+  const spans = columns.map((column) =>
+    findFiringSpans(column, rule, step).map((span) =>
+      label === undefined ? span : waitForSteadyValue(column, span, rule, step),
+    ),
+  );
+  const instances = columns.flatMap(({ labels }, index): readonly AlertInstance[] => {
+    const fired = spans[index]!.flatMap((span) =>
+      span === undefined ? [] : { from: start + span.from * step, to: start + span.to * step },
+    );
+    return fired.length === 0 ? [] : [{ labels: withLabels(labels, rule.labels), fired }];
+  });
+  const valueWarning =
+    label && `Its label "${label}" contains the value, so "for" starts over whenever the value changes.`;
+  return { instances, valueWarning, mayStayPending: spans.flat().includes(undefined) };
+}
+
 class RuleRun {
   readonly #history: readonly TimeSeries[];
   readonly #skipped: readonly SkippedSeries[];
@@ -149,25 +171,28 @@ class RuleRun {
     const { columns, grid, emptySelectors, unknown, caveats } = this.#evaluate(rule, position, group);
     // An alert's identity doesn't include the metric name, so it keeps firing when one metric takes over from another.
     const unnamed = columns.map(({ labels, values }) => ({ labels: withoutName(labels), values }));
-    const instances = mergeColumns(unnamed).flatMap((column): readonly AlertInstance[] => {
-      const fired = findFiringSpans(column, rule, grid.step).map(({ from, to }) => ({
-        from: grid.start + from * grid.step,
-        to: grid.start + to * grid.step,
-      }));
-      return fired.length === 0 ? [] : [{ labels: withLabels(column.labels, rule.labels), fired }];
-    });
+    const { instances, valueWarning, mayStayPending } = findInstances(mergeColumns(unnamed), rule, grid);
     const length = getGridLength(this.#fullGrid);
     const requiredHistory = caveats.lookback.total + rule.wait;
     const tooShort = `It needs ${formatSpan(requiredHistory)} of data for its windows and "for", but the history only covers ${formatSpan(length)}.`;
     const isShort = unknown === undefined && requiredHistory > length;
+    const pending = mayStayPending ? createUnknownVerdict(valueWarning!, moveValueHint) : undefined;
+    const warnings = [
+      ...caveats.warnings,
+      ...(isShort && instances.length > 0 ? [tooShort] : []),
+      ...(valueWarning === undefined || mayStayPending ? [] : [`${valueWarning} ${moveValueHint}`]),
+    ];
     return {
       alert: rule,
       group: group.name,
       interval: group.interval,
       instances,
       quiet: emptySelectors,
-      unknown: isShort && instances.length === 0 ? createUnknownVerdict(tooShort, "Export a longer period.") : unknown,
-      warnings: [...new Set([...caveats.warnings, ...(isShort && instances.length > 0 ? [tooShort] : [])])],
+      unknown:
+        isShort && instances.length === 0
+          ? createUnknownVerdict(tooShort, "Export a longer period.")
+          : (unknown ?? pending),
+      warnings: [...new Set(warnings)],
       isApproximate: caveats.isApproximate,
       reliableFrom: grid.start + requiredHistory,
     };
