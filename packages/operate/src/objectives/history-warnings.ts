@@ -1,10 +1,11 @@
 import type { Account } from "@fieldbook/schema/internal";
 import { accountFor, omitted, used } from "@fieldbook/schema/internal";
 import type { RuleGroup, ServiceObjective, SkippedSeries, TimeSeries } from "@fieldbook/slo";
-import { minutesText, seriesText, findUnusedSeries } from "@fieldbook/slo";
+import { goodText, minutesText, seriesText, findUnusedSeries } from "@fieldbook/slo";
 import { classifyUnusedColumn } from "../input/unread.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import { nameSeries } from "./named-series.ts";
+import { detectKind } from "./number-kinds.ts";
 import type { Replay } from "./replay.ts";
 import type { RawSeries } from "./series-builder.ts";
 
@@ -50,27 +51,58 @@ export function accountForSeries(backtest: Backtest, skipped: readonly SkippedSe
   return accountFor("series", [...backtest.series, ...skipped], classify, ({ labels }) => seriesText(labels));
 }
 
-function describeBlanks({ labels, blanks: [first, ...rest] = [] }: RawSeries): readonly string[] {
-  if (first === undefined) return [];
-  const lines = rest.map(({ path, line }) => (path === first.path ? String(line) : `${path}:${line}`));
-  const others = rest.length === 0 ? "" : ` or on ${rest.length === 1 ? "line" : "lines"} ${formatExamples(lines)}`;
-  const name = seriesText(labels) || "The series";
-  return [
-    `${first.path}:${first.line}: ${name} has no number here${others}, so the result may be wrong. Fill in the value, or 0 if there were no events.`,
-  ];
+/** A warning about a table that may have been measured wrongly. */
+interface TableCaveat {
+  readonly message: string;
+  readonly failsStrict: boolean;
 }
 
-/** Returns the warnings about tables that may have been measured wrongly. They fail `--strict`. */
-export function listTableCaveats(backtest: Backtest): readonly string[] {
-  const unused = new Set(listUnused(backtest));
-  const blanks = backtest.series.filter((item) => !unused.has(item)).flatMap(describeBlanks);
-  const reset =
+/**
+ * Whether a series' blank cells may hide failures. A counter's next sample includes the events that it missed, and a
+ * row with no numbers at all is a gap, which the report lists.
+ *
+ * @param rowTimes The times of the rows that have a number.
+ */
+function mayHideFailures(item: RawSeries, replays: readonly Replay[], rowTimes: ReadonlySet<number>): boolean {
+  const kind = replays.find(({ numbers }) => numbers !== undefined)?.numbers ?? detectKind(item);
+  const knownUntil = kind === "counters" ? item.times.at(-1)! : -Infinity;
+  return item.blanks!.some(({ time }) => time >= knownUntil && rowTimes.has(time));
+}
+
+function describeBlanks({ labels, blanks = [] }: RawSeries, failsStrict: boolean): TableCaveat {
+  const [first, rest] = [blanks[0]!, blanks.slice(1)];
+  const lines = rest.map(({ path, line }) => (path === first.path ? String(line) : `${path}:${line}`));
+  const others = rest.length === 0 ? "" : ` or on ${rest.length === 1 ? "line" : "lines"} ${formatExamples(lines)}`;
+  const effect = failsStrict
+    ? "so the result may be wrong. Fill in the value, or 0 if there were no events"
+    : "which was read as a missed scrape";
+  const name = seriesText(labels) || "The series";
+  return { message: `${first.path}:${first.line}: ${name} has no number here${others}, ${effect}.`, failsStrict };
+}
+
+function describeReading({ name, doubt, assumesReset }: Replay): readonly TableCaveat[] {
+  if (doubt !== undefined) {
+    const message = `The table could also hold ${doubt.numbers}, and ${name} would then be at ${goodText(doubt.attained)}. Add --numbers counts, rates, or counters.`;
+    return [{ message, failsStrict: doubt.failsStrict }];
+  }
+  const message =
     "One column drops while another keeps rising, which was read as a counter reset. Confirm that with --numbers counters, or add --numbers counts or rates.";
+  return assumesReset === true ? [{ message, failsStrict: false }] : [];
+}
+
+export function listTableCaveats(backtest: Backtest): readonly TableCaveat[] {
+  const unused = new Set(listUnused(backtest));
+  const series = backtest.series.filter((item) => !unused.has(item));
+  const withBlanks = series.filter((item) => item.blanks !== undefined);
+  const rowTimes = new Set(withBlanks.length === 0 ? [] : series.flatMap(({ times }) => Array.from(times)));
+  const blanks = withBlanks
+    .map((item) => describeBlanks(item, mayHideFailures(item, backtest.replays, rowTimes)))
+    .toSorted((a, b) => Number(b.failsStrict) - Number(a.failsStrict));
   const caveats = blanks.slice(0, maxBlankWarnings);
   const unlistedCount = blanks.length - caveats.length;
-  if (unlistedCount > 0) caveats.push(`Cells have no number in ${unlistedCount} more series.`);
-  if (backtest.replays.some(({ assumesReset }) => assumesReset === true)) caveats.push(reset);
-  return caveats;
+  if (unlistedCount > 0)
+    caveats.push({ message: `Cells have no number in ${unlistedCount} more series.`, failsStrict: false });
+  return [...caveats, ...backtest.replays.flatMap(describeReading)];
 }
 
 /** Returns a warning for each part of the metrics and incidents that a backtest ignored or had to interpret. */

@@ -29,47 +29,61 @@ const listDropTimes = ({ times, values }: TimeSeries): readonly number[] =>
 export const findBusiest = (series: readonly TimeSeries[]): TimeSeries =>
   series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
 
-/** Lists the columns that drop while the busiest one keeps rising, unless an instance's restart explains it. */
-function listDroppingColumns(series: readonly TimeSeries[]): readonly TimeSeries[] {
-  if (listDropTimes(findBusiest(series)).length > 0) return [];
+/** Whether a column drops while the busiest one keeps rising, unless an instance's restart explains it. */
+export function mayBeRisingCounts(series: readonly TimeSeries[]): boolean {
+  if (listDropTimes(findBusiest(series)).length > 0) return false;
   // A table with more than two columns may cover several instances, which restart separately.
   const counters = series.length > 2 ? series.filter((item) => detectKind(item) === "counters") : [];
   const restarts = new Set(counters.flatMap(listDropTimes));
-  return series.filter((item) => listDropTimes(item).some((time) => !restarts.has(time)));
+  return series.flatMap(listDropTimes).some((time) => !restarts.has(time));
 }
 
-/** Reads a series as a counter, and returns its highest rate in events per ms. */
-function findPeakRate({ times, values }: TimeSeries): number {
-  let peakRate = 0;
-  for (let index = 1; index < values.length; index += 1) {
-    const increase = values[index]! - (values[index]! < values[index - 1]! ? 0 : values[index - 1]!);
-    peakRate = Math.max(peakRate, increase / (times[index]! - times[index - 1]!));
-  }
-  return peakRate;
+/** The change from one row to the next. */
+interface Step {
+  readonly from: number;
+  readonly to: number;
+  readonly ms: number;
 }
 
-/** Counters from two sources aren't scraped at the same moment, so one can briefly outpace the other. */
-const maxScrapeSkew = 1.5;
+const listSteps = ({ times, values }: TimeSeries): readonly Step[] =>
+  Array.from(values.subarray(1), (to, index) => ({ from: values[index]!, to, ms: times[index + 1]! - times[index]! }));
 
-/** Whether a column drops too often, or grows too fast, to be a counter that was reset. */
-function contradictsReset(column: TimeSeries, busiest: TimeSeries): boolean {
-  const { values } = column;
-  const rises = values.filter((value, index) => value > (values[index - 1] ?? Infinity)).length;
-  return (
-    listDropTimes(column).length > Math.max(1, rises / 3) ||
-    findPeakRate(column) > maxScrapeSkew * findPeakRate(busiest)
-  );
-}
+const isDrop = ({ from, to }: Step): boolean => to < from;
+const isRise = ({ from, to }: Step): boolean => to > from;
 
-/** Whether a table that looks like counters may hold counts of steadily rising traffic. */
-export const mayBeRisingCounts = (series: readonly TimeSeries[]): boolean => listDroppingColumns(series).length > 0;
+/** Returns a series' steepest rise, per ms. */
+const findPeakRate = (series: TimeSeries): number =>
+  listSteps(series).reduce((max, { from, to, ms }) => Math.max(max, (to - from) / ms), 0);
+
+const findMedian = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
 
 /**
- * Whether a table's drops make no sense as counter resets. For example, errors of 1, 300, 1 next to totals of 1000,
- * 1010, 1020 would be 299 errors in 10 requests.
+ * Whether a column with much of the traffic climbs for at least ten rows' worth of events and then starts over from
+ * zero, as in 5000, 5100, 80, 180. Counts don't do that: they either dip or jump back up.
  */
-export const rulesOutReset = (series: readonly TimeSeries[]): boolean =>
-  listDroppingColumns(series).some((column) => contradictsReset(column, findBusiest(series)));
+export function hasClearReset(series: readonly TimeSeries[]): boolean {
+  const busiestRate = findPeakRate(findBusiest(series));
+  return series.some((item) => {
+    const rate = findPeakRate(item);
+    if (rate < busiestRate / 4 || detectKind(item) !== "counters") return false;
+    const perRow = rate * computeTypicalStep(item);
+    return listSteps(item).some((step) => isDrop(step) && step.from >= 10 * perRow && step.to <= 2 * rate * step.ms);
+  });
+}
+
+export const hasDrops = (series: readonly TimeSeries[]): boolean =>
+  series.some((item) => listDropTimes(item).length > 0);
+
+/** Whether a column keeps climbing and starting over, as in 100, 200, 300, 100, like a counter in a crash loop. */
+export function isSawtooth(series: TimeSeries): boolean {
+  const steps = listSteps(series);
+  const [drops, rises] = [steps.filter(isDrop), steps.filter(isRise)];
+  // Noisy counts drop as often as they rise, and sometimes twice in a row.
+  const alwaysRisesAgain = steps.every((step, index) => index === 0 || !isDrop(steps[index - 1]!) || isRise(step));
+  const climbs = rises.length >= 1.5 * drops.length || alwaysRisesAgain;
+  const startsOver = findMedian(drops.map(({ to }) => to)) <= 2 * findMedian(rises.map(({ from, to }) => to - from));
+  return drops.length > 0 && climbs && startsOver;
+}
 
 /** One source has at most a total, successes, and errors. More columns cover instances that restart separately. */
 const maxColumnsPerSource = 3;

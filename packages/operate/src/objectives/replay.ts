@@ -16,8 +16,9 @@ import { completeLabels } from "./complete-labels.ts";
 import { partitionIncidents } from "./known-incidents.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import type { NumberKind } from "./number-kinds.ts";
-import { anyColumnDropsAlone, mayBeRisingCounts, rulesOutReset } from "./number-kinds.ts";
 import { namedSeries, nameSeries } from "./named-series.ts";
+import type { Reading, TableDoubt } from "./table-readings.ts";
+import { chooseReading } from "./table-readings.ts";
 import { toTimeSlices } from "./time-slices.ts";
 
 /** The backtest result for one target. */
@@ -35,6 +36,8 @@ export interface Replay {
   readonly numbers: NumberKind | undefined;
   /** Whether a drop in only some of a table's columns was taken for a counter reset. */
   readonly assumesReset?: boolean;
+  /** Set if a table could hold another kind of numbers. */
+  readonly doubt?: TableDoubt;
   readonly results: readonly TargetResult[];
   /** Error selectors that match no series. */
   readonly emptySelectors: readonly string[];
@@ -54,13 +57,14 @@ export interface ReplayOptions {
 
 interface Measurement {
   readonly measured: readonly Measured[];
-  readonly assumesReset?: boolean;
-  /** Whether the same table could just as well hold counts of rising traffic. */
-  readonly mayBeCounts?: boolean;
+  /** A table's columns, as exported. */
+  readonly columns?: readonly TimeSeries[];
   readonly numbers: NumberKind | undefined;
   readonly emptySelectors: readonly string[];
   readonly unknownReason: MissingEvents | undefined;
 }
+
+type JudgedMeasurement = Measurement & Reading;
 
 const createUnknownResult = (message: string, hint: string): Measurement => ({
   measured: [],
@@ -70,7 +74,7 @@ const createUnknownResult = (message: string, hint: string): Measurement => ({
 });
 
 const ambiguousTable = createUnknownResult(
-  "One column only rises, like a counter, but another also falls, like counts per row.",
+  "The table could hold counters that were reset, or counts per row, and the result depends on which.",
   "Add --numbers counts, rates, or counters.",
 );
 
@@ -94,7 +98,7 @@ function measureObjective(
     return createUnknownResult(message, "Remove or rename all but one of them.");
   }
   const adapted = { ...objective, indicator: toTimeSlices(namedHistory.indicator, objective.slices, true) };
-  return measureTable(objective, namedHistory, options, () => {
+  return measureTable(namedHistory.used, namedHistory.numbers, options, () => {
     const { missing } = canJudge(adapted, namedHistory.series, options.release);
     const common = { numbers: namedHistory.numbers, emptySelectors: [] };
     if (missing !== undefined) return { ...common, measured: [], unknownReason: missing };
@@ -104,18 +108,13 @@ function measureObjective(
 
 /** Measures a table. If its kind of numbers was guessed, an unknown verdict says so, since that may be the cause. */
 function measureTable(
-  { hasCounters }: ServiceObjective,
-  { series, numbers }: { readonly series: readonly TimeSeries[]; readonly numbers: NumberKind },
+  columns: readonly TimeSeries[],
+  numbers: NumberKind,
   options: ReplayOptions,
   run: () => Measurement,
 ): Measurement {
   const isGuessed = options.numbers === undefined;
-  const assumesCounters = isGuessed && numbers === "counters";
-  if (assumesCounters && rulesOutReset(series)) return { ...ambiguousTable, numbers };
-  const smallerColumnDrops = assumesCounters && mayBeRisingCounts(series);
-  const assumesReset = smallerColumnDrops || (assumesCounters && anyColumnDropsAlone(series));
-  const mayBeCounts = smallerColumnDrops && hasCounters !== true;
-  const measurement = { ...measureOrUnknown(run), numbers, mayBeCounts, ...(assumesReset && { assumesReset }) };
+  const measurement = { ...measureOrUnknown(run), numbers, columns };
   const { unknownReason } = measurement;
   if (!isGuessed || unknownReason === undefined) return measurement;
   const hint = `${unknownReason.mend} Values were read as ${numbers}. Use --numbers to override this.`.trim();
@@ -160,7 +159,7 @@ function queryHistory(
   const completed = completeLabels(objective, history, options.numbers);
   return completed === undefined
     ? querySeries(objective, history, options)
-    : measureTable(objective, completed, options, () => querySeries(objective, completed.series, options));
+    : measureTable(history, completed.numbers, options, () => querySeries(objective, completed.series, options));
 }
 
 function querySeries(objective: ServiceObjective, series: readonly TimeSeries[], options: ReplayOptions): Measurement {
@@ -222,19 +221,14 @@ export function replay(
         : targets.map((target) =>
             judgeTogether(measured.map((item) => backtest(target, item, options.incidents && relevant, unmatched))),
           );
-    const measureAs = (kind: NumberKind | undefined): Measurement =>
-      measureOrUnknown(() => measureObjective(objective, history, { ...options, numbers: kind }));
-    const passes = (reading: Measurement): boolean =>
-      reading.measured.length > 0 &&
-      judge(reading)
-        .flat()
-        .every(({ problems }) => problems.length === 0);
-    const reading = measureAs(options.numbers);
-    // Errors of 300, 300, 0, 1, 2 could be a restart or an outage, so the SLO has to pass either way.
-    const isUndecided = reading.mayBeCounts === true && !(passes(reading) && passes(measureAs("counts")));
-    const { measured, numbers, emptySelectors, unknownReason } = isUndecided
-      ? { ...ambiguousTable, numbers: reading.numbers }
-      : reading;
+    const readAs = (numbers: NumberKind | undefined): JudgedMeasurement => {
+      const measurement = measureOrUnknown(() => measureObjective(objective, history, { ...options, numbers }));
+      return { ...measurement, byTarget: judge(measurement) };
+    };
+    const first = readAs(options.numbers);
+    const choice = options.numbers === undefined ? chooseReading(first, readAs) : { reading: first };
+    const { reading, ...notes } = choice ?? { reading: { ...ambiguousTable, numbers: first.numbers, byTarget: [] } };
+    const { measured, numbers, emptySelectors, unknownReason, byTarget } = reading;
     const common = {
       name: objective.name,
       service: objective.service,
@@ -242,10 +236,9 @@ export function replay(
       numbers,
       emptySelectors,
       unknownReason,
-      ...(!isUndecided && reading.assumesReset === true && { assumesReset: true }),
+      ...notes,
     };
     if (measured.length === 0) return [{ ...common, results: [] }];
-    const byTarget = judge(reading);
     return measured.map((_, index) => ({ ...common, results: byTarget.map((results) => results[index]!) }));
   });
 }

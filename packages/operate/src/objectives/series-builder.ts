@@ -10,7 +10,7 @@ export interface RawSeries extends TimeSeries {
   /** Whether its unit marks the values as per-second rates. */
   readonly isRate?: boolean;
   /** The table cells that should have had one of its samples, but have no number. */
-  readonly blanks?: readonly FileLocation[];
+  readonly blanks?: readonly (FileLocation & { readonly time: number })[];
 }
 
 /** Receives the samples for one series. */
@@ -140,7 +140,9 @@ export class SeriesBuilder {
       const { labels, times, location, isRate, step } = buffer;
       // An overlapping file may have the missing value.
       for (const time of times) buffer.blanks.delete(time);
-      const blanks = buffer.blanks.size > 0 && { blanks: [...buffer.blanks.values()] };
+      const blanks = buffer.blanks.size > 0 && {
+        blanks: [...buffer.blanks].map(([time, cell]) => ({ ...cell, time })),
+      };
       if (times.length > 0)
         return [{ ...sortSamples(buffer), ...blanks, isRate, ...(step === undefined ? {} : { step }) }];
       if (!buffer.isExpected || start === Infinity) return [];

@@ -21,9 +21,17 @@ const hasBound = (incidents: BacktestResult["incidents"]): boolean =>
 /** Formats the labels that distinguish multiple results for one SLO. */
 const formatLabels = (labels: Labels): string => (Object.keys(labels).length === 0 ? "" : ` ${seriesText(labels)}`);
 
-/** Formats SLO results for a terminal. */
-export function formatBacktestText(replays: readonly Replay[], release: PrometheusRelease): string {
-  return replays.map((replay) => `${describe(replay, release)}\n`).join("\n");
+/**
+ * Formats SLO results for a terminal.
+ *
+ * @param summary The last line of a result that has no problems.
+ */
+export function formatBacktestText(
+  replays: readonly Replay[],
+  release: PrometheusRelease,
+  summary = "No problems found.",
+): string {
+  return replays.map((replay) => `${describe(replay, release, summary)}\n`).join("\n");
 }
 
 /** Explains an unknown verdict and how to fix it. */
@@ -35,7 +43,7 @@ function describeUnknown({ unknownReason }: Replay, title: string): string {
   return [`${title}: unknown`, ...lines.filter((line) => line.trim() !== "")].join("\n");
 }
 
-function describe(replay: Replay, release: PrometheusRelease): string {
+function describe(replay: Replay, release: PrometheusRelease, summary: string): string {
   const { name, service, results, numbers } = replay;
   const owner = service === undefined || service === name ? "" : ` (${service})`;
   const [first] = results;
@@ -56,7 +64,7 @@ function describe(replay: Replay, release: PrometheusRelease): string {
     "",
     ...formatAlertTable(result),
     ...formatPageTable(replay, result),
-    ...formatProblems(first),
+    ...formatProblems(first, summary),
   ].join("\n");
 }
 
@@ -248,9 +256,9 @@ function formatPageTable({ hasIncidents }: Replay, { pages, incidents }: Backtes
   ];
 }
 
-function formatProblems({ result, problems: issues }: TargetResult): readonly string[] {
+function formatProblems({ result, problems: issues }: TargetResult, summary: string): readonly string[] {
   const unknowns = listUnknowns(result).map((text) => `? ${text}`);
-  if (issues.length + unknowns.length === 0) return ["", "No problems found."];
+  if (issues.length + unknowns.length === 0) return ["", summary];
   return ["", ...issues.flatMap(({ says, mend: hint }) => [`✕ ${says}`, `  ${hint}`]), ...unknowns];
 }
 

@@ -90,8 +90,10 @@ export async function runBacktest(
   input.unshift(...history.input, accountForSeries(backtest, skipped));
   assertResolved(input, options, ["Metrics need all their failures in errors, and incidents need resolved_at."]);
   const caveats = listTableCaveats(backtest);
-  const notes = [...warnings, ...history.warnings, ...operate.collectHistoryWarnings(backtest), ...caveats];
-  terminal.out(formatResults({ replays, rules, input, warnings: notes }, release, options));
+  const messages = new Set(caveats.map(({ message }) => message));
+  const notes = [...warnings, ...history.warnings, ...operate.collectHistoryWarnings(backtest), ...messages];
+  const isInDoubt = isStrict && caveats.some(({ failsStrict }) => failsStrict);
+  terminal.out(formatResults({ replays, rules, input, warnings: notes, isInDoubt }, release, options));
   const services = selected.flatMap(([objective]) => objective?.service ?? []);
   const allHaveServices = selected.length > 0 && services.length === selected.length && rules === undefined;
   const unmatched = allHaveServices ? findUnmatchedServices(incidents ?? [], services, names) : [];
@@ -100,7 +102,7 @@ export async function runBacktest(
     ...(selected.length === 0 ? [] : [getObjectivesExitCode(replays)]),
     ...(rules === undefined ? [] : [getRulesExitCode(rules, isStrict)]),
   ];
-  if (isStrict && caveats.length > 0) codes.push(2);
+  if (isInDoubt) codes.push(2);
   status.code = combineExitCodes(codes);
 }
 
@@ -115,18 +117,21 @@ interface Results {
   readonly replays: readonly Replay[];
   readonly rules: RuleReplay | undefined;
   readonly warnings: readonly string[];
+  /** Whether `--strict` withholds the verdict because of a warning about the table. */
+  readonly isInDoubt: boolean;
 }
 
 function formatResults(
-  { replays, rules, input, warnings }: Results,
+  { replays, rules, input, warnings, isInDoubt }: Results,
   release: PrometheusRelease,
   { json, strict }: BacktestOptions,
 ): string {
   if (json === true)
     return formatBacktestJson(replays, { ...(rules === undefined ? {} : serializeRuleReplay(rules)), input, warnings });
+  const noVerdict = isInDoubt ? "? No verdict under --strict. Fix the warnings about the table below." : undefined;
   const texts = [
-    replays.length === 0 ? "" : formatBacktestText(replays, release),
-    rules === undefined ? "" : formatRulesText(rules, strict === true),
+    replays.length === 0 ? "" : formatBacktestText(replays, release, noVerdict),
+    rules === undefined ? "" : formatRulesText(rules, strict === true, noVerdict),
     `Input: ${input.map(formatAccount).join(" ")}\n`,
     warnings.map((warning) => `Warning: ${warning}\n`).join(""),
   ];

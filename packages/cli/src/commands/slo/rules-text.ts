@@ -105,8 +105,16 @@ export function findRuleProblems({ alerts, missed }: RuleReplay, isStrict: boole
   return [...dead, ...blind, ...silent];
 }
 
-/** Formats alerting rule results for a terminal. */
-export function formatRulesText(replay: RuleReplay, isStrict: boolean): string {
+/**
+ * Formats alerting rule results for a terminal.
+ *
+ * @param summary The last line if there are no problems.
+ */
+export function formatRulesText(
+  replay: RuleReplay,
+  isStrict: boolean,
+  summary = "No problems found in the alerts that could be evaluated.",
+): string {
   const { from, to, alerts } = replay;
   const evaluated = alerts.filter(({ unknown, coveredBy }) => unknown === undefined && coveredBy === undefined);
   const fired = evaluated.filter(({ pages }) => pages.length > 0);
@@ -115,7 +123,7 @@ export function formatRulesText(replay: RuleReplay, isStrict: boolean): string {
   const suspects = alerts.filter(({ isNeverFiresAssumed }) => isNeverFiresAssumed === true).length;
   const passed =
     suspects === 0
-      ? "No problems found in the alerts that could be evaluated."
+      ? summary
       : `! No proven problems, but ${formatCount(suspects, "alert")} may never fire. To fail on that, add --strict.`;
   const none = evaluated.length === 0 ? "No alert could be evaluated." : passed;
   return `${[

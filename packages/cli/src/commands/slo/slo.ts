@@ -46,7 +46,7 @@ export function addSlo(program: Command, terminal: Terminal, exitStatus: ExitSta
     .option("--skip-unread", skipUnreadHelp)
     .option(
       "--strict",
-      "fail on an alert that only seems dead from its metrics' names, a rule that doesn't parse, a table cell with no number, or an assumed counter reset",
+      "fail on an alert that only seems dead from its metrics' names, a rule that doesn't parse, a blank cell that may hide failures, or errors that drop while the total rises",
     )
     .option("--json", "print the results as JSON")
     .action(async (files: readonly string[], options: BacktestOptions) => {

@@ -32,7 +32,6 @@ describe("counters of which only one resets", () => {
   it.each<[string, Record<string, Column>, string]>([
     ["once", { errors: restarted }, "99.983%"],
     ["twice", { errors: (minute) => (minute % 50) + 1 }, "99.983%"],
-    ["with no errors since", { errors: (minute) => (minute < 60 ? 900 : 0) }, "100%"],
     [
       "in the total",
       { total: (minute) => 6_000 * (minute < 60 ? 900 + minute : minute - 59), errors: (minute) => 900 + minute },
@@ -41,14 +40,22 @@ describe("counters of which only one resets", () => {
   ])("are measured after a reset %s", async (_, columns, measured) => {
     const { code, out } = await backtest({ total, ...columns }, "");
     expect([code, out]).toEqual([0, expect.stringContaining(`measured: ${measured}`)]);
-    expect(out).toMatch(/Warning: .* counter reset.*--numbers/);
+    expect(out).toMatch(/Warning: .*(?:counter reset|could also hold counts).*--numbers/);
   });
 
-  it("need counter: true if they would fail as counts", async () => {
+  it.each(["", "counter: true"])("are measured if the successes clearly start over, with '%s'", async (declaration) => {
     const columns = { total, good: (minute: number) => 5_999 * (minute < 60 ? 900 + minute : minute - 59) };
-    expect((await backtest(columns, "")).code).toBe(2);
-    const { code, out } = await backtest(columns, "counter: true");
+    const { code, out } = await backtest(columns, declaration);
     expect([code, out]).toEqual([0, expect.stringContaining("measured: 99.983%")]);
+  });
+
+  it("pass --strict if the total clearly starts over, even if they would fail as counts", async () => {
+    const columns = {
+      total: (minute: number) => 6_000 * Number(restarted(minute)),
+      errors: (minute: number) => 90_000 + minute,
+    };
+    const { code, out } = await backtest(columns, "", "--strict");
+    expect([code, out]).toEqual([0, expect.stringMatching(/measured: 99\.983%.*Warning: .* counter reset/s)]);
   });
 
   it.each<[string, Column]>([
@@ -111,11 +118,14 @@ describe("counters of which only one resets", () => {
     expect([code, out]).toEqual([0, expect.not.stringContaining("Warning")]);
   });
 
-  it("need counter: true if they could be counts that climb and recover", async () => {
-    const columns = { total: (minute: number) => 1_000 + 10 * minute, errors: (minute: number) => minute % 80 };
-    expect((await backtest(columns, "")).code).toBe(2);
-    expect((await backtest(columns, "counter: true")).out).toContain("measured: 90.");
-  });
+  it.each(["", "counter: true"])(
+    "need --numbers if they could be counts that climb and recover, with '%s'",
+    async (declaration) => {
+      const columns = { total: (minute: number) => 1_000 + 10 * minute, errors: (minute: number) => minute % 80 };
+      expect((await backtest(columns, declaration)).code).toBe(2);
+      expect((await backtest(columns, declaration, "--numbers", "counters")).out).toContain("measured: 90.");
+    },
+  );
 
   it.each<[string, Column]>([
     ["a spike", (minute) => (minute >= 20 && minute < 25 ? 300 : 1)],
@@ -124,6 +134,55 @@ describe("counters of which only one resets", () => {
   ])("aren't confused with rising counts that have %s", async (_, errors) => {
     const { code, out } = await backtest({ total: (minute) => 1_000 + 10 * minute, errors }, "counter: true");
     expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
+  });
+});
+
+describe("a table that could hold counts or counters", () => {
+  const rising: Column = (minute) => 20_000 + 50 * minute;
+  const outage: Column = (minute) => (minute < 40 ? 500 : 0);
+  const crashLoop = (period: number): Record<string, Column> => ({
+    total: (minute) => 4_000 * ((minute % period) + 1),
+    errors: (minute) => (minute % period === period - 1 ? 5 * period : 0),
+  });
+
+  it.each<[string, Record<string, Column>]>([
+    ["an outage in rising traffic", { total: rising, errors: outage }],
+    ["an outage and a dip in traffic", { total: (minute) => 20_000 + 50 * (minute % 100), errors: outage }],
+    [
+      "an outage and a row with no traffic",
+      { total: (minute) => (minute === 90 ? 0 : rising(minute)), errors: outage },
+    ],
+    [
+      "a growing outage next to a third column",
+      {
+        total: (minute) => 90_000 + 5_000 * minute,
+        good: (minute) => 80_000 + 5_000 * minute,
+        errors: (minute) => (minute < 40 ? 10_000 + minute : 0),
+      },
+    ],
+    ["counters that reset every 2 minutes", crashLoop(2)],
+    ["counters that reset every 3 minutes", crashLoop(3)],
+    ["counters that reset every 10 minutes", crashLoop(10)],
+  ])("needs --numbers with %s", async (_, columns) => {
+    const { code, out } = await backtest(columns, "counter: true");
+    expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
+  });
+
+  it("shows the worse result if it passes either way", async () => {
+    const columns = { total: rising, errors: (minute: number) => (minute < 40 ? 30 : 0) };
+    const { code, out } = await backtest(columns, "counter: true");
+    expect([code, out]).toEqual([0, expect.stringMatching(/measured: 99\.956%.*could also hold counters.* 100%/s)]);
+  });
+
+  it("gets a warning if nothing drops, but it would fail as counts", async () => {
+    const { code, out } = await backtest({ total: rising, errors: () => 500 }, "", "--strict");
+    expect([code, out]).toEqual([0, expect.stringMatching(/Warning: .*could also hold counts.* 97\.8/)]);
+  });
+
+  it("doesn't include noisy counts", async () => {
+    const columns = { total: (minute: number) => [3, 9, 5, 1, 7, 4, 2][minute % 7]! * 1_000, errors: () => 4 };
+    const { code, out } = await backtest(columns, "", "--strict");
+    expect([code, out]).toEqual([0, expect.not.stringContaining("Warning")]);
   });
 });
 
@@ -142,6 +201,25 @@ describe("a cell with no number", () => {
     expect([code, out]).toEqual([0, expect.stringContaining(warning)]);
     const strict = await backtest(table, "", "--strict", "--json");
     expect([strict.code, strict.out]).toEqual([2, expect.stringContaining(warning)]);
+  });
+
+  const counters = { total: (minute: number) => 6_000 * (minute + 1), errors: (minute: number) => minute };
+  const blankAt =
+    (get: Column, from: number, to = from): Column =>
+    (minute) =>
+      minute >= from && minute <= to ? "" : get(minute);
+
+  it.each<[string, Record<string, Column>, number]>([
+    ["a missed scrape of the errors", { ...counters, errors: blankAt(counters.errors, 10) }, 0],
+    ["missed scrapes of the total", { ...counters, total: blankAt(counters.total, 10, 11) }, 0],
+    ["a blank row of counts", { total: blankAt(columns.total, 10), errors: blankAt(columns.errors, 10) }, 0],
+    ["a counter that never comes back", { ...counters, errors: blankAt(counters.errors, 60, 120) }, 2],
+    ["an empty column", { ...columns, errors: () => "" }, 2],
+    ["an empty column next to a counter", { ...counters, errors: () => "" }, 2],
+  ])("has a summary that agrees with --strict's exit code, for %s", async (_, table, expected) => {
+    const { code, out } = await backtest(table, "", "--strict");
+    expect([code, out.includes("No problems found")]).toEqual([expected, expected === 0]);
+    expect(out).toContain("has no number");
   });
 
   it("lists the later lines in the same warning", async () => {

@@ -1,0 +1,87 @@
+/** Handles a table that could hold either counters or counts per row, by judging the SLO both ways. */
+import type { BacktestProblem, BacktestResult } from "@fieldbook/slo";
+import type { NumberKind } from "./number-kinds.ts";
+import { anyColumnDropsAlone, hasClearReset, hasDrops, isSawtooth, mayBeRisingCounts } from "./number-kinds.ts";
+import type { RawSeries } from "./series-builder.ts";
+
+/** An SLO's results for one interpretation of a history. */
+export interface Reading {
+  readonly numbers: NumberKind | undefined;
+  /** A table's columns, as exported. */
+  readonly columns?: readonly RawSeries[];
+  /** For each target, the results of each label set. Empty if the verdict is unknown. */
+  readonly byTarget: readonly (readonly {
+    readonly result: BacktestResult;
+    readonly problems: readonly BacktestProblem[];
+  }[])[];
+}
+
+/** The interpretation of a table that wasn't reported. */
+export interface TableDoubt {
+  readonly numbers: NumberKind;
+  /** The fraction of good events, from 0 to 1. */
+  readonly attained: number;
+  /** Whether `--strict` requires `--numbers`. */
+  readonly failsStrict: boolean;
+}
+
+interface Choice<Judged> {
+  readonly reading: Judged;
+  readonly assumesReset?: boolean;
+  readonly doubt?: TableDoubt;
+}
+
+const sum = ({ values }: RawSeries): number => values.reduce((total, value) => total + value, 0);
+
+const isJudged = ({ byTarget }: Reading): boolean => byTarget.length > 0;
+
+/** Returns whether each target passes for each label set. */
+const listVerdicts = ({ byTarget }: Reading): readonly boolean[] =>
+  byTarget.flat().map(({ problems }) => problems.length === 0);
+
+const findAttained = ({ byTarget }: Reading): number =>
+  Math.min(...byTarget.flat().map(({ result }) => result.budget.attained));
+
+const toDoubt = (other: Reading, failsStrict = false): TableDoubt => ({
+  numbers: other.numbers!,
+  attained: findAttained(other),
+  failsStrict,
+});
+
+/** Reports the worse of two readings that have the same verdicts. */
+function compare<Judged extends Reading>(first: Judged, second: Judged, failsStrict = false) {
+  // A reading with impossible numbers, such as more errors than requests, can't be the right one.
+  if (!isJudged(second)) return failsStrict ? undefined : { reading: first };
+  if (String(listVerdicts(first)) !== String(listVerdicts(second))) return undefined;
+  const [worse, better] = findAttained(second) < findAttained(first) - 1e-9 ? [second, first] : [first, second];
+  return { reading: worse, doubt: toDoubt(better, failsStrict) };
+}
+
+/**
+ * Decides which reading of a table to report. OpenSLO's `counter: true` doesn't help, because it describes the
+ * metrics, and a table is often an export of their increases.
+ *
+ * @param detected The reading with the detected kind of numbers.
+ * @returns Undefined if the user has to say what the numbers are.
+ */
+export function chooseReading<Judged extends Reading>(
+  detected: Judged,
+  readAs: (numbers: NumberKind) => Judged,
+): Choice<Judged> | undefined {
+  const { columns, numbers } = detected;
+  if (columns === undefined) return { reading: detected };
+  if (numbers !== "counters") {
+    const total = columns.reduce((max, item) => (sum(item) > sum(max) ? item : max));
+    const mayBeCounters = isJudged(detected) && total.isRate !== true && isSawtooth(total);
+    return mayBeCounters ? compare(detected, readAs("counters")) : { reading: detected };
+  }
+  if (hasClearReset(columns)) return { reading: detected, ...(anyColumnDropsAlone(columns) && { assumesReset: true }) };
+  const passes = isJudged(detected) && !listVerdicts(detected).includes(false);
+  // Errors of 300, 300, 0, 1, 2 next to a rising total could be a restart or the end of an outage.
+  if (mayBeRisingCounts(columns)) return passes ? compare(detected, readAs("counts"), true) : undefined;
+  if (!passes) return { reading: detected };
+  const asCounts = readAs("counts");
+  if (hasDrops(columns)) return compare(detected, asCounts);
+  // Every healthy counter only rises, and real counts almost never do, so this only deserves a warning.
+  return { reading: detected, ...(listVerdicts(asCounts).includes(false) && { doubt: toDoubt(asCounts) }) };
+}
