@@ -8,7 +8,8 @@ import type { ItemResult, Result } from "./item-result.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { startOfDay, formatDate } from "../input/timestamp.ts";
 import type { PeerCandidate } from "./peers.ts";
-import { formatWorkload, groupByWorkload, toPossibleOverride } from "./workloads.ts";
+import { findServiceFor } from "./peers.ts";
+import { formatWorkload, groupByWorkload, isFromManifest, toPossibleOverride } from "./workloads.ts";
 
 export type CheckResult = Omit<ItemResult, "item">;
 
@@ -35,6 +36,8 @@ export interface ServiceFiles {
   readonly unmatched: readonly Fact[];
   /** The kinds of facts that the files could have contained. */
   readonly coveredKinds: ReadonlySet<Fact["kind"]>;
+  /** The Kubernetes Services, and the patches that may change them. */
+  readonly selectors?: readonly Fact[];
   readonly findPeers?: (manifests: readonly Fact[]) => readonly Peer[];
 }
 
@@ -157,10 +160,14 @@ function checkRunbook(matching: readonly Fact[], { facts: serviceFacts }: Servic
   );
 }
 
+/** Whether a change only deletes fields that a setting doesn't depend on. */
+const missesFields = ({ fields }: Fact, setting: Fact): boolean =>
+  fields?.every((field) => setting.fields?.includes(field) === false) === true;
+
 /** Describes the first patch that may change a fact. */
 function describePatch(fact: Fact, patches: readonly Fact[]): string | undefined {
   const patch = patches.find((candidate) => {
-    if (!mayShareNamespace(candidate, fact)) return false;
+    if (!mayShareNamespace(candidate, fact) || missesFields(candidate, fact)) return false;
     if (fact.isMet === false) return candidate.containers === undefined;
     return (
       candidate.mayRemove === true &&
@@ -200,7 +207,10 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
     return toResult("unknown", message, { place: matching[0]!.location });
   }
   const allMet = matching.filter(({ isMet }) => isMet === true);
-  const allUnmet = matching.filter(({ isMet }) => isMet === false);
+  const missing = matching.filter(({ isMet }) => isMet === false);
+  const survivesRemovals =
+    closest === distances.compose && allMet.some((met) => missing.every((removal) => missesFields(removal, met)));
+  const allUnmet = survivesRemovals ? [] : missing;
   const decisive = allMet.find((candidate) =>
     allUnmet.every((other) => kind === "copies" && outweighs(candidate, other)),
   );
@@ -233,15 +243,24 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
   const check = checkSetting("copies", own, files);
   if (check.result === "passed") return check;
   const shared = files.facts.filter(({ appliesTo, isForChart }) => appliesTo !== undefined || isForChart === true);
-  const manifests = own.filter(({ routing }) => routing !== undefined);
-  const candidates = (files.findPeers?.(manifests) ?? []).flatMap(({ pod, caveat, facts: peerFacts }) => {
-    const workload = formatWorkload(pod);
+  // An autoscaler or a patch can start a workload whose manifest has zero replicas.
+  const manifests = own
+    .filter(({ routing }) => routing !== undefined)
+    .map((fact) => (own.some(isOverride) ? { ...fact, replicas: undefined } : fact));
+  const candidates = (files.findPeers?.(manifests) ?? []).flatMap(({ facts: peerFacts, ...peer }) => {
+    const workload = formatWorkload(peer.pod);
     const counts = [...peerFacts, ...shared].filter(({ kind }) => kind === "copies");
     const facts = groups.get(workload) ?? new Map(groupByWorkload(counts)).get(workload);
     if (facts === undefined || facts.every(({ replicas }) => replicas === 0)) return [];
-    return { name: pod.service, workload, caveat, facts, check: checkSetting("copies", facts, files) };
+    return { ...peer, name: peer.pod.service, workload, facts, check: checkSetting("copies", facts, files) };
   });
-  const peers = candidates.filter(({ caveat }) => caveat === undefined);
+  const sharing = candidates.filter(({ isLiveSide }) => isLiveSide !== true);
+  const peers = sharing.filter(({ caveat }) => caveat === undefined);
+  const live = candidates.find(
+    (peer) => peer.isLiveSide && peer.caveat === undefined && peer.check.result === "passed",
+  );
+  if (live !== undefined)
+    return { ...live.check, says: `it's idle, and its Service selects ${live.workload} (${live.check.says})` };
   const withPeer = (result: Result, peer: (typeof peers)[number]): CheckResult => ({
     ...check,
     result,
@@ -255,19 +274,37 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
   if (passingPeer !== undefined) return withPeer("passed", passingPeer);
   // Two workloads with one replica each are as good as one with two.
   if (total > 1) return withPeer("passed", singles[0]!);
-  const undecided = candidates.find((peer) => peer.caveat !== undefined || peer.check.result === "unknown");
+  const possible = sharing.find((peer) => peer.mayReplace);
+  if (possible !== undefined) return withPeer("unknown", possible);
+  const undecided = sharing.find((peer) => peer.caveat !== undefined || peer.check.result === "unknown");
   return undecided === undefined ? check : withPeer(check.result, undecided);
+}
+
+/** A pod with no declared port still needs a probe if a Service sends it requests. */
+function withServiceTraffic(fact: Fact, { selectors = [] }: ServiceFiles): Fact {
+  const service = fact.kind === "probe" && fact.routing !== undefined ? findServiceFor(fact, selectors) : undefined;
+  if (service === undefined) return fact;
+  return {
+    ...fact,
+    isMet: false,
+    value: `it has no readiness probe, and Service ${service.workload!} sends it requests`,
+  };
 }
 
 /** Checks a setting in each of a service's workloads, and returns the worst result. */
 function checkWorkloads(kind: FactKind, facts: readonly Fact[], files: ServiceFiles): CheckResult {
-  const groups = new Map(groupByWorkload(facts));
+  const groups = new Map(groupByWorkload(facts.map((fact) => withServiceTraffic(fact, files))));
   const checks = [...groups].map(([workload, own]) => ({
     workload,
     check: kind === "copies" ? checkReplicas(own, groups, files) : checkSetting(kind, own, files),
   }));
   const [first] = checks;
   if (first === undefined) {
+    const daemonSet = files.facts.find((fact) => isFromManifest(fact) && fact.workloadKind === "DaemonSet");
+    if (kind === "copies" && daemonSet !== undefined && !facts.some(({ isMet }) => isMet !== undefined)) {
+      const message = "a DaemonSet runs one pod per node; record a sign-off if another node's pod can take over";
+      return toResult("unknown", message, { place: daemonSet.location });
+    }
     // Without a complete manifest, an override in one of several namespaces may be for another workload.
     const isAmbiguous = (fact: Fact): boolean =>
       isOverride(fact) && files.facts.some((other) => !mayShareNamespace(fact, other));

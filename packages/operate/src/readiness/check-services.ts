@@ -84,10 +84,9 @@ export function checkServices(
   const unmatched = shared.filter(({ appliesTo }) => !names.some((name) => appliesTo!(name, names)));
   const [selectors, pods] = [evidence.facts.filter(isSelector), evidence.facts.filter(hasPodTemplate)];
   const findPeers = (manifests: readonly Fact[]): readonly Peer[] =>
-    listPeers(manifests, selectors, pods).map(({ pod, caveat }) => ({
-      pod,
-      caveat,
-      facts: collectServiceFacts(pod.service.toLowerCase(), facts, declared),
+    listPeers(manifests, selectors, pods).map((peer) => ({
+      ...peer,
+      facts: collectServiceFacts(peer.pod.service.toLowerCase(), facts, declared),
     }));
   return declaration.services.map((service) => {
     const key = service.name.toLowerCase();
@@ -110,7 +109,7 @@ export function checkServices(
         checkFiles(
           kind,
           service,
-          { facts: serviceFacts, unmatched, coveredKinds: evidence.coveredKinds, findPeers },
+          { facts: serviceFacts, unmatched, coveredKinds: evidence.coveredKinds, selectors, findPeers },
           now,
         );
       const signOffs = itemRecords.filter((record) => record.kind === "signed");

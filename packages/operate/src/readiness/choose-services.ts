@@ -10,6 +10,8 @@ interface ChosenServices {
   readonly tools: readonly string[];
   /** Compose entries with no sign that they keep running. */
   readonly unconfirmed: readonly string[];
+  /** Workloads that only a file for another environment has. */
+  readonly skippedOnly: readonly string[];
   /** The services that use a data store that isn't listed separately. */
   readonly dataOwners: ReadonlySet<string>;
   readonly account: Account;
@@ -39,8 +41,13 @@ function findOwners(store: Fact, listed: readonly Fact[]): readonly string[] {
  * its backups. It's either assigned to the services that use it or listed itself.
  *
  * @param preferred The names from the most authoritative source, such as a catalog.
+ * @param undeployed The facts from files that may not be for production.
  */
-export function chooseServices(preferred: readonly string[], facts: readonly Fact[]): ChosenServices {
+export function chooseServices(
+  preferred: readonly string[],
+  facts: readonly Fact[],
+  undeployed: ReadonlySet<Fact>,
+): ChosenServices {
   const components = facts.filter(({ kind }) => kind === "component");
   const byName = Map.groupBy(
     components,
@@ -68,7 +75,12 @@ export function chooseServices(preferred: readonly string[], facts: readonly Fac
     isStore(fact.service) ? isStoreScript(fact) : fact.mayBeTask === true && preferred.includes(fact.service);
   const unconfirmed = others.filter((name) => !mentioned.has(name) && byName.get(name)?.every(isTask) === true);
   const candidates = others.filter((name) => !unconfirmed.includes(name));
-  const services = new Set(candidates.filter((name) => preferred.includes(name)));
+  const isUndeployed = (name: string): boolean =>
+    byName.get(name)?.every((fact) => undeployed.has(fact)) === true &&
+    !facts.some((fact) => fact.service === name && fact.kind === "objective" && !undeployed.has(fact));
+  const named = candidates.filter((name) => preferred.includes(name));
+  const deployed = named.filter((name) => !isUndeployed(name));
+  const services = new Set(deployed.every(isStore) ? named : deployed);
   const listed = components.filter(({ service }) => services.has(service));
   const dataOwners = new Set<string>();
   for (const name of candidates.filter((candidate) => !services.has(candidate))) {
@@ -76,10 +88,12 @@ export function chooseServices(preferred: readonly string[], facts: readonly Fac
     for (const owner of owners) dataOwners.add(owner);
     if (isStore(name) && owners.length === 0) services.add(name);
   }
+  const skippedOnly = named.filter((name) => !services.has(name) && !isStore(name));
   const classify = (name: string): Disposition => {
     if (services.has(name)) return used("listed");
     if (!valid.includes(name)) return omitted("with an invalid name");
     if (tools.includes(name)) return omitted("for monitoring or development");
+    if (skippedOnly.includes(name)) return omitted("only in a skipped file");
     if (unconfirmed.includes(name)) return omitted("with no sign of being a service");
     return omitted(
       isStore(name) ? "counted as another service's data" : "missing from the catalog, charts, or manifests",
@@ -94,5 +108,5 @@ export function chooseServices(preferred: readonly string[], facts: readonly Fac
     ({ name }) => classify(name),
     ({ name }) => name,
   );
-  return { services: [...services].toSorted(), tools, unconfirmed, dataOwners, account };
+  return { services: [...services].toSorted(), tools, unconfirmed, skippedOnly, dataOwners, account };
 }

@@ -22,6 +22,10 @@ export interface RoutingInfo {
   readonly probedPorts?: readonly string[];
   /** For a pod, its images without tags, sorted. */
   readonly images?: readonly string[];
+  /** For a pod, the words of its containers' commands and arguments, up to the first option. */
+  readonly program?: string;
+  /** For a pod, everything else that can choose its role: options, environment variables, and volumes. */
+  readonly config?: string;
   /** For a Service, whether it only publishes its pods' addresses instead of balancing requests across them. */
   readonly isHeadless?: boolean;
 }
@@ -47,9 +51,13 @@ export interface Fact {
   readonly isPatch?: boolean;
   /** Whether that change may remove the setting, so that it can't pass either. */
   readonly mayRemove?: boolean;
-  /** A workload's containers. For a patch, those with no memory limit, which only matter if they're new. */
+  /** A workload's long-running containers. For a patch, those with no memory limit, which only matter if they're new. */
   readonly containers?: readonly string[];
-  /** It's set for a selector, and for the replica count in a full manifest. */
+  /** For a memory limit, the fields that hold it. For a change, the only fields that it can remove it from. */
+  readonly fields?: readonly string[];
+  /** For a selector patch, whether it only changes a container's command or config. */
+  readonly onlyReconfigures?: boolean;
+  /** It's set for a selector, for the replica count in a full manifest, and for a pod with no probe or port. */
   readonly routing?: RoutingInfo;
   /** For a pod template or a selector, the path of the outermost Kustomization that deploys it. */
   readonly build?: string;

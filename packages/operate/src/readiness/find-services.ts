@@ -133,7 +133,7 @@ export function findServices(repository: string, dir: string): DiscoveredService
     );
   }
   const { dirs, yamlFiles, ...tree } = readTree(root);
-  const { facts, files, ...read } = readRepository(root, yamlFiles);
+  const { facts, files, undeployed, ...read } = readRepository(root, yamlFiles);
   const skipped = [...Map.groupBy([...read.skipped, ...tree.skipped], ({ reason }) => reason)].map(
     ([reason, list]) => ({
       reason,
@@ -149,7 +149,11 @@ export function findServices(repository: string, dir: string): DiscoveredService
   const charts = components.length === 0 || components[0]!.value === "Compose" ? readChartNames(root, files) : [];
   const names = charts.length > 0 ? charts : serviceSources.map(({ service }) => service);
   const uncovered = listUncoveredWorkloads(facts, names).map(({ service }) => service);
-  const { tools, unconfirmed, dataOwners, account, ...chosen } = chooseServices([...names, ...uncovered], facts);
+  const { tools, unconfirmed, skippedOnly, dataOwners, account, ...chosen } = chooseServices(
+    [...names, ...uncovered],
+    facts,
+    undeployed,
+  );
   // A pipeline or an alert shows that the repository has something to check, even though nothing names it.
   const isUnnamed = chosen.services.length === 0 && facts.some(({ kind }) => kind === "tests" || kind === "alert");
   const repositoryName =
@@ -160,6 +164,7 @@ export function findServices(repository: string, dir: string): DiscoveredService
   const comments = [
     ...(isUnnamed ? ["  # No file names a service, so this is the repository's name. Rename or delete it.\n"] : []),
     ...(services.length === 0 ? ["  # No file shows a service. Add each of yours, as in `shop:`.\n"] : []),
+    ...skippedOnly.map((name) => `  # ${name}: # only a skipped file has it\n`),
     ...tools.map((name) => `  # ${name}: # looks like a monitoring or test tool\n`),
     ...unconfirmed.map((name) => `  # ${name}: # nothing shows that it keeps running, so it may be a build tool\n`),
   ];

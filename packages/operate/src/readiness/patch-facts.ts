@@ -3,13 +3,22 @@ import type { Data } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
 import type { Fact } from "./fact.ts";
 import { precedences, settingKinds } from "./fact.ts";
+import { isKubernetesLimit } from "./setting-values.ts";
 
 export const kustomizeHint = "list the output of kustomize build instead";
 
 /** A possible change to a setting. */
 export type Change = Pick<
   Fact,
-  "kind" | "mayRemove" | "containers" | "precedence" | "workloadKind" | "namespace" | "isForChart"
+  | "kind"
+  | "mayRemove"
+  | "containers"
+  | "fields"
+  | "onlyReconfigures"
+  | "precedence"
+  | "workloadKind"
+  | "namespace"
+  | "isForChart"
 >;
 
 export const anyChange: readonly Change[] = settingKinds.map((kind) => ({ kind, mayRemove: true }));
@@ -39,7 +48,7 @@ const memoryLimit = ["resources", "limits", "memory"];
 const settingPaths: readonly (Change & { readonly path: readonly string[]; readonly isOptional?: true })[] = [
   { kind: "probe", path: [...container, "readinessProbe"] },
   { kind: "limit", path: [...container, ...memoryLimit] },
-  { kind: "limit", path: [...initContainer, ...memoryLimit], isOptional: true },
+  { kind: "limit", path: [...initContainer, ...memoryLimit], isOptional: true, fields: ["initContainers"] },
   { kind: "limit", path: [...pod, ...memoryLimit], isOptional: true },
   { kind: "copies", path: ["spec", "replicas"], precedence: precedences.patch },
   { kind: "copies", path: ["spec", "minReplicas"] },
@@ -62,27 +71,49 @@ const routingPaths = [
   ["spec", "template", "metadata", "labels"],
 ];
 
-/** Whether a patch may change which pods a Service sends requests to. */
-export function mayReroute(patch: Data): boolean {
+const rolePaths = [
+  ...["command", "args", "env", "envFrom", "volumeMounts", "workingDir"].map((key) => [...container, key]),
+  [...pod, "volumes"],
+];
+
+function mayWrite(patch: Data, paths: readonly (readonly string[])[]): boolean {
   if (patch["op"] === "test") return false;
-  if (patch["op"] === "move") return [patch["from"], patch["path"]].some((path) => mayReroute({ path }));
+  if (patch["op"] === "move") return [patch["from"], patch["path"]].some((path) => mayWrite({ path }, paths));
   const isOperation = typeof patch["path"] === "string";
   const keys = asText(patch["path"]).split("/").filter(Boolean);
-  return routingPaths.some(
+  return paths.some(
     (path) =>
-      keys.slice(0, path.length).every((key, index) => path[index] === key) &&
+      keys.slice(0, path.length).every((key, index) => path[index] === key || path[index] === "*") &&
       listWrites(isOperation ? patch["value"] : patch, path.slice(keys.length), isOperation).length > 0,
   );
 }
 
-/** Returns a value as text. A Compose variable with a default, such as `${MEM:-1g}`, counts as that default. */
-export const readWithDefault = (value: unknown): string =>
-  typeof value === "number" || typeof value === "boolean"
-    ? String(value)
-    : asText(value).replace(/^\$\{\w+:?-(.*)\}$/, "$1");
+/** Lists a patch's changes to which pods a Service sends requests to, or to what those pods run. */
+export function listSelectorChanges(patch: Data): readonly Change[] {
+  if (mayWrite(patch, routingPaths)) return [{ kind: "selector" }];
+  return mayWrite(patch, rolePaths) ? [{ kind: "selector", onlyReconfigures: true }] : [];
+}
 
-/** Whether a memory limit means no limit: zero in any unit, or Docker's -1. */
-export const isUnlimited = (value: unknown): boolean => Number.parseFloat(readWithDefault(value)) <= 0;
+/** Whether an init container is a native sidecar, which keeps running. */
+export const isSidecar = ({ restartPolicy }: Data): boolean => restartPolicy === "Always";
+
+/** Lists the long-running containers that a patch may add without a memory limit. */
+function listUnlimitedContainers(patch: Data, keys: readonly string[]): readonly string[] {
+  const isUnder = (path: readonly string[]): boolean => keys.every((key, index) => [key, "*"].includes(path[index]!));
+  const listAt = (path: readonly string[]): readonly Data[] =>
+    isUnder(path)
+      ? listWrites(keys.length > 0 ? patch["value"] : patch, path.slice(keys.length), false).map(asData)
+      : [];
+  const becomesSidecar = keys.at(-1) === "restartPolicy" && keys.includes("initContainers");
+  const containers = [
+    ...listAt(container).filter(({ image }) => image !== undefined),
+    ...listAt(initContainer).filter(isSidecar),
+    ...(becomesSidecar && patch["value"] === "Always" ? [{} as Data] : []),
+  ];
+  return containers
+    .filter((item) => !listWrites(item, memoryLimit, false).some(isKubernetesLimit))
+    .map(({ name }) => asText(name));
+}
 
 /** Lists the changes from one JSON Patch operation or one strategic merge patch. */
 export function listChanges(patch: Data): readonly Change[] {
@@ -101,13 +132,11 @@ export function listChanges(patch: Data): readonly Change[] {
     if (omitsOptionalPart) return [];
     const writes = listWrites(written, path.slice(keys.length), isOperation);
     const isUnmet = (value: unknown): boolean =>
-      change.kind === "copies" ? !(Number(value) > 1) : value === null || isUnlimited(value);
+      change.kind === "copies"
+        ? !(Number(value) > 1)
+        : value === null || (change.kind === "limit" && !isKubernetesLimit(value));
     return writes.length === 0 ? [] : [{ ...change, mayRemove: writes.some(isUnmet) }];
   });
-  const containers = [container, initContainer]
-    .flatMap((path) => listWrites(patch, path, false))
-    .map(asData)
-    .filter((item) => item["image"] !== undefined && listWrites(item, memoryLimit, false).length === 0)
-    .map(({ name }) => asText(name));
+  const containers = listUnlimitedContainers(patch, keys);
   return containers.length === 0 ? changes : [...changes, { kind: "limit", mayRemove: true, containers }];
 }

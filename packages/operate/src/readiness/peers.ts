@@ -9,9 +9,28 @@ import { formatWorkload, getName, hasAffixesOf } from "./workloads.ts";
 const listPorts = (values: readonly unknown[]): readonly string[] =>
   values.filter((value) => typeof value === "number" || typeof value === "string").map(String);
 
-const stripTagAndDigest = (image: unknown): string => asText(image).replace(/(?::[^/:@]*)?(?:@.*)?$/, "");
+export const stripTagAndDigest = (image: unknown): string => asText(image).replace(/(?::[^/:@]*)?(?:@.*)?$/, "");
 
-/** Reads a pod template's labels and images, and the ports that its containers declare or probe. */
+/** Returns a container's command line up to its first option: "shop work" for `shop work --queue mail`. */
+function readProgram({ command, args }: Data): string {
+  const words = [command, args].flatMap(asList).flatMap((word) => String(word).split(/\s+/));
+  // In `sh -c "shop work"` and `python -m worker`, the program comes after the option.
+  const end = words.findIndex((word) => word.startsWith("-") && !["-c", "-m"].includes(word));
+  return words.slice(0, end < 0 ? undefined : end).join(" ");
+}
+
+/** Serializes a value so that the order of its keys doesn't matter. */
+const serialize = (value: unknown): string =>
+  JSON.stringify(value, (_, item: unknown) =>
+    item === asData(item) ? Object.entries(asData(item)).toSorted(([a], [b]) => a.localeCompare(b)) : item,
+  );
+
+const listSorted = (values: unknown): readonly string[] => asList(values).map(serialize).toSorted();
+
+const readConfig = ({ command, args, workingDir, env, envFrom, volumeMounts }: Data): string =>
+  serialize([[command, args].flatMap(asList), workingDir, ...[env, envFrom, volumeMounts].map(listSorted)]);
+
+/** Reads a pod template's labels, what its containers run, and the ports that its containers declare or probe. */
 export function readRoutingInfo(template: Data): RoutingInfo {
   const containers = asList(asData(template["spec"])["containers"]).map(asData);
   const declared = containers
@@ -26,6 +45,8 @@ export function readRoutingInfo(template: Data): RoutingInfo {
     ports: [...declared.flat(), ...probedPorts],
     probedPorts,
     images: containers.map(({ image }) => stripTagAndDigest(image)).toSorted(),
+    program: serialize(containers.map(readProgram).toSorted()),
+    config: serialize([containers.map(readConfig).toSorted(), listSorted(asData(template["spec"])["volumes"])]),
   };
 }
 
@@ -51,11 +72,15 @@ export const selects = (selector: Fact, pod: Fact): boolean =>
   hasAffixesOf(pod, selector) &&
   Object.entries(selector.routing!.labels).every(([key, value]) => pod.routing!.labels[key] === value);
 
-/** A workload that shares a Service with another one. */
+/** A workload that shares a Service with another one, or that serves while the other one is idle. */
 export interface PeerCandidate {
   readonly pod: Fact;
   /** The reason that it may not replace the other workload. Undefined if the files show that it does. */
   readonly caveat: string | undefined;
+  /** Set if the two run the same program, so the caveat is no reason to fail. */
+  readonly mayReplace?: true;
+  /** Set if the other workload gets no traffic, like the idle side of a blue-green pair. */
+  readonly isLiveSide?: true;
 }
 
 const isNumbered = (port: string): boolean => Number(port) > 0;
@@ -66,12 +91,32 @@ const mayTarget = ({ service }: Fact, target: Fact): boolean =>
   service === getName(target) ||
   (Boolean(target.namePrefix || target.nameSuffix) && service.includes(getName(target)));
 
+const mayBeRerouted = (targets: readonly Fact[], selectors: readonly Fact[]): boolean =>
+  selectors.some(
+    (patch) =>
+      patch.isPatch === true && patch.onlyReconfigures !== true && targets.some((target) => mayTarget(patch, target)),
+  );
+
+const listDeployedWith = (pod: Fact, selectors: readonly Fact[]): readonly Fact[] =>
+  selectors.filter(({ build }) => build === undefined || build === pod.build);
+
+/** Finds a Service that sends requests to a pod that declares no port. */
+export function findServiceFor(pod: Fact, selectors: readonly Fact[]): Fact | undefined {
+  const deployed = listDeployedWith(pod, selectors);
+  return deployed.find(
+    (service) =>
+      selects(service, pod) &&
+      service.routing!.isHeadless !== true &&
+      service.routing!.ports.some(isNumbered) &&
+      !mayBeRerouted([pod, service], deployed),
+  );
+}
+
 /** Explains why the files may not show which pods end up behind the same Service. */
 function findDeploymentCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
   if (own.build !== peer.build) return "they aren't in the same Kustomization, so they may run in different clusters";
   const services = selectors.filter((selector) => selects(selector, own) || selects(selector, peer));
-  const patches = selectors.filter(({ isPatch }) => isPatch === true);
-  if (patches.some((patch) => [own, peer, ...services].some((target) => mayTarget(patch, target))))
+  if (mayBeRerouted([own, peer, ...services], selectors))
     return `a patch may change which pods the Service selects; ${kustomizeHint}`;
   const isOneFile = own.location.path === peer.location.path;
   const isRedefined = (a: Fact): boolean =>
@@ -95,24 +140,70 @@ function findPortCaveat(own: RoutingInfo, peer: RoutingInfo, targetPorts: readon
   return peerHasAllPorts ? undefined : "only one of them declares or probes a port that the Service doesn't expose";
 }
 
-/** Explains why a peer may not handle a workload's requests, as a read replica can't handle its primary's. */
-function findRoleCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
+/** Explains why two workloads aren't the same application. */
+function findProgramCaveat(own: Fact, peer: Fact): string | undefined {
   if ([own, peer].some(({ workloadKind }) => workloadKind === "StatefulSet"))
     return "a StatefulSet's pods have their own data";
   if (String(own.routing!.images) !== String(peer.routing!.images)) return "they run different images";
+  return own.routing!.program === peer.routing!.program ? undefined : "they run different commands";
+}
+
+/** Explains why the same program may have two roles, as it does with `ROLE=worker`. A stopped workload has none. */
+function findConfigCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
+  if (own.replicas === 0) return undefined;
+  if (own.routing!.config !== peer.routing!.config)
+    return "their options, environment variables, or volumes differ; if it's a canary, record a sign-off";
+  // A patch that reaches both workloads changes them in the same way.
+  const isPatchedAlone = selectors.some(
+    (patch) => patch.onlyReconfigures === true && mayTarget(patch, own) !== mayTarget(patch, peer),
+  );
+  return isPatchedAlone ? `a patch may change what one of them runs; ${kustomizeHint}` : undefined;
+}
+
+const listTargetPorts = (services: readonly Fact[]): readonly string[] =>
+  services.flatMap(({ routing }) => routing!.ports);
+
+/** Explains why a peer may not handle a workload's requests, as a read replica can't handle its primary's. */
+function findRoleCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
   const services = selectors.filter((selector) => selects(selector, own));
   if (!services.every((service) => selects(service, peer))) return "another Service only selects one of them";
   if (services.every(({ routing }) => routing!.isHeadless === true))
     return "a headless Service doesn't balance requests across them";
-  return findPortCaveat(
-    own.routing!,
-    peer.routing!,
-    services.flatMap(({ routing }) => routing!.ports),
-  );
+  return findPortCaveat(own.routing!, peer.routing!, listTargetPorts(services));
+}
+
+function comparePeer(own: Fact, pod: Fact, selectors: readonly Fact[]): PeerCandidate {
+  const caveat =
+    findDeploymentCaveat(own, pod, selectors) ?? findProgramCaveat(own, pod) ?? findRoleCaveat(own, pod, selectors);
+  if (caveat !== undefined) return { pod, caveat };
+  const configCaveat = findConfigCaveat(own, pod, selectors);
+  return { pod, caveat: configCaveat, ...(configCaveat !== undefined && { mayReplace: true }) };
+}
+
+/** Whether changing one label in a Service's selector would move its traffic to a twin, as from blue to green. */
+export function couldSwitch(service: Fact, live: Fact, idle: Fact): boolean {
+  if (!selects(service, live) || !mayShareNamespace(service, idle)) return false;
+  const { labels } = idle.routing!;
+  const different = Object.entries(service.routing!.labels).filter(([key, value]) => labels[key] !== value);
+  const hasOtherValue = different.length === 1 && labels[different[0]![0]] !== undefined;
+  const sharesLabel = Object.entries(labels).some(([key, value]) => live.routing!.labels[key] === value);
+  return hasOtherValue && sharesLabel && findProgramCaveat(idle, live) === undefined;
 }
 
 /**
- * Lists the workloads that share a Service with this one.
+ * Whether a workload that no Service selects is the idle side of a blue-green pair. If it has replicas, it could be a
+ * worker, so it has to be configured exactly like the live side.
+ */
+function isIdleSideOf(own: Fact, live: Fact, selectors: readonly Fact[]): boolean {
+  const services = selectors.filter((service) => couldSwitch(service, live, own));
+  if (services.length === 0 || findDeploymentCaveat(own, live, selectors) !== undefined) return false;
+  if (own.replicas === 0) return true;
+  const portCaveat = findPortCaveat(own.routing!, live.routing!, listTargetPorts(services));
+  return (portCaveat ?? findConfigCaveat(own, live, selectors)) === undefined;
+}
+
+/**
+ * Lists the workloads that share a Service with this one or, if it has no Service, that serve in its place.
  *
  * @param manifests The workload's replica count in each manifest or build. A peer has to be deployed with all of them.
  */
@@ -121,14 +212,18 @@ export function listPeers(
   selectors: readonly Fact[],
   pods: readonly Fact[],
 ): readonly PeerCandidate[] {
-  const perManifest = manifests.map((own) => {
-    const deployed = selectors.filter(({ build }) => build === undefined || build === own.build);
+  const perManifest = manifests.map((own): readonly PeerCandidate[] => {
+    const deployed = listDeployedWith(own, selectors);
     const services = deployed.filter((selector) => selects(selector, own));
     // One workload can be listed twice, with and without its namespace.
-    return pods
-      .filter((pod) => pod.service !== getName(own) && mayShareNamespace(pod, own))
+    const others = pods.filter((pod) => pod.service !== getName(own) && mayShareNamespace(pod, own));
+    if (services.length === 0) {
+      const live = others.filter((pod) => isIdleSideOf(own, pod, deployed));
+      return live.map((pod) => ({ pod, caveat: undefined, isLiveSide: true }));
+    }
+    return others
       .filter((pod) => services.some((service) => selects(service, pod)))
-      .map((pod) => ({ pod, caveat: findDeploymentCaveat(own, pod, deployed) ?? findRoleCaveat(own, pod, deployed) }));
+      .map((pod) => comparePeer(own, pod, deployed));
   });
   return [...Map.groupBy(perManifest.flat(), ({ pod }) => formatWorkload(pod)).values()].map((candidates) => {
     const certain = candidates.filter(({ caveat }) => caveat === undefined);

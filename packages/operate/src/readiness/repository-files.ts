@@ -16,7 +16,7 @@ import { chooseBuilds } from "./kustomize/choose-builds.ts";
 import { isKustomization } from "./kustomize/builds.ts";
 import type { FileFacts } from "./facts.ts";
 import { readFacts } from "./facts.ts";
-import { hasPodTemplate, isSelector, selects } from "./peers.ts";
+import { couldSwitch, hasPodTemplate, isSelector, selects } from "./peers.ts";
 import { isPipeline } from "./pipeline-facts.ts";
 import { formatWorkload, mayShareWorkload } from "./workloads.ts";
 
@@ -104,6 +104,8 @@ export interface RepositoryFacts {
   /** The files to list in `fieldbook.yaml`. */
   readonly files: readonly string[];
   readonly skipped: readonly SkippedPath[];
+  /** The facts from files that may not be for production. They're in `facts` too. */
+  readonly undeployed: ReadonlySet<Fact>;
 }
 
 /** Files in these directories are examples and don't describe the real deployment. */
@@ -165,15 +167,21 @@ function readFiles(root: string, paths: readonly string[]) {
   const pods = parsed.flatMap(({ facts }) => facts.filter(hasPodTemplate));
   const sharingPods = parsed
     .flatMap(({ facts }) => facts.filter(isSelector))
-    .map((selector) => pods.filter((pod) => selects(selector, pod)))
+    .map((selector) => {
+      const selected = pods.filter((pod) => selects(selector, pod));
+      return [...selected, ...pods.filter((pod) => selected.some((live) => couldSwitch(selector, live, pod)))];
+    })
     .filter((selected) => new Set(selected.map(({ service }) => service)).size > 1)
     .flat();
-  const affectsPeers = (selector: Fact): boolean =>
-    selector.isPatch === true ? sharingPods.length > 0 : sharingPods.some((pod) => selects(selector, pod));
+  const unprobedPods = parsed.flatMap(({ facts }) => facts.filter(({ kind, routing }) => kind === "probe" && routing));
+  const affectsResult = (selector: Fact): boolean =>
+    selector.isPatch === true
+      ? sharingPods.length > 0
+      : [...sharingPods, ...unprobedPods].some((pod) => selects(selector, pod));
   return parsed.map((file) => ({
     ...file,
     // A Service only has to be listed if it can change a result.
-    facts: file.facts.filter((fact) => !isSelector(fact) || affectsPeers(fact)),
+    facts: file.facts.filter((fact) => !isSelector(fact) || affectsResult(fact)),
     hasValues: changes.some(({ location }) => location.path === file.path) && isValidYaml(join(root, file.path)),
   }));
 }
@@ -229,6 +237,7 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
   const result = { facts: [] as Fact[], files: [] as string[], skipped: [] as SkippedPath[] };
   const services = listServiceNames(parsed.flatMap(({ facts }) => facts));
   const seen = new Set<string>();
+  const undeployed = new Set<Fact>();
   const builds = hasServices ? ownBuilds : chooseBuilds(root, yamlFiles, mayBeOutsideProduction);
   for (const { path, facts, coveredKinds, skipped, hasValues } of parsed) {
     if (isDevEnvironment({ path, facts })) {
@@ -242,8 +251,9 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
     }
     if (mayBeOutsideProduction(path, facts)) {
       result.skipped.push({ path, reason: "may be for another environment (list it if it's for production)" });
-      // It still shows which services exist.
+      // If no other file has a service, it still shows which ones exist.
       result.facts.push(...facts);
+      for (const fact of facts) undeployed.add(fact);
       continue;
     }
     if (builds.isUnused(path, facts)) {
@@ -274,5 +284,5 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
       ? used("in a Helm chart")
       : omitted("with no evidence about a service");
   };
-  return { ...result, account: accountFor("YAML file", yamlFiles, classify) };
+  return { ...result, undeployed, account: accountFor("YAML file", yamlFiles, classify) };
 }

@@ -1,9 +1,10 @@
-import { runsScript } from "@fieldbook/schema/internal";
+import { identifyContainer, runsScript } from "@fieldbook/schema/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
-import { distances, precedences, settingKinds } from "./fact.ts";
+import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
-import { isUnlimited, listChanges, listWrites, readWithDefault, toPatchFacts } from "./patch-facts.ts";
-import { extractSelectorFacts, readRoutingInfo } from "./peers.ts";
+import { isSidecar, listChanges, listWrites, toPatchFacts } from "./patch-facts.ts";
+import { extractSelectorFacts, readRoutingInfo, stripTagAndDigest } from "./peers.ts";
+import { isComposeLimit, isKubernetesLimit, readWithDefaults } from "./setting-values.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
@@ -30,6 +31,8 @@ type FactSubject = Pick<
   | "mayBeUnmet"
   | "isScript"
   | "containers"
+  | "fields"
+  | "routing"
   | "precedence"
   | "replicas"
 >;
@@ -51,51 +54,71 @@ const isFullManifest = ({ apiVersion, spec }: Data): boolean =>
   (asText(apiVersion).endsWith("/v1beta1") &&
     asData(asData(asData(spec)["template"])["metadata"])["labels"] !== undefined);
 
-function hasMemoryLimit({ resources }: Data): boolean {
-  const { memory } = asData(asData(resources)["limits"]);
-  return isSet(memory) && !isUnlimited(memory);
+const getMemoryLimit = ({ resources }: Data): unknown => asData(asData(resources)["limits"])["memory"];
+const hasMemoryLimit = (owner: Data): boolean => isKubernetesLimit(getMemoryLimit(owner));
+
+/** A limit on the whole pod covers every container. An init container that exits can't leak, so it needs none. */
+function extractLimitFact(pod: Data): FactSubject {
+  const init = asList(pod["initContainers"]).map(asData);
+  const running = [...asList(pod["containers"]).map(asData), ...init.filter(isSidecar)];
+  const common = {
+    kind: "limit",
+    containers: running.map(({ name }) => asText(name)),
+    fields: init.some(isSidecar) ? ["containers", "initContainers"] : ["containers"],
+  } as const;
+  const invalid = [pod, ...running, ...init]
+    .map((owner) => readWithDefaults(getMemoryLimit(owner)))
+    .find((limit) => Number.parseFloat(limit) > 0 && !isKubernetesLimit(limit));
+  if (invalid !== undefined) {
+    const value = `its memory limit of ${invalid} is too small to start with, or has an invalid unit; write it as in 512Mi`;
+    return { ...common, isMet: false, value };
+  }
+  const findUnlimited = (containers: readonly Data[]): Data | undefined =>
+    hasMemoryLimit(pod) ? undefined : containers.find((container) => !hasMemoryLimit(container));
+  const [unlimited, unlimitedInit] = [findUnlimited(running), findUnlimited(init)];
+  if (unlimited !== undefined)
+    return { ...common, isMet: false, value: `container ${asText(unlimited["name"])} has no memory limit` };
+  const note = unlimitedInit === undefined ? "" : `, though init container ${asText(unlimitedInit["name"])} doesn't`;
+  return { ...common, isMet: true, value: `it has a memory limit${note}` };
 }
 
-/** A limit on the whole pod covers every container. Otherwise, init containers and native sidecars need one too. */
-function extractLimitFact(pod: Data): FactSubject {
-  const containers = [...asList(pod["containers"]), ...asList(pod["initContainers"])].map(asData);
-  const unlimited = hasMemoryLimit(pod) ? undefined : containers.find((container) => !hasMemoryLimit(container));
-  return {
-    kind: "limit",
-    containers: containers.map(({ name }) => asText(name)),
-    isMet: unlimited === undefined,
-    value:
-      unlimited === undefined ? "it has a memory limit" : `container ${asText(unlimited["name"])} has no memory limit`,
-  };
+const hasPorts = ({ ports }: Data): boolean => asList(ports).length > 0;
+
+/**
+ * Lists the containers that may be the application, since a sidecar's probe says nothing about it. Declaring a port is
+ * optional, so the first container with a port may be a metrics exporter.
+ */
+function listMainCandidates(template: Data, containers: readonly Data[], names: readonly string[]): readonly Data[] {
+  const declared = asData(asData(template["metadata"])["annotations"])["kubectl.kubernetes.io/default-container"];
+  const chosen = containers.find(({ name }) => declared !== undefined && name === declared);
+  if (chosen !== undefined) return [chosen];
+  const sameImage = containers.filter(({ image }) => names.includes(stripTagAndDigest(image).split("/").at(-1)!));
+  const likely =
+    containers.find(({ name }) => names.includes(asText(name))) ??
+    sameImage.find(hasPorts) ??
+    sameImage[0] ??
+    containers.find(({ name, image }) => identifyContainer(asText(name), asText(image)) !== "tool");
+  return [containers.find(hasPorts) ?? containers[0]!, likely ?? containers[0]!];
+}
+
+function extractProbeFact(template: Data, containers: readonly Data[], names: readonly string[]): FactSubject {
+  const hasProbe = ({ readinessProbe }: Data): boolean => isSet(readinessProbe);
+  if (!containers.some(hasProbe)) {
+    return containers.some(hasPorts)
+      ? { kind: "probe", isMet: false, value: "no container has a readiness probe" }
+      : { kind: "probe", value: "it has no readiness probe and exposes no port", routing: readRoutingInfo(template) };
+  }
+  const unprobed = listMainCandidates(template, containers, names).find((container) => !hasProbe(container));
+  if (unprobed === undefined) return { kind: "probe", isMet: true, value: "it has a readiness probe" };
+  const value = `container ${asText(unprobed["name"])} has no readiness probe, but another one does`;
+  return { kind: "probe", mayBeUnmet: true, value };
 }
 
 /** Reads a pod template's probes and limits. */
-function extractPodFacts(spec: Data): readonly FactSubject[] {
-  const pod = asData(asData(spec["template"])["spec"]);
+function extractPodFacts(template: Data, names: readonly string[]): readonly FactSubject[] {
+  const pod = asData(template["spec"]);
   const containers = asList(pod["containers"]).map(asData);
-  if (containers.length === 0) return [];
-  const exposesPort = containers.some(({ ports }) => asList(ports).length > 0);
-  const hasProbe = ({ readinessProbe }: Data): boolean => isSet(readinessProbe);
-  const hasAnyProbe = containers.some(hasProbe);
-  // A sidecar's probe says nothing about the container that serves requests.
-  const main = containers.find(({ ports }) => asList(ports).length > 0) ?? containers[0]!;
-  const noProbeText = exposesPort
-    ? "no container has a readiness probe"
-    : "it has no readiness probe and exposes no port";
-  return [
-    hasAnyProbe && !hasProbe(main)
-      ? {
-          kind: "probe",
-          mayBeUnmet: true,
-          value: `container ${asText(main["name"])} has no readiness probe, but another one does`,
-        }
-      : {
-          kind: "probe",
-          isMet: hasAnyProbe || (exposesPort ? false : undefined),
-          value: hasAnyProbe ? "it has a readiness probe" : noProbeText,
-        },
-    extractLimitFact(pod),
-  ];
+  return containers.length === 0 ? [] : [extractProbeFact(template, containers, names), extractLimitFact(pod)];
 }
 
 function extractReplicaFacts({ replicas }: Data, isComplete: boolean): readonly FactSubject[] {
@@ -166,7 +189,10 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
   const pod = isComplete && { routing: readRoutingInfo(asData(spec["template"])) };
   const replicaFacts =
     kind === "DaemonSet" ? [] : extractReplicaFacts(spec, isComplete).map((fact) => ({ ...fact, ...pod }));
-  const allFacts = buildServiceFacts(names, [...(isComplete ? extractPodFacts(spec) : []), ...replicaFacts]);
+  const allFacts = buildServiceFacts(names, [
+    ...(isComplete ? extractPodFacts(asData(spec["template"]), names) : []),
+    ...replicaFacts,
+  ]);
   return [
     component,
     ...(storesData(kind, service, spec) ? [createTraitFact(service, "data", location)] : []),
@@ -209,22 +235,37 @@ const composeCaveat = "a Compose file may not describe production; list the prod
 function mayRemoveHealthCheck(entry: unknown): boolean {
   const { disable, test } = asData(asData(entry)["healthcheck"]);
   const isDeleted = listWrites(entry, ["healthcheck", "test"], false).includes(null);
-  return isDeleted || readWithDefault(disable) === "true" || asList(test)[0] === "NONE";
+  // Compose also reads "yes" and "on" as true, and a variable with no default could be either.
+  const mayBeDisabled = !/^(?:false|no?|off|)$/i.test(readWithDefaults(disable));
+  return isDeleted || mayBeDisabled || readWithDefaults([test].flat()[0]) === "NONE";
 }
+
+const limitFields = ["mem_limit", "deploy.resources.limits.memory"];
+const replicaFields = ["deploy.replicas", "scale"];
+
+/** Lists the values that a Compose entry writes to these fields, with null for a deletion. */
+const listFieldWrites = (entry: unknown, fields: readonly string[]) =>
+  fields.flatMap((field) => listWrites(entry, field.split("."), false).map((value) => ({ field, value })));
+
+/** Returns NaN for a variable with no default. */
+const readReplicaCount = (value: unknown): number => Number(readWithDefaults(value) || Number.NaN);
 
 /** Lists the settings that an entry in a Compose override file may take away from its base file. */
 function listComposeRemovals(entry: unknown): readonly FactSubject[] {
-  const listAt = (...paths: string[]) => paths.flatMap((path) => listWrites(entry, path.split("."), false));
-  const limits = listAt("mem_limit", "deploy.resources.limits.memory");
-  const isRemoved = {
-    probe: mayRemoveHealthCheck(entry),
-    limit: limits.some((limit) => limit === null || isUnlimited(limit)),
-    // A variable, such as ${N:-1}, isn't a number.
-    copies: listAt("scale", "deploy.replicas").some((count) => !(Number(count) > 1)),
-  };
-  return settingKinds
-    .filter((kind) => isRemoved[kind])
-    .map((kind) => ({ kind, isMet: false, value: "a Compose override may leave it without that" }));
+  const removal = { isMet: false, value: "a Compose override may leave it without that" };
+  const limits = listFieldWrites(entry, limitFields);
+  const counts = listFieldWrites(entry, replicaFields);
+  // An entry can delete one field and set the other, which only moves the setting.
+  const losesLimit = limits.length > 0 && !limits.some(({ value }) => isComposeLimit(value));
+  const newCounts = counts.filter(({ value }) => value !== null);
+  const losesReplicas =
+    newCounts.length === 0 ? counts.length > 0 : newCounts.some(({ value }) => !(readReplicaCount(value) > 1));
+  const fields = limits.every(({ value }) => value === null) ? limits.map(({ field }) => field) : undefined;
+  return [
+    ...(mayRemoveHealthCheck(entry) ? [{ ...removal, kind: "probe" } as const] : []),
+    ...(losesLimit ? [{ ...removal, kind: "limit", fields } as const] : []),
+    ...(losesReplicas ? [{ ...removal, kind: "copies" } as const] : []),
+  ];
 }
 
 const toComposeFacts = (facts: readonly FactSubject[], service: string, locate: Locate): readonly Fact[] =>
@@ -240,12 +281,13 @@ const toComposeFacts = (facts: readonly FactSubject[], service: string, locate: 
 function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
   return Object.entries(services).flatMap(([service, config]) => {
     const data = asData(config);
-    const limit = data["mem_limit"] ?? asData(asData(asData(data["deploy"])["resources"])["limits"])["memory"];
-    const hasLimit = isSet(limit) && !isUnlimited(limit);
+    const fields = listFieldWrites(data, limitFields).flatMap(({ field, value }) =>
+      isComposeLimit(value) ? field : [],
+    );
     const check = asData(data["healthcheck"]);
     const hasHealthCheck = Object.keys(check).length > 0 && !mayRemoveHealthCheck(config);
     const exposesPort = asList(data["ports"]).length + asList(data["expose"]).length > 0;
-    const replicaCount = asData(data["deploy"])["replicas"];
+    const replicaCount = readReplicaCount(asData(data["deploy"])["replicas"]);
     // An override file only contains the fields it changes.
     const isComplete = data["image"] !== undefined || data["build"] !== undefined;
     const facts: readonly FactSubject[] = [
@@ -259,8 +301,8 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
       },
       ...(isComposeDataStore(service, data) ? [{ kind: "trait", value: "data" } as const] : []),
       ...(hasHealthCheck ? [{ kind: "probe", isMet: true, value: "it has a health check" } as const] : []),
-      ...(hasLimit ? [{ kind: "limit", isMet: true, value: "it has a memory limit" } as const] : []),
-      ...(typeof replicaCount === "number" ? [createReplicasFact(replicaCount)] : []),
+      ...(fields.length > 0 ? [{ kind: "limit", isMet: true, fields, value: "it has a memory limit" } as const] : []),
+      ...(Number.isInteger(replicaCount) ? [createReplicasFact(replicaCount)] : []),
     ];
     const missing: readonly FactSubject[] = [
       {

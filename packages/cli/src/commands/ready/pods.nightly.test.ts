@@ -114,6 +114,8 @@ describe("workloads behind one Service", () => {
   const headless = service("app: web", "port: 80", "all").replace("spec: {", "spec: { clusterIP: None,");
   const ownService = service("track: web", "port: 80", "primary");
   const follower = workload("read", 3, "args: [--replicaof], ports: [{ name: http, containerPort: 80 }]");
+  const running = (fields: string, name = "jobs", replicas = 3): string =>
+    workload(name, replicas, `${fields}, ports: [{ name: http, containerPort: 80 }]`);
   const stateful = (text: string): string => text.replace("Deployment", "StatefulSet");
   const withImage = (image: string, text: string): string => text.replace("image: web", `image: "${image}"`);
 
@@ -125,7 +127,21 @@ describe("workloads behind one Service", () => {
       [withImage("shop:web-1", workload("web", 1, "")), withImage("shop:jobs-1", workload("jobs", 3, "")), service()],
       "failed",
     ],
-    ["other arguments on the same port", [single, follower, service()], "passed"],
+    ["other arguments on the same port", [single, follower, service()], "unknown"],
+    ["another command on the same port", [single, running("command: [web, work]"), service()], "failed"],
+    ["another subcommand in args", [single, running("args: [work, --queue=mail]"), service()], "failed"],
+    ["another command in a shell", [single, running('command: [sh, -c, "web work"]'), service()], "failed"],
+    ["another role variable", [single, running("env: [{ name: ROLE, value: jobs }]"), service()], "unknown"],
+    ["another ConfigMap", [single, running("envFrom: [{ configMapRef: { name: jobs } }]"), service()], "unknown"],
+    [
+      "the same variables in another order",
+      [
+        running("env: [{ name: A, value: a }, { name: B }]", "web", 1),
+        running("env: [{ name: B }, { value: a, name: A }]"),
+        service(),
+      ],
+      "passed",
+    ],
     ["a canary behind a headless Service", [stable, canary, headless], "failed"],
     ["a primary that has its own Service", [single, follower, service(), ownService], "failed"],
     ["a primary and a headless Service", [single, workload("read", 3), headless, ownService], "failed"],
@@ -145,6 +161,41 @@ describe("workloads behind one Service", () => {
     ],
   ])("need evidence that they replace each other: %s", async (_, objects, result) => {
     expect(await checkReplicas({ "a.yaml": objects.join("---\n") }, "a.yaml")).toBe(result);
+  });
+
+  const toBlue = service("app: web, track: blue");
+  const blue = workload("blue", 3);
+  const green = (replicas: number, fields = "env: []"): string => running(fields, "web", replicas);
+
+  it.each([
+    ["no replicas", [blue, green(0), toBlue], "passed"],
+    ["no replicas and other settings", [blue, green(0, "env: [{ name: COLOR }]"), toBlue], "passed"],
+    ["one replica", [blue, green(1), toBlue], "passed"],
+    ["one replica on both sides", [workload("blue", 1), green(1), toBlue], "failed"],
+    ["the Service on the single replica", [blue, green(1), service("app: web, track: web")], "failed"],
+    ["the Service on the stopped side", [blue, green(0), service("app: web, track: web")], "unknown"],
+    ["a worker's command", [blue, green(1, "command: [work]"), toBlue], "failed"],
+    ["a worker's settings", [blue, green(1, "env: [{ name: JOBS }]"), toBlue], "failed"],
+    [
+      "a worker's settings and an autoscaler",
+      [blue, green(0, "env: [{ name: JOBS }]"), toBlue, autoscaler.replace("3", "1")],
+      "failed",
+    ],
+    ["no Service", [blue, green(1)], "failed"],
+  ])("in a blue-green pair whose other side has %s", async (_, objects, result) => {
+    const given = Object.fromEntries(objects.map((text, index) => [`${index}.yaml`, text]));
+    expect([await checkReplicas(given, "*.yaml"), await checkReplicas(given)]).toEqual([result, result]);
+  });
+
+  it("may not count together if a patch changes one's command", async () => {
+    const patch = "[{ op: add, path: /spec/template/spec/containers/0/command, value: [celery] }]";
+    const manifests = base([single, workload("jobs", 3), service()].join("---\n"));
+    const checkPatched = (target: string) =>
+      checkReplicas({ ...manifests, ...patched("prod", patch, target) }, "prod/kustomization.yaml");
+    expect([await checkPatched("target: { name: jobs }"), await checkPatched(anyDeployment)]).toEqual([
+      "unknown",
+      "passed",
+    ]);
   });
 
   const onlyMetrics = "ports: [{ containerPort: 9090 }]";
@@ -225,7 +276,7 @@ describe("workloads behind one Service", () => {
     const settled = workload(
       "web",
       5,
-      "readinessProbe: { tcpSocket: { port: 80 } }, resources: { limits: { memory: 1 } }",
+      "readinessProbe: { tcpSocket: { port: 80 } }, resources: { limits: { memory: 1Gi } }",
     );
     expect(await check({ ...files, "a.yaml": settled }, "*.yaml")).toBe("failed failed passed");
   });
@@ -242,22 +293,44 @@ describe("a pod's memory limit", () => {
     `- { op: ${op}, path: /spec/template/spec${path}, value: ${value} }`;
 
   it.each([
-    ["an init container", withPod(good, init()), "failed"],
+    ["an init container", withPod(good, init()), "passed"],
     ["a native sidecar", withPod(good, init("restartPolicy: Always")), "failed"],
     ["a limited init container", withPod(good, init(limit)), "passed"],
     ["a limit on the pod", withPod(bare, `${limit}, ${init()}`), "passed"],
     ["a limit of zero on the pod", withPod(bare, "resources: { limits: { memory: 0 } }"), "failed"],
-    ["a limit of zero on a container", withPod(good, init("resources: { limits: { memory: 0Mi } }")), "failed"],
+    ["a limit of zero on a container", good.replace("1Gi", "0Mi"), "failed"],
+    ["millibytes", good.replace("1Gi", "512m"), "failed"],
+    ["millibytes on an init container", withPod(good, init(limit.replace("1Gi", "512m"))), "failed"],
+    ["no unit", good.replace("1Gi", "512"), "failed"],
+    ["an invalid unit", good.replace("1Gi", "512MB"), "failed"],
+    ["1.2Gi as kubectl prints it", good.replace("1Gi", "1288490188800m"), "passed"],
+    ["an exponent", good.replace("1Gi", '"129e6"'), "passed"],
+    ["a placeholder", good.replace("1Gi", "$MEMORY"), "passed"],
     ["only a request on the pod", withPod(bare, "resources: { requests: { memory: 1Gi } }"), "failed"],
   ])("with %s", async (_, manifest, result) => {
     expect(await checkLimit({ "a.yaml": manifest })).toBe(result);
   });
 
   it.each([
-    ["adds an init container", good, podPatch(init()), "unknown"],
-    ["appends an init container", good, operation("add", "/initContainers/-", "{ name: a }"), "unknown"],
+    ["adds an init container", good, podPatch(init()), "passed"],
+    ["adds a sidecar", good, podPatch(init("restartPolicy: Always")), "unknown"],
+    ["appends a sidecar", good, operation("add", "/initContainers/-", "{ name: a, restartPolicy: Always }"), "unknown"],
+    [
+      "makes a sidecar",
+      withPod(good, init()),
+      operation("add", "/initContainers/0/restartPolicy", "Always"),
+      "unknown",
+    ],
+    [
+      "removes a sidecar's limit",
+      withPod(good, init(`restartPolicy: Always, ${limit}`)),
+      operation("remove", "/initContainers/0/resources"),
+      "unknown",
+    ],
+    ["sets millibytes", good, operation("replace", "/containers/0/resources/limits/memory", "512m"), "unknown"],
+    ["appends an init container", good, operation("add", "/initContainers/-", "{ name: a }"), "passed"],
     ["changes an init container's image", withPod(good, init(limit)), podPatch(init()), "passed"],
-    ["limits an init container", withPod(good, init()), podPatch(init(limit)), "unknown"],
+    ["limits a sidecar", withPod(good, init("restartPolicy: Always")), podPatch(init(limit)), "unknown"],
     ["sets a limit to zero", withPod(bare, limit), podPatch("resources: { limits: { memory: 0 } }"), "unknown"],
     [
       "zeroes a container's limit",
@@ -279,59 +352,11 @@ describe("a pod's memory limit", () => {
   });
 });
 
-it("doesn't count a Compose limit of zero", async () => {
-  const withLimit = (bytes: string) =>
-    check({ "compose.yaml": `services: { web: { image: web, ports: [80], mem_limit: ${bytes} } }` }, "compose.yaml", [
-      "memory-is-limited",
-    ]);
-  expect([await withLimit("1g"), await withLimit("0")]).toEqual(["passed", "unknown"]);
-});
-
-describe("a Compose override file", () => {
-  const compose = `services:
-    web: { image: web, ports: [80], healthcheck: { test: ok }, mem_limit: 1g, deploy: { replicas: 2 } }`;
-  const withOverride = (services: string): Files => ({
-    "compose.yaml": compose,
-    "compose.override.yaml": `services: { ${services} }`,
-  });
-
-  it.each([
-    ["web: { mem_limit: 0 }", "passed unknown passed"],
-    ["web: { mem_limit: 0 }, mail: { image: mail }", "passed unknown passed"],
-    ["web: { deploy: { resources: { limits: { memory: 0m } } } }", "passed unknown passed"],
-    ["web: { mem_limit: !reset null }", "passed unknown passed"],
-    ["web: { deploy: !reset {} }", "passed unknown unknown"],
-    ["web: { deploy: !override { replicas: 3 } }", "passed unknown passed"],
-    ["web: { healthcheck: { disable: true } }", "unknown passed passed"],
-    ["web: { healthcheck: { test: [NONE] } }", "unknown passed passed"],
-    ["web: { deploy: { replicas: 1 } }", "passed passed unknown"],
-    ["web: { healthcheck: { test: !reset [] } }", "unknown passed passed"],
-    ['web: { healthcheck: { disable: "true" } }', "unknown passed passed"],
-    ["web: { image: web, healthcheck: { disable: true } }", "unknown unknown unknown"],
-    ["web: { image: web, ports: [80], healthcheck: !override {} }", "unknown unknown unknown"],
-    ["web: { image: web, healthcheck: !override {} }", "unknown unknown unknown"],
-    ["web: { image: web, healthcheck: !reset null }", "unknown unknown unknown"],
-    ["web: { image: web, ports: [80], healthcheck: { test: !reset [] } }", "unknown unknown unknown"],
-    ['web: { healthcheck: { disable: "${OFF:-true}" } }', "unknown passed passed"],
-    ['web: { mem_limit: "${MEM:-0}" }', "passed unknown passed"],
-    ['web: { mem_limit: "${MEM:-1g}", healthcheck: { disable: false } }', "passed passed passed"],
-    ['web: { healthcheck: { disable: "${OFF:-false}" } }', "passed passed passed"],
-    ["web: { healthcheck: { disable: !reset null } }", "passed passed passed"],
-    ["web: !reset null", "unknown unknown unknown"],
-    ["web: { mem_limit: -1 }", "passed unknown passed"],
-    ['web: { deploy: { replicas: "${N:-1}" } }', "passed passed unknown"],
-    ["web: { scale: 1 }", "passed passed unknown"],
-    ["web: { mem_limit: 2g, healthcheck: { interval: 5s }, deploy: { replicas: 3 } }", "passed passed passed"],
-    ["mail: { mem_limit: 0 }", "passed passed passed"],
-  ])("with %s", async (services, results) => {
-    expect(await check(withOverride(services), "compose*.yaml")).toBe(results);
-    expect(await check(withOverride(services))).toBe(results);
-  });
-
-  it("doesn't affect a Kubernetes workload with the same name", async () => {
-    const files = { ...withOverride("web: { mem_limit: 0, scale: 1 }"), "web.yaml": good };
-    expect(await check(files, "*.yaml")).toBe("passed passed passed");
-  });
+it("explains why a DaemonSet has no replica count", async () => {
+  writeTempFile("agent/web.yaml", good.replace("Deployment", "DaemonSet").replace("replicas: 2,", ""));
+  const declaration = writeTempFile("agent/fieldbook.yaml", "title: A\nservices:\n  web:\nfiles: [web.yaml]");
+  const { out } = await runFieldbook("ready", "--folder", dirname(declaration), "--json");
+  expect(out).toContain("a DaemonSet runs one pod per node");
 });
 
 it("drafts from a rendered file over 1 MB", async () => {

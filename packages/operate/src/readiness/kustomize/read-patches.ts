@@ -4,7 +4,7 @@ import { asData, asList, asText, readDocuments } from "../../input/yaml-document
 import type { Fact } from "../fact.ts";
 import { distances, precedences } from "../fact.ts";
 import type { Change } from "../patch-facts.ts";
-import { anyChange, listChanges, mayReroute, toPatchFacts } from "../patch-facts.ts";
+import { anyChange, listChanges, listSelectorChanges, toPatchFacts } from "../patch-facts.ts";
 import { createReplicasFact, workloads } from "../workload-facts.ts";
 
 /** Reads a file that a Kustomization refers to. Returns undefined if that's not possible. */
@@ -38,17 +38,15 @@ function assignChanges(changes: readonly Change[], target: Data, location: Locat
   );
 }
 
-/** Records that a patch may change a Service's selector or a pod's labels. */
-function toSelectorPatchFacts(target: Data, location: Location): readonly Fact[] {
+/** Records that a patch may change a Service's selector, or a pod's labels or role. */
+function toSelectorPatchFacts(changes: readonly Change[], target: Data, location: Location): readonly Fact[] {
   const [kind = "", name = ""] = [target["kind"], target["name"]].map(asLiteral);
-  return kind === "" || kind === "Service" || workloads.has(kind)
-    ? toPatchFacts([{ kind: "selector" }], name, location)
-    : [];
+  return kind === "" || kind === "Service" || workloads.has(kind) ? toPatchFacts(changes, name, location) : [];
 }
 
 const assignAnyChange = (target: Data, location: Location): readonly Fact[] => [
   ...assignChanges(anyChange, target, location),
-  ...toSelectorPatchFacts(target, location),
+  ...toSelectorPatchFacts([{ kind: "selector" }], target, location),
 ];
 
 function readCount(count: unknown, service: string, location: Location): readonly Fact[] {
@@ -64,7 +62,7 @@ function readPatch({ data, locate }: YamlDocument, target: unknown): readonly Fa
   const selector = asData(target ?? { kind: data["kind"], name, namespace: asData(data["metadata"])["namespace"] });
   const facts = [
     ...assignChanges(listChanges(data), selector, location),
-    ...(mayReroute(data) ? toSelectorPatchFacts(selector, location) : []),
+    ...toSelectorPatchFacts(listSelectorChanges(data), selector, location),
   ];
   const { replicas } = asData(data["spec"]);
   const isExact = selector["name"] === name && !Object.keys(selector).some((key) => key.endsWith("Selector"));
@@ -82,7 +80,7 @@ const readReplacement = ({ data, locate }: YamlDocument): readonly Fact[] =>
       const writes = asList(fieldPaths).map((path) => ({ path: asText(path).replaceAll(".", "/") }));
       return [
         ...assignChanges(writes.flatMap(listChanges), asData(select), locate([])),
-        ...(writes.some(mayReroute) ? toSelectorPatchFacts(asData(select), locate([])) : []),
+        ...toSelectorPatchFacts(writes.flatMap(listSelectorChanges), asData(select), locate([])),
       ];
     });
 
