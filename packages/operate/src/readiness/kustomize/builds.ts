@@ -67,10 +67,10 @@ function narrowPatches(patches: readonly Fact[], resources: readonly Fact[]): re
     .flatMap((patch) => {
       if (manifests.length > 0 ? listTargets(patch).length > 0 : names.has(patch.service)) return [patch];
       const candidates = [...names].filter((name) => patch.service === "" || patch.service.includes(name));
-      const { kind, containers, precedence, workloadKind, mayRemove = patch.isMet === false } = patch;
+      const { kind, containers, fields, precedence, workloadKind, mayRemove = patch.isMet === false } = patch;
       const value = patch.isPatch === true ? patch.value : undefined;
       const guesses = candidates.flatMap((name) =>
-        toPatchFacts([{ kind, containers, precedence, workloadKind, mayRemove }], name, patch.location, value),
+        toPatchFacts([{ kind, containers, fields, precedence, workloadKind, mayRemove }], name, patch.location, value),
       );
       return patch.service === "" ? guesses : [patch, ...guesses];
     })
