@@ -155,7 +155,11 @@ it.each([
     "We deleted",
     ["don.t query the table", "Advance any sequence", "Restore a separate"],
   ],
-  ["robust/regions-and-recovery", "restored server", ["cron.max_running_jobs at 0", "switch to production.s groups"]],
+  [
+    "robust/regions-and-recovery",
+    "restored server",
+    ["cron.max_running_jobs and max_logical_replication_workers at 0", "switch to production.s groups"],
+  ],
   ["physics/consensus", "Replacing an etcd member", ["--config-file", "unstarted", "member promote"]],
   ["robust/rate-limiting", "DDoS", ["Undo", "that provider.s DS record", "Never restore the old record"]],
   [
@@ -182,6 +186,17 @@ it("steps that we haven't run say so above the first one, and tested steps don't
   });
   expect(pages.filter(({ isUnrun }) => isUnrun)).not.toEqual([]);
   expect(pages.filter(({ isTested, isUnrun, hasNotice }) => (hasNotice ? isTested : isUnrun))).toEqual([]);
+});
+
+it("the data loss runbook says what we haven't run, and skips to the step after the repair", () => {
+  const { body } = answerPages.find(({ heading }) => heading.text.startsWith("We deleted"))!;
+  const text = body.map((block) => block.text).join("\n");
+  expect(text).toMatch(inOrder("We haven.t run these steps", "Advance any sequence"));
+  const steps = body.flatMap((block) =>
+    block.kind === "list" && block.content.type === "list" && block.content.ordered ? block.content.children : [],
+  );
+  const target = Number(/skip to step (\d+)/u.exec(text)![1]);
+  expect(JSON.stringify(steps[target - 1])).toContain("Refresh caches");
 });
 
 // We can't keep checking someone else's page. One that we linked to left an isolated machine's outbound traffic open.

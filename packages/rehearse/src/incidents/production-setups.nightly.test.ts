@@ -26,12 +26,16 @@ async function start(incident: Incident, complication: string) {
   const rehearsal = await Rehearsal.start(incident, findSeed(incident, complication), { hasTraffic: false });
   onTestFinished(() => rehearsal.stop());
   const findIndex = (id: string | undefined) => (id === undefined ? undefined : findStep(incident, id).number - 1);
+  const typed: string[] = [];
   return {
+    /** Lists the values that the steps so far have asked for, such as `NEW=db3`. */
+    listTyped: () => typed,
     /** Follows the steps, and returns "finished", or the title and output of the step that stopped. */
     follow: async ({ from, until }: StepRange = {}): Promise<string> => {
       const range = readHandbookRunbook(incident).slice(findIndex(from), findIndex(until));
       const { stop, steps } = await followRunbook(rehearsal, range);
       expect(steps[0]!.needs, "the first step's unset variables").toBeUndefined();
+      typed.push(...steps.flatMap((step) => step.typed));
       return stop === undefined ? "finished" : `${stop.title}: ${steps.at(-1)?.output}`;
     },
     /** Types commands that have to succeed, and returns their output. */
@@ -66,6 +70,19 @@ describe.skipIf(!canRun)("runbooks (needs Linux and their servers)", { timeout: 
     await type("psql -h db2 -c 'SELECT pg_promote()'");
     expect(await follow({ from: "start-postgresql" })).toMatch(/^Start PostgreSQL: STOP: db2 is promoted/u);
     expect(await type("pg_isready -h db1 || true")).toContain("no response");
+  });
+
+  it("disk-full doesn't start the old primary while a standby that may be promoted is unreachable", async () => {
+    const { follow, type } = await start(diskFull, "standby-down");
+    expect(await follow()).toMatch(/^Start PostgreSQL: .*STOP: db3 is promoted or unreachable/su);
+    expect(await type("pg_isready -h db1 || true")).toContain("no response");
+  });
+
+  it("lost-disk asks for the time zone if both old servers are gone", async () => {
+    const { follow, type, listTyped } = await start(lostDisk, "returns");
+    expect(await follow({ until: "build-standbys" })).toBe("finished");
+    expect(listTyped()).toContain("ZONE=UTC");
+    expect(await type("psql -Ath spare -c 'SHOW timezone'")).toBe("UTC");
   });
 
   it("lost-disk keeps the old server's time zone, and saves its config", async () => {
@@ -105,7 +122,7 @@ describe.skipIf(!canRun)("runbooks (needs Linux and their servers)", { timeout: 
     const healthy = { name: "healthy", reveal: "", cause: () => Promise.resolve({}) };
     const { follow, type } = await start({ ...failover, complications: [healthy] }, "healthy");
     await type('pg_isready() { command pg_isready -p 5433 "$@"; }');
-    expect(await follow()).toMatch(/^Confirm that the primary is down: .*no response.*STOP: the primary is stream/su);
+    expect(await follow()).toMatch(/^Confirm that the primary is down: .*no response.*STOP: db1 is streaming/su);
     expect(await type("cloud status db1")).toBe("db1: running");
   });
 
