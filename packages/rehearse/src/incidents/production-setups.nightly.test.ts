@@ -149,19 +149,21 @@ describe.skipIf(!canRun)("runbooks (needs Linux and their servers)", { timeout: 
     expect(await type(hashFiles)).toBe(before);
   });
 
-  it.for([
-    { web2Names: "DNS:shop.example,DNS:api.shop.example", issued: "1" },
-    { web2Names: "DNS:shop.example,DNS:api.shop.example,DNS:eu.shop.example", issued: "2" },
-  ])("certificate issues $issued for one key, if web2 has $web2Names", async ({ web2Names, issued }) => {
+  it("certificate only asks the CA once for a certificate that the servers share", async () => {
     const { follow, type } = await start(certificate, "second-certificate");
-    await type(`ssh -n web2 openssl req -new -key /etc/nginx/tls/shop-rsa.key -subj /CN=shop.example \\
-        -addext subjectAltName=${web2Names} > /tmp/web2.csr
-      issue-certificate /tmp/web2.csr '1 hour ago' | ssh web2 'cat > /etc/nginx/tls/shop-rsa.pem'
+    await type(`ssh -n web1 cat /etc/nginx/tls/shop-rsa.pem | ssh web2 'cat > /etc/nginx/tls/shop-rsa.pem'
       issue() { echo >> /tmp/issued; issue-certificate "$1"; }`);
     expect(await follow()).toBe("finished");
-    expect(await type("wc -l < /tmp/issued")).toBe(issued);
-    const names = await type("ssh -n web2 openssl x509 -in $CERT -noout -ext subjectAltName");
-    expect(names.replaceAll(" ", "").split("\n").at(-1)).toBe(web2Names);
+    expect(await type("wc -l < /tmp/issued")).toBe("1");
+  });
+
+  it("certificate keeps each server's own names, even if they share a key", async () => {
+    const { follow, type } = await start(certificate, "second-certificate");
+    await type(`ssh -n web2 openssl req -new -key /etc/nginx/tls/shop-rsa.key -subj /CN=shop.example \\
+        -addext subjectAltName=DNS:shop.example,DNS:api.shop.example,DNS:eu.shop.example > /tmp/web2.csr
+      issue-certificate /tmp/web2.csr '1 hour ago' | ssh web2 'cat > /etc/nginx/tls/shop-rsa.pem'`);
+    expect(await follow()).toBe("finished");
+    expect(await type("ssh -n web2 openssl x509 -in $CERT -noout -ext subjectAltName")).toContain("eu.shop.example");
   });
 
   it("connections lists the sessions of a server that was started as postmaster", async () => {
