@@ -48,6 +48,7 @@ describe.skipIf(whyNoChromium !== undefined)(`a protocol's lesson ${whyNoChromiu
       await page.getByRole("button", { name: "Break it: The leader serves local reads" }).click();
       // With reduced motion, the impact appears immediately.
       await getLesson(page).locator(".ls-violation", { hasText: "gets B" }).first().waitFor();
+      expect(await readCurrentStep(page)).toContain("The leader serves local reads");
       await press(page, "Back to the lesson");
       expect(await readCurrentStep(page)).toContain("A normal write");
     });

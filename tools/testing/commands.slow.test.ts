@@ -12,3 +12,8 @@ it("runs the linter without type information, and no tests", async () => {
   expect(output).toMatch(/✓ quick-lint, [\d.]+ s\n/);
   expect(output).not.toContain("passed");
 });
+
+it("exits with Vitest's exit code", async () => {
+  const { exitCode, output } = await runProgram("npm", ["test", "--", "no/such/path"]);
+  expect([exitCode, output]).toEqual([1, expect.stringContaining("No test files found")]);
+});

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { planRun } from "./plan-run.ts";
+import { planRun, suggestCommand } from "./plan-run.ts";
 
 it.each([
   ["", "fast", "sources", ""],
@@ -14,9 +14,19 @@ it.each([
   ["--nightly", "slow,nightly", "package", ""],
 ])('"%s" runs %s against the %s', (line, tiers, target, vitestArgs) => {
   const split = (text: string) => text.split(" ").filter(Boolean);
-  expect(planRun(split(line))).toEqual({
+  expect(planRun(split(line))).toMatchObject({
     tiers: tiers.split(","),
     testsPackage: target === "package",
     vitestArgs: split(vitestArgs),
   });
+});
+
+it.each([
+  [["packages/server/src/crash"], "npm run test:slow -- packages/server/src/crash"],
+  [["--slow", "tools/testing/tiers"], "npm test -- tools/testing/tiers"],
+  [["tools/testing"], undefined],
+  [["no/such/path"], undefined],
+  [[], undefined],
+])("for %j, suggests %s", (args, command) => {
+  expect(suggestCommand(planRun(args))).toBe(command);
 });

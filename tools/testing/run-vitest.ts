@@ -7,7 +7,7 @@ import { compileCache } from "../serving/server.mjs";
 import { binPath, pinnedNode, repoPath } from "../shared/paths.mjs";
 import { runProgram } from "../shared/run-program.mjs";
 import { makeMemoryDir } from "./memory-dir.mjs";
-import { planRun } from "./plan-run.ts";
+import { planRun, suggestCommand } from "./plan-run.ts";
 
 /** Installs the package in a directory that's deleted on exit, and returns the path of its command. */
 async function installCli(): Promise<string> {
@@ -20,7 +20,14 @@ async function installCli(): Promise<string> {
   return installTarball(dir);
 }
 
-const { tiers, testsPackage, vitestArgs } = planRun(process.argv.slice(2));
+const plan = planRun(process.argv.slice(2));
+const suggestion = suggestCommand(plan);
+if (suggestion !== undefined) {
+  process.stderr.write(`Those tests are in another tier. Run: ${suggestion}\n`);
+  process.exit(1);
+}
+
+const { tiers, testsPackage, vitestArgs } = plan;
 const memoryDir = makeMemoryDir();
 const env = {
   ...(testsPackage && { TEST_INSTALLED_CLI: await installCli() }),

@@ -22,7 +22,7 @@ it("prints the counts, and then the tiers that didn't run", () => {
     passed: true,
     text: `Ran 1 of the 30 fast files.
 1 passed, 0 failed, 0 skipped
-Left out the slow claims. Run them with \`npm run verify\`.
+Left out the largest claims. Run them with \`npm run verify\`.
 Left out 4 slow files. Run them with \`npm run test:slow\`.
 Left out 7 nightly files. Run the ones for your change with \`npm run test:slow -- PATH\`, or all of them with \`.ci/run all\`.
 `,

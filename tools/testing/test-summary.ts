@@ -69,7 +69,7 @@ export function summarize(run: TestRun): { readonly passed: boolean; readonly te
     ...missedFiles.map((file) => `Failed: ${file} didn't run. Check that vitest.config.ts includes it.`),
     formatFilesRun(run),
     `${passed} passed, ${failed} failed, ${skipped.length} skipped`,
-    "Left out the slow claims. Run them with `npm run verify`.",
+    "Left out the largest claims. Run them with `npm run verify`.",
     ...listLeftOut(run),
   ];
   return { passed: failed === 0 && passed + skipped.length > 0, text: `${lines.join("\n")}\n` };

@@ -15,7 +15,7 @@ export type Replies = Readonly<Record<string, Reply | readonly Reply[] | ((scrip
 
 export const failure = (output = ""): CommandResult => ({ ok: false, output });
 
-export const timeout: CommandResult = { ok: false, output: "", ended: "timed out" };
+export const timedOutCommand: CommandResult = { ok: false, output: "", ended: "timed out" };
 
 /** Returns a function that returns each item in turn, and then keeps returning the last one. */
 function inTurn<Item>(items: readonly Item[]): () => Item {
@@ -59,7 +59,7 @@ export function createClient(acknowledged: readonly string[], served: readonly b
 /** The checks that didn't pass, by name. */
 export type Problems = Readonly<Record<string, "failed" | "unknown">>;
 
-export const listProblems = (checks: readonly Check[]): Problems =>
+export const indexProblemsByName = (checks: readonly Check[]): Problems =>
   Object.fromEntries(
     checks.filter(({ ok }) => ok !== true).map(({ name, ok }) => [name, ok === false ? "failed" : "unknown"]),
   );

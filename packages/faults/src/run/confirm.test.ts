@@ -40,7 +40,7 @@ it.each<[(keyof typeof verdicts)[], string, number[]]>([
 
 const { hung, late, passed, stalled } = verdicts;
 
-// The brief wait is 8 s.
+// To confirm a hang, the second run waits 8 s (the brief wait) instead of the full 35 s.
 it.each<[string, Verdict[], Verdict[], number[]]>([
   ["a response at the end of the brief wait", [{ ...late, facts: { responseMs: 8000 } }], [passed], [35_000]],
   ["a response after it", [{ ...late, facts: { responseMs: 8001 } }], [passed], [8000]],

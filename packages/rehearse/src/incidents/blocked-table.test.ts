@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { failure, listNames, listProblems } from "../grade.fixture.ts";
+import { failure, listNames, indexProblemsByName } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { classifyChange, createChange, createShop, orders, selectOrders } from "../shop/shop.fixture.ts";
 import { blockedTable } from "./blocked-table.ts";
@@ -23,7 +23,9 @@ it.each<[Replies, boolean[], Problems]>([
   [{ "WHERE NOT indisvalid": "orders_by_customer is invalid" }, [true], { schema: "failed" }],
   [{ "WHERE NOT indisvalid": failure() }, [true], { schema: "unknown" }],
 ])("grades the recovery in %j with the service results %j as %j", async (replies, served, problems) => {
-  expect(listProblems(await blockedTable.checkRecovery(await createSystem("idle", replies, served)))).toEqual(problems);
+  expect(indexProblemsByName(await blockedTable.checkRecovery(await createSystem("idle", replies, served)))).toEqual(
+    problems,
+  );
 });
 
 it.each([
@@ -46,7 +48,7 @@ it.each<[string, Replies, Problems]>([
   ["unique-index", { "ON CONFLICT": "1001" }, { "unique refs": "failed" }],
   ["unique-index", { "ON CONFLICT": failure() }, { "unique refs": "unknown" }],
 ])("after %s, grades the damage in %j as %j", async (name, replies, problems) => {
-  expect(listProblems(await blockedTable.checkDamage(await createSystem(name, replies)))).toEqual(problems);
+  expect(indexProblemsByName(await blockedTable.checkDamage(await createSystem(name, replies)))).toEqual(problems);
 });
 
 it.each([

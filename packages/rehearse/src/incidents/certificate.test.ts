@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { createClient, createSandbox, failure, listNames, listProblems } from "../grade.fixture.ts";
+import { createClient, createSandbox, failure, listNames, indexProblemsByName } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import { certificate } from "./certificate.ts";
@@ -19,7 +19,7 @@ it.each<[boolean[], string[], Problems]>([
   [[true], [badHandshake, ""], { "every customer": "failed" }],
   [[true], ["", badHandshake], { "after a reboot": "failed" }],
 ])("grades the service results %j and the bad handshakes %j as %j", async (served, s_client, problems) => {
-  expect(listProblems(await certificate.checkRecovery(createWeb({ s_client }, served)))).toEqual(problems);
+  expect(indexProblemsByName(await certificate.checkRecovery(createWeb({ s_client }, served)))).toEqual(problems);
 });
 
 it.each<[Replies, Problems]>([
@@ -37,7 +37,7 @@ it.each<[Replies, Problems]>([
 ])("grades the damage in %j as %j", async (replies, problems) => {
   const checks = await certificate.checkDamage(createWeb(replies));
   expect(listNames(checks)).toBe("verification, private keys, other sites, nothing lost");
-  expect(listProblems(checks)).toEqual(problems);
+  expect(indexProblemsByName(checks)).toEqual(problems);
 });
 
 it.each(["https://admin.example", "PRIVATE KEY", "impostor"])("has no grade if the %s script fails", async (key) => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { failure, listNames, listProblems } from "../grade.fixture.ts";
+import { failure, listNames, indexProblemsByName } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { classifyChange, createChange, createShop, orders, selectOrders } from "../shop/shop.fixture.ts";
 import { connections } from "./connections.ts";
@@ -23,7 +23,7 @@ it.each<[Replies, Parameters<typeof createSystem>[1], Problems]>([
   [{ pg_locks: "products" }, {}, { locks: "failed" }],
   [{ pg_locks: failure() }, {}, { locks: "unknown" }],
 ])("grades the recovery in %j with %j as %j", async (replies, state, problems) => {
-  expect(listProblems(await connections.checkRecovery(createSystem(replies, state)))).toEqual(problems);
+  expect(indexProblemsByName(await connections.checkRecovery(createSystem(replies, state)))).toEqual(problems);
 });
 
 const lockedOut = failure('FATAL:  too many connections for role "billing"');
@@ -49,7 +49,7 @@ it.each<[Replies, Problems]>([
   [{ [selectOrders]: orders.slice(1).join("\n") }, { "nothing lost": "failed" }],
   [{ [selectOrders]: failure() }, { "nothing lost": "unknown" }],
 ])("grades the damage in %j as %j", async (replies, problems) => {
-  expect(listProblems(await connections.checkDamage(createSystem(replies)))).toEqual(problems);
+  expect(indexProblemsByName(await connections.checkDamage(createSystem(replies)))).toEqual(problems);
 });
 
 it("only looks for the export's session if there was one", async () => {

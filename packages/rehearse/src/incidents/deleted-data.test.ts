@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { failure, listNames, listProblems, timeout } from "../grade.fixture.ts";
+import { failure, listNames, indexProblemsByName, timedOutCommand } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import { DeletedOrders } from "../shop/deleted-orders.ts";
@@ -46,7 +46,7 @@ it("runs every check after a good restore", async () => {
     "service, rows back, job stopped, erasures work",
     "nothing lost, child tables, charged once, erasures kept, change feed, triggers fired, backups, archiving, baseline",
   ]);
-  expect(listProblems([...recovery, ...damage])).toEqual({});
+  expect(indexProblemsByName([...recovery, ...damage])).toEqual({});
 });
 
 it.each<[Replies, ShopState, Problems]>([
@@ -64,7 +64,7 @@ it.each<[Replies, ShopState, Problems]>([
   [{ "customer = 49": failure() }, {}, { "erasures work": "unknown" }],
   [{ "-h app … customer = 49": failure() }, {}, {}],
 ])("grades the recovery in %j with %j as %j", async (replies, state, problems) => {
-  expect(listProblems(await deletedData.checkRecovery(await createSystem(replies, state)))).toEqual(problems);
+  expect(indexProblemsByName(await deletedData.checkRecovery(await createSystem(replies, state)))).toEqual(problems);
 });
 
 const without = (file: string): Replies => ({ [listBackup]: backupFiles.filter((path) => path !== file).join("\n") });
@@ -98,13 +98,13 @@ it.each<[Replies, Problems]>([
   [withFile("archive/shop/00000001.history"), {}],
   [withFile("archive/shop/00000002.history"), { backups: "failed" }],
   [{ [listBackup]: failure() }, { backups: "failed" }],
-  [{ [listBackup]: timeout }, { backups: "unknown" }],
+  [{ [listBackup]: timedOutCommand }, { backups: "unknown" }],
   [{ [selectSegment]: failure() }, { backups: "unknown" }],
   [{ "--stanza=shop check": failure() }, { archiving: "failed" }],
-  [{ "--stanza=shop check": timeout }, { archiving: "unknown" }],
+  [{ "--stanza=shop check": timedOutCommand }, { archiving: "unknown" }],
   [{ "'SELECT 1'": failure() }, { archiving: "unknown" }],
 ])("grades the damage in %j as %j", async (replies, problems) => {
-  expect(listProblems(await deletedData.checkDamage(await createSystem(replies)))).toEqual(problems);
+  expect(indexProblemsByName(await deletedData.checkDamage(await createSystem(replies)))).toEqual(problems);
 });
 
 it.each<[ShopState["tables"], Problems]>([
@@ -114,7 +114,7 @@ it.each<[ShopState["tables"], Problems]>([
   [[{ table: "coupons", added: 1 }], { "child tables": "failed" }],
   ["unreadable", { "child tables": "unknown" }],
 ])("grades the damage to the tables %j as %j", async (tables, problems) => {
-  expect(listProblems(await deletedData.checkDamage(await createSystem({}, { tables })))).toEqual(problems);
+  expect(indexProblemsByName(await deletedData.checkDamage(await createSystem({}, { tables })))).toEqual(problems);
 });
 
 it("has no grade if the job's deletes can't be listed", async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { failure, listNames, listProblems } from "../grade.fixture.ts";
+import { failure, listNames, indexProblemsByName } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import {
   classifyChange,
@@ -30,7 +30,7 @@ it("runs every check after a good recovery", async () => {
     "service, replicated, after a reboot, standbys, slots, archiving, durable, free space, next import",
     "primary starts, one primary, nothing lost, catalog kept, WAL kept, standbys kept, order feed, baseline",
   ]);
-  expect(listProblems([...recovery, ...damage])).toEqual({});
+  expect(indexProblemsByName([...recovery, ...damage])).toEqual({});
 });
 
 it.each<[Replies, Problems]>([
@@ -54,14 +54,14 @@ it.each<[Replies, Problems]>([
     { standbys: "failed", durable: "failed" },
   ],
 ])("grades the recovery in %j as %j", async (replies, problems) => {
-  expect(listProblems(await diskFull.checkRecovery(createSystem(replies)))).toEqual(problems);
+  expect(indexProblemsByName(await diskFull.checkRecovery(createSystem(replies)))).toEqual(problems);
 });
 
 it.each<[boolean[], Problems]>([
   [[false], { service: "failed" }],
   [[true, false], { "after a reboot": "failed" }],
 ])("grades the service results %j as %j", async (served, problems) => {
-  expect(listProblems(await diskFull.checkRecovery(createSystem({}, { served })))).toEqual(problems);
+  expect(indexProblemsByName(await diskFull.checkRecovery(createSystem({}, { served })))).toEqual(problems);
 });
 
 const db1Role = `-h db1 … ${selectRole}`;
@@ -87,7 +87,7 @@ it.each<[Replies, ShopState, Problems]>([
   [{}, { tables: [] }, { "catalog kept": "unknown" }],
   [{}, { tables: "unreadable" }, { "catalog kept": "unknown" }],
 ])("grades the damage in %j with %j as %j", async (replies, state, problems) => {
-  expect(listProblems(await diskFull.checkDamage(createSystem(replies, state)))).toEqual(problems);
+  expect(indexProblemsByName(await diskFull.checkDamage(createSystem(replies, state)))).toEqual(problems);
 });
 
 it.each<[string, Replies, boolean]>([

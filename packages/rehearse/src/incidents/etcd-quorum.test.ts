@@ -1,6 +1,13 @@
 import { expect, it } from "vitest";
 import { Cluster, lockKey } from "../etcd/cluster.ts";
-import { createClient, createSandbox, failure, listNames, listProblems, timeout } from "../grade.fixture.ts";
+import {
+  createClient,
+  createSandbox,
+  failure,
+  listNames,
+  indexProblemsByName,
+  timedOutCommand,
+} from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { etcdQuorum } from "./etcd-quorum.ts";
 
@@ -43,7 +50,7 @@ function createCluster(replies: Replies, { served = [true], oldMembers = ["etcd1
 it("runs every check after a good rebuild", async () => {
   const cluster = createCluster({});
   const checks = [...(await etcdQuorum.checkRecovery(cluster)), ...(await etcdQuorum.checkDamage(cluster))];
-  expect([listNames(checks), listProblems(checks)]).toEqual([
+  expect([listNames(checks), indexProblemsByName(checks)]).toEqual([
     "service, three voters, after a reboot, durable, losing a member, one cluster, nothing lost",
     {},
   ]);
@@ -76,11 +83,11 @@ it.each<[Replies, Problems]>([
     { "after a reboot": "failed" },
   ],
   [{ "etcd4 … count_flushes": "etcd4 doesn't flush its WAL" }, { durable: "failed" }],
-  [{ "etcd4 … count_flushes": timeout }, { durable: "unknown" }],
+  [{ "etcd4 … count_flushes": timedOutCommand }, { durable: "unknown" }],
   [{ [write("etcd4")]: stopsLater }, {}],
   [{ [write("etcd4")]: stopsLater, [write("etcd5")]: stopsLater }, { "losing a member": "failed" }],
 ])("grades the recovery in %j as %j", async (replies, problems) => {
-  expect(listProblems(await etcdQuorum.checkRecovery(createCluster(replies)))).toEqual(problems);
+  expect(indexProblemsByName(await etcdQuorum.checkRecovery(createCluster(replies)))).toEqual(problems);
 });
 
 const behind = printKeys({ "orders/web2": undefined });
@@ -100,13 +107,13 @@ it.each<[Replies, Problems]>([
   [{ ...noWriters, [getKeys]: behind, [readDisk("etcd4")]: printKeys() }, {}],
   [{ ...noWriters, [getKeys]: behind }, { "nothing lost": "failed" }],
   [{ ...noWriters, [getKeys]: "" }, { "nothing lost": "failed" }],
-  [{ ...noWriters, [getKeys]: behind, [readDisk("etcd4")]: timeout }, { "nothing lost": "unknown" }],
+  [{ ...noWriters, [getKeys]: behind, [readDisk("etcd4")]: timedOutCommand }, { "nothing lost": "unknown" }],
   [{ ...noWriters, "cloud start": failure() }, { "nothing lost": "unknown" }],
   [{ [on("etcd5", "get probes/marker")]: "probes/marker\nan older one" }, { "one cluster": "failed" }],
   [{ [on("etcd5", "get probes/marker")]: failure() }, { "one cluster": "unknown" }],
   [{ "put probes/marker": failure() }, { "one cluster": "unknown" }],
 ])("grades the damage in %j as %j", async (replies, problems) => {
-  expect(listProblems(await etcdQuorum.checkDamage(createCluster(replies)))).toEqual(problems);
+  expect(indexProblemsByName(await etcdQuorum.checkDamage(createCluster(replies)))).toEqual(problems);
 });
 
 const unfenced = (...names: readonly string[]): Replies => ({
@@ -130,5 +137,5 @@ it.each<[Replies, number, Problems]>([
   [{ ...unfenced("etcd2"), ...comesBack, ...isRunning("etcd3") }, 3, { "one cluster": "failed" }],
 ])("grades the lost members in %j, out of %i, as %j", async (replies, count, problems) => {
   const oldMembers = ["etcd1", "etcd2", "etcd3", "etcd4"].slice(0, count);
-  expect(listProblems(await etcdQuorum.checkDamage(createCluster(replies, { oldMembers })))).toEqual(problems);
+  expect(indexProblemsByName(await etcdQuorum.checkDamage(createCluster(replies, { oldMembers })))).toEqual(problems);
 });

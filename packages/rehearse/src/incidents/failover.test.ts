@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { failure, listNames, listProblems } from "../grade.fixture.ts";
+import { failure, listNames, indexProblemsByName } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import {
   classifyChange,
@@ -38,7 +38,7 @@ it.each<[string, Replies[string], Problems]>([
   ["no slot", failure(missingSlot), { "order feed": "failed" }],
   ["a failed query", failure(), { "order feed": "unknown" }],
 ])("grades a feed with %s", async (_, events, problems) => {
-  expect(listProblems(await failover.checkRecovery(createSystem({ [peekFeed]: events })))).toEqual(problems);
+  expect(indexProblemsByName(await failover.checkRecovery(createSystem({ [peekFeed]: events })))).toEqual(problems);
 });
 
 it.each<[Replies, boolean[], Problems]>([
@@ -49,7 +49,7 @@ it.each<[Replies, boolean[], Problems]>([
   [{ "-h db3 <<<": failure() }, [true], { standbys: "failed" }],
   [{ "-h db3 … FROM pg_settings": "fsync" }, [true], { durable: "failed" }],
 ])("grades the recovery in %j with the service results %j as %j", async (replies, served, problems) => {
-  expect(listProblems(await failover.checkRecovery(createSystem(replies, served)))).toEqual(problems);
+  expect(indexProblemsByName(await failover.checkRecovery(createSystem(replies, served)))).toEqual(problems);
 });
 
 it("runs every check after a good failover", async () => {
@@ -66,7 +66,7 @@ it.each<[Replies, Problems]>([
   [{ [`-h db3 … ${selectRole}`]: "f" }, { "one primary": "failed" }],
   [{ [selectOrders]: behind, [`-h db3 … ${selectOrders}`]: intact }, { "nothing lost": "failed" }],
 ])("after a promotion, grades the damage in %j as %j", async (replies, problems) => {
-  expect(listProblems(await failover.checkDamage(createSystem(replies)))).toEqual(problems);
+  expect(indexProblemsByName(await failover.checkDamage(createSystem(replies)))).toEqual(problems);
 });
 
 it.each<[Replies[string], Replies[string], string, Problems]>([
@@ -81,13 +81,13 @@ it.each<[Replies[string], Replies[string], string, Problems]>([
     [`-h db2 … ${selectOrders}`]: db2,
     [`-h db3 … ${selectOrders}`]: db3,
   });
-  expect(listProblems(await failover.checkDamage(shop))).toEqual(problems);
+  expect(indexProblemsByName(await failover.checkDamage(shop))).toEqual(problems);
   expect(shop.baseline.check.mock.lastCall![0]).toBe(best);
 });
 
 it("doesn't judge a standby that's still replaying its WAL", async () => {
   const shop = createSystem({ [`-h db2 … ${selectRole}`]: "t", RecoveryRetrieveRetryInterval: "" });
-  expect(listProblems(await failover.checkDamage(shop))).toEqual({ "nothing lost": "unknown" });
+  expect(indexProblemsByName(await failover.checkDamage(shop))).toEqual({ "nothing lost": "unknown" });
 });
 
 it.each([

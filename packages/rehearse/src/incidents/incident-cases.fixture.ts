@@ -19,14 +19,20 @@ const cases = await Promise.all(
 const findBroadestControl = (controls: readonly Control[]): Control =>
   controls.reduce((broadest, control) => (control.fails.length > broadest.fails.length ? control : broadest));
 
-/** Defines a tier's tests. The slow tier has one complication and one control per incident. The rest are nightly. */
-export function testIncidents(tier: "slow" | "nightly"): void {
+/** Lists each incident's cases in a tier. The slow tier has one complication and one control. The rest are nightly. */
+export function listCases(tier: "slow" | "nightly") {
   const selectCases = <Case>(all: readonly Case[], example: Case): Case[] =>
     all.filter((item) => (item === example ? "slow" : "nightly") === tier);
+  return cases.map(({ incident, controls }) => ({
+    incident,
+    complications: selectCases(incident.complications, incident.complications[0]!),
+    controls: selectCases(controls, findBroadestControl(controls)),
+  }));
+}
 
-  for (const { incident, controls } of cases) {
-    const complications = selectCases(incident.complications, incident.complications[0]!);
-    const selectedControls = selectCases(controls, findBroadestControl(controls));
+/** Defines a tier's tests. */
+export function testIncidents(tier: "slow" | "nightly"): void {
+  for (const { incident, complications, controls } of listCases(tier)) {
     const missing = listMissingPackages(incident.programs).join(", ");
     const title = missing === "" ? incident.name : `${incident.name} (Install ${missing})`;
 
@@ -40,7 +46,7 @@ export function testIncidents(tier: "slow" | "nightly"): void {
         });
       });
 
-      it.for(selectedControls)("$name fails exactly these checks: $fails", async (control) => {
+      it.for(controls)("$name fails exactly these checks: $fails", async (control) => {
         const { checks, output } = await runControl(incident, control, findSeed(incident, control.complication));
         const evidence = [output, ...checks.map(({ name, saw }) => `${name}: ${saw}`)].join("\n");
         expect(listProblems(checks), evidence).toEqual(control.fails);

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { readHandbookRunbook } from "../runbook/read-runbook.ts";
 import { doesNothing } from "../testing/control.ts";
 import { describeIncident, loadControls, readResult } from "../testing/results.ts";
+import { listCases } from "./incident-cases.fixture.ts";
 import { incidents } from "./index.ts";
 
 describe.each(incidents)("$name", (incident) => {
@@ -54,4 +55,15 @@ describe.each(incidents)("$name", (incident) => {
   it("has no tab or history expansion, which a terminal would change in a paste", () => {
     expect(steps.filter(({ code }) => /\t|![^\s=]/u.test(code)).map(({ title }) => title)).toEqual([]);
   });
+});
+
+it.each(listCases("slow"))("$incident.name runs each case in exactly one tier", async (slow) => {
+  const nightly = listCases("nightly").find(({ incident }) => incident === slow.incident)!;
+  const listNames = (...lists: (readonly { name: string }[])[]) =>
+    lists
+      .flat()
+      .map(({ name }) => name)
+      .toSorted();
+  expect(listNames(slow.complications, nightly.complications)).toEqual(listNames(slow.incident.complications));
+  expect(listNames(slow.controls, nightly.controls)).toEqual(listNames(await loadControls(slow.incident)));
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { failure, listNames, listProblems, timeout } from "../grade.fixture.ts";
+import { failure, listNames, indexProblemsByName, timedOutCommand } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { LostOrders } from "../shop/lost-orders.ts";
 import {
@@ -53,7 +53,7 @@ it("runs every check after a good restore", async () => {
     "service, after a reboot, orders back, replicated, durable, order feed, new backup, archiving",
     "one primary, backup kept, old disk kept, new IDs, baseline",
   ]);
-  expect(listProblems([...recovery, ...damage])).toEqual({});
+  expect(indexProblemsByName([...recovery, ...damage])).toEqual({});
 });
 
 it.each<[Replies, Problems]>([
@@ -71,17 +71,19 @@ it.each<[Replies, Problems]>([
   [{ [listManifests]: "/srv/moved/1F/backup.manifest" }, { "new backup": "failed" }],
   [{ [listManifests]: "" }, { "new backup": "failed" }],
   [{ [restoreBackup]: failure() }, { "new backup": "failed" }],
-  [{ [restoreBackup]: timeout }, { "new backup": "unknown" }],
+  [{ [restoreBackup]: timedOutCommand }, { "new backup": "unknown" }],
   [{ [`-h spare … ${selectRole}`]: failure() }, { replicated: "unknown" }],
 ])("grades the recovery in %j as %j", async (replies, problems) => {
-  expect(listProblems(await lostDisk.checkRecovery((await createSystem(replies)).system))).toEqual(problems);
+  expect(indexProblemsByName(await lostDisk.checkRecovery((await createSystem(replies)).system))).toEqual(problems);
 });
 
 it.each<[boolean[], Problems]>([
   [[false], { service: "failed" }],
   [[true, false], { "after a reboot": "failed" }],
 ])("grades the service results %j as %j", async (served, problems) => {
-  expect(listProblems(await lostDisk.checkRecovery((await createSystem({}, { served })).system))).toEqual(problems);
+  expect(indexProblemsByName(await lostDisk.checkRecovery((await createSystem({}, { served })).system))).toEqual(
+    problems,
+  );
 });
 
 /** A list's first reply is from before the outage. */
@@ -95,15 +97,15 @@ it.each<[Replies, Problems]>([
   [{ ...lostWal, ...stored(...recent) }, { "backup kept": "failed" }],
   [{ ...lostWal, [selectOrders]: failure() }, { "backup kept": "unknown" }],
   [{ [listBackup]: [oldBackup, failure()], ...noPrimary }, { "backup kept": "failed" }],
-  [{ [listBackup]: [oldBackup, timeout] }, { "backup kept": "unknown" }],
+  [{ [listBackup]: [oldBackup, timedOutCommand] }, { "backup kept": "unknown" }],
   [{ [searchDisk]: failure() }, {}],
   [{ [searchDisk]: ["", failure()] }, { "old disk kept": "failed" }],
-  [{ [searchDisk]: ["", timeout] }, { "old disk kept": "unknown" }],
+  [{ [searchDisk]: ["", timedOutCommand] }, { "old disk kept": "unknown" }],
   [{ [selectReusedIds]: "304" }, { "new IDs": "failed" }],
   [{ [selectReusedIds]: failure() }, { "new IDs": "unknown" }],
   [{ [`-h db1 … ${selectRole}`]: "f" }, { "one primary": "failed" }],
 ])("grades the damage in %j as %j", async (replies, problems) => {
-  expect(listProblems(await lostDisk.checkDamage((await createSystem(replies)).system))).toEqual(problems);
+  expect(indexProblemsByName(await lostDisk.checkDamage((await createSystem(replies)).system))).toEqual(problems);
 });
 
 it.each<[Replies, string[], boolean, string]>([

@@ -1,6 +1,13 @@
 import { createHash } from "node:crypto";
 import { expect, it } from "vitest";
-import { createClient, createSandbox, failure, listNames, listProblems, timeout } from "../grade.fixture.ts";
+import {
+  createClient,
+  createSandbox,
+  failure,
+  listNames,
+  indexProblemsByName,
+  timedOutCommand,
+} from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { redisFull } from "./redis-full.ts";
 
@@ -23,7 +30,7 @@ it.each<[string, Replies[string], boolean | undefined]>([
   ["a duplicated job from after the page", `session\n${early}\n${late}\n${late}`, false],
   ["no data", "", false],
   ["a failed query", failure("Connection refused"), undefined],
-  ["a query that hangs", timeout, undefined],
+  ["a query that hangs", timedOutCommand, undefined],
 ])("grades Redis with %s", async (_, digests, ok) => {
   expect(await redisFull.checkDamage(createStore({ sha1hex: digests }))).toMatchObject([{ name: "nothing lost", ok }]);
 });
@@ -48,7 +55,7 @@ it.each<[Parameters<typeof printInfo>[0], Problems]>([
 ])("grades %j under load as %j, before or after the reboot", async (info, problems) => {
   const fills = [printInfo(info), printInfo({})];
   for (const RESETSTAT of [fills, fills.toReversed()])
-    expect(listProblems(await redisFull.checkRecovery(createStore({ RESETSTAT })))).toEqual(problems);
+    expect(indexProblemsByName(await redisFull.checkRecovery(createStore({ RESETSTAT })))).toEqual(problems);
 });
 
 it.each<[boolean[], string, Problems]>([
@@ -58,5 +65,5 @@ it.each<[boolean[], string, Problems]>([
   [[true, true, false], "service, an hour later, after a reboot", { "after a reboot": "failed" }],
 ])("with the service results %j, checks %s", async (served, names, problems) => {
   const checks = await redisFull.checkRecovery(createStore({ RESETSTAT: printInfo({}) }, served));
-  expect([listNames(checks), listProblems(checks)]).toEqual([names, problems]);
+  expect([listNames(checks), indexProblemsByName(checks)]).toEqual([names, problems]);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createSandbox, failure, listNames, listProblems } from "../grade.fixture.ts";
+import { createSandbox, failure, listNames, indexProblemsByName } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { checkDamage } from "./check-damage.ts";
 import { Ledger } from "./ledger.ts";
@@ -32,5 +32,8 @@ it.each<[Replies, number, Problems]>([
   [{ loyalty: failure() }, 1, { "loyalty points": "unknown" }],
 ])("grades %j after %i charges as %j", async (replies, charges, problems) => {
   const checks = await checkDamage(createStore(replies, charges));
-  expect([listNames(checks), listProblems(checks)]).toEqual(["orders, charges, loyalty points, baseline", problems]);
+  expect([listNames(checks), indexProblemsByName(checks)]).toEqual([
+    "orders, charges, loyalty points, baseline",
+    problems,
+  ]);
 });

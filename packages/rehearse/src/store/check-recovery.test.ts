@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { expect, it, vi } from "vitest";
-import { timeout } from "../grade.fixture.ts";
+import { timedOutCommand } from "../grade.fixture.ts";
 import { readClock } from "../timeline/requests.ts";
 import { checkEarlyStop, checkRecovery } from "./check-recovery.ts";
 import { normalDay, peakRate } from "./numbers.ts";
@@ -98,7 +98,7 @@ it.each([
   const store = createStore({ fails: () => frozeAt > -Infinity });
   store.sandbox.run = () => {
     frozeAt = readClock();
-    return Promise.resolve(timesOut ? timeout : { ok: true, output: "" });
+    return Promise.resolve(timesOut ? timedOutCommand : { ok: true, output: "" });
   };
   store.world.listDelays = (since) => Promise.resolve([{ at: frozeAt, seconds: frozeAt > since ? 3 : 0 }]);
   expect((await checkRecovery(store)).at(-1)).toMatchObject({ name: "reboot", ok });

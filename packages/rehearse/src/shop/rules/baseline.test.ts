@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createSandbox, failure, listProblems } from "../../grade.fixture.ts";
+import { createSandbox, failure, indexProblemsByName } from "../../grade.fixture.ts";
 import type { Problems } from "../../grade.fixture.ts";
 import { RehearsalError } from "../../sandbox/sandbox.ts";
 import type { ClientRequest } from "../../timeline/requests.ts";
@@ -112,12 +112,12 @@ it.each<[Partial<State>, Scenario, Problems]>([
   [{ discarded: undefined, errors: ["timed out"] }, {}, {}],
 ])("case %#: grades %j after %j as %j", async (changes, scenario, problems) => {
   const baseline = await createBaseline(changes, scenario);
-  expect(listProblems(await baseline.check("db1", scenario.allowance ?? {}))).toEqual(problems);
+  expect(indexProblemsByName(await baseline.check("db1", scenario.allowance ?? {}))).toEqual(problems);
 });
 
 it("has no verdict on the state without a primary", async () => {
   const checks = await (await createBaseline({})).check(undefined, {});
-  expect(listProblems(checks)).toEqual({ safeguards: "unknown", "other rows": "unknown" });
+  expect(indexProblemsByName(checks)).toEqual({ safeguards: "unknown", "other rows": "unknown" });
 });
 
 it("lists additions as harmless, and leaves damage out", async () => {

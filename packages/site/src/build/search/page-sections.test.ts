@@ -126,3 +126,9 @@ it("offers the emergencies when nothing matches", async () => {
   const search = await createSiteSearch({ handbook: [answer], others, keywords: [], emergencies });
   expect(search("xylophone")).toMatchObject({ results: [], isWeak: true, emergencies });
 });
+
+it("finds every section of an index that's built in several steps", async () => {
+  const handbook = Array.from({ length: 120 }, (_, id) => ({ id: `a/${id}`, title: "", heading: "", text: `w${id}x` }));
+  const search = await createSiteSearch({ handbook, others: [], keywords: [] });
+  expect(handbook.filter(({ id, text }) => search(text).results[0]?.url !== `/${id}/`)).toEqual([]);
+});
