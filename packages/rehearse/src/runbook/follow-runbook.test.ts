@@ -138,6 +138,29 @@ it.each([
   expect((await follow([[code]])).steps[0]!.untested).toContain(reason);
 });
 
+it.each([
+  "echo 'DROP TABLE orders' | psql",
+  "for h in db1 db2; do ssh $h reboot; done",
+  "cd /data && rm -r wal",
+  "A=1 B='x y' rm -r wal",
+  "pid=$(cat server.pid)",
+  "(cd /data; rm -r wal)",
+  "wipe",
+])("reports that `%s` is untested when it follows a prompt without one", async (line) => {
+  const { steps } = await follow([["wipe() { :; }"], [`$ true\n${line}`]]);
+  expect(steps[1]!.untested).toBe(`"${line}" was skipped as sample output`);
+});
+
+it("doesn't report ordinary sample output or comments", async () => {
+  const { steps } = await follow([["$ true\n# kill the session\ndone\nPGHOST=db1\n pid | state\n(1 row)"]]);
+  expect(steps[0]).not.toHaveProperty("untested");
+});
+
+it("reports a missing program that an earlier step's function runs", async () => {
+  const { steps } = await follow([["query() { env prod-psql; true; }"], ["query"]]);
+  expect(steps.map(({ untested }) => untested)).toEqual([undefined, "prod-psql wasn't found"]);
+});
+
 it("leaves a missing command's output and exit code alone", async () => {
   const { steps } = await follow([["printf a; prod-psql 2> /dev/null; echo $?; prod-psql"]]);
   expect(steps[0]!.output).toBe("a127\nbash: prod-psql: command not found");

@@ -42,6 +42,7 @@ function readCommand(first: string, rest: readonly string[], prefixes: readonly 
 
 export interface Commands {
   readonly code: string;
+  /** The lines that were left out of `code`. */
   readonly sampleOutput?: readonly string[];
   /** The first line of the sample output that may have been typed at another prompt. */
   readonly skippedInput?: string | undefined;
@@ -51,7 +52,7 @@ export interface Commands {
  * Removes a block's prompts. In a terminal session, it also removes the sample output. A block that starts with a plain
  * command is a script, so all of its lines run, and a `$ ` inside one of its strings or heredocs isn't a prompt.
  *
- * @param isMarkedAsSession Whether the block's language is one like `console`.
+ * @param isMarkedAsSession Whether the block is marked as a terminal session, such as `console`, or has no language.
  */
 export function removePrompts(code: string, isMarkedAsSession: boolean): Commands {
   if (!hasPrompt(code)) return { code };
@@ -67,7 +68,8 @@ export function removePrompts(code: string, isMarkedAsSession: boolean): Command
     if (isSession && !isPrompt) {
       const isRootPrompt = line.startsWith(`${indent}# `) && loginPattern.test(kept.at(-1) ?? "");
       if (isRootPrompt || otherPromptPattern.test(line)) skippedInput ??= line.trim();
-      sampleOutput.push(line.trim());
+      // In a `console` block, `# ` starts either a comment or a root prompt.
+      sampleOutput.push(isMarkedAsSession ? line.trim().replace(/^# /u, "") : line.trim());
       continue;
     }
     const prefixes = isPrompt ? [`${indent}> `, `${indent}$ `, indent] : [];

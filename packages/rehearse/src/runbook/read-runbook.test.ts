@@ -87,8 +87,9 @@ describe("a block with prompts", () => {
     ["a quote in a comment", "$ ls # it's here\nfile", "ls # it's here"],
     ["a placeholder", "$ ls <dir>\nfile", "ls <dir>"],
   ])("runs only its commands, given %s", (_, text, code) => {
-    const steps = parse(`${block("console", text)}\n${block("bash", text)}`);
+    const steps = parse(["console", "bash", ""].map((language) => block(language, text)).join("\n"));
     expect(steps.map((step) => [step.code, step.skippedInput])).toEqual([
+      [code, undefined],
       [code, undefined],
       [code, undefined],
     ]);
@@ -114,6 +115,16 @@ describe("a block with prompts", () => {
     ["sudo -i", "# reboot"],
   ])("notices input to the prompt that `%s` opens", (code, skippedInput) => {
     expect(parse(block("console", `$ ${code}\n${skippedInput}`))).toMatchObject([{ code, skippedInput }]);
+  });
+
+  it("doesn't run an indented prompt, which may be part of the sample output", () => {
+    const steps = parse(block("console", "$ git status\n  $ git reset --hard"));
+    expect(steps).toMatchObject([{ code: "git status", skippedInput: "$ git reset --hard" }]);
+  });
+
+  it("only takes `# ` for a possible root prompt in a console block", () => {
+    const steps = parse(["console", "bash"].map((language) => block(language, "$ ls\n# rm -r wal")).join("\n"));
+    expect(steps.map(({ sampleOutput }) => sampleOutput)).toEqual([["rm -r wal"], ["# rm -r wal"]]);
   });
 
   it("is the only kind of console block that runs", () => {

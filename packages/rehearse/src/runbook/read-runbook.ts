@@ -17,7 +17,8 @@ const sessionLanguages = new Set(["console", "terminal", "shell-session", "sh-se
 /** The site shares the step parser, and shows a terminal session as ordinary code, so only a rehearsal makes it a step. */
 function toStep(block: RunbookStep): Step {
   if (block.kind === "step") return { ...block, ...removePrompts(block.code, false) };
-  if (!sessionLanguages.has(block.language) || !hasPrompt(block.code)) return block;
+  const mayBeSession = block.language === "" || sessionLanguages.has(block.language);
+  if (!mayBeSession || !hasPrompt(block.code)) return block;
   return { ...block, kind: "step", ...removePrompts(block.code, true) };
 }
 

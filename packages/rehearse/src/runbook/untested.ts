@@ -12,15 +12,15 @@ const notFoundPatterns = [
 /**
  * Returns the reason that some of a step's commands didn't run, if there's evidence of one.
  *
- * @param typed The code of this step and the earlier ones. A step can print a log that has a server's own errors, so a
+ * @param codeSoFar The code of this step and the earlier ones. A step can print a log that has a server's own errors, so a
  *   message only counts if it's about a name in this code.
  */
 export function explainUntested(
   { output, notFound = [], isExit127 }: CommandResult,
-  typed: string,
+  codeSoFar: string,
 ): string | undefined {
   const plain = stripVTControlCharacters(output);
-  const words = new Set(typed.split(/[^\w.+-]+/u));
+  const words = new Set(codeSoFar.split(/[^\w.+-]+/u));
   const printed = notFoundPatterns
     .flatMap((pattern) => [...plain.matchAll(pattern)].map((match) => match[1]!))
     .filter((name) => words.has(name.split("/").at(-1)!));
