@@ -13,14 +13,14 @@ function locateFile({ XDG_STATE_HOME: stateHome = "", HOME: home = "" }: Environ
   return dir === undefined ? undefined : join(dir, "fieldbook", "rehearsals.json");
 }
 
-interface Saved {
+interface ProgressFile {
   readonly passes: Passes;
   readonly content: Buffer;
   /** Set if the content can't be parsed. It may still have passes that a person can recover. */
   readonly isCorrupt?: true;
 }
 
-function parsePasses(content: Buffer): Saved {
+function parseProgressFile(content: Buffer): ProgressFile {
   const text = content.toString().trim();
   if (text === "") return { passes: {}, content };
   try {
@@ -33,11 +33,11 @@ function parsePasses(content: Buffer): Saved {
 }
 
 /** A missing file has no passes. One that can't be read may have some, so that returns `undefined`. */
-function readPasses(file: string): Saved | undefined {
+function readProgressFile(file: string): ProgressFile | undefined {
   try {
-    return parsePasses(readFileSync(file));
+    return parseProgressFile(readFileSync(file));
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "ENOENT" ? parsePasses(Buffer.alloc(0)) : undefined;
+    return (error as NodeJS.ErrnoException).code === "ENOENT" ? parseProgressFile(Buffer.alloc(0)) : undefined;
   }
 }
 
@@ -94,8 +94,8 @@ export class Progress {
     }
   }
 
-  #read(): Saved | undefined {
-    return this.#file === undefined ? undefined : readPasses(this.#file);
+  #read(): ProgressFile | undefined {
+    return this.#file === undefined ? undefined : readProgressFile(this.#file);
   }
 
   #listRemaining(incident: Incident): readonly number[] {
