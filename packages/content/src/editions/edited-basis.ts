@@ -29,7 +29,7 @@ function findEditScope(basis: Block, { blocks }: Chapter, patches: readonly Patc
     blocks[blockIndex] === heading ? action === "after" : body.includes(blocks[blockIndex]!),
   );
   const removed = edits
-    .flatMap((patch) => [...(removesBlock(patch) ? [patch.blockIndex] : []), ...(patch.splitOffIndexes ?? [])])
+    .flatMap((patch) => [...(removesBlock(patch) ? [patch.blockIndex] : []), ...(patch.removedIndexes ?? [])])
     .map((index) => blocks[index]!);
   const removesStep = removed.some(
     (block) => "content" in block && block.kind !== "heading" && isStepPart(block.content),

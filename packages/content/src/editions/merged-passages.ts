@@ -18,27 +18,33 @@ interface MergedPage {
   /** The indexes of its heading, and then of the blocks below that. */
   readonly indexes: readonly number[];
   /** The patch that replaces or hides it by its own ID. */
-  readonly own: Patch | undefined;
+  readonly pagePatch: Patch | undefined;
   readonly chapters: readonly Chapter[];
   readonly vocabulary: Vocabulary;
 }
 
-/** A base edition's text for a merged-away answer outlives the page, and is only removed by that answer's ID. */
-function listInheritedPatches(patches: readonly Patch[], { draft, indexes, own, ...book }: MergedPage): Patch[] {
+/**
+ * Returns patches for a base edition's text for merged-away answers. They put that text back if this edition replaces
+ * or hides the page, and remove it if this edition overrides the same merged-away ID.
+ */
+function listInheritedPatches(patches: readonly Patch[], { draft, indexes, pagePatch, ...book }: MergedPage): Patch[] {
   const kept = indexes.filter((index) => !patches.some((patch) => patch.blockIndex === index && removesBlock(patch)));
   return [...Map.groupBy(kept, (index) => draft.nodes[index]!.override)].flatMap(([override, section]): Patch[] => {
     const merge = override && findMerge(override.id, book.chapters, book.vocabulary);
     if (override === undefined || merge === undefined) return [];
     const key = toKey(merge.from);
     const remover = patches.find(({ override: { id, now } }) => id === key && isAnswerPin(now?.hash, now?.text));
-    const cause = remover ?? own;
+    const cause = remover ?? pagePatch;
     const nodes = remover === undefined ? section.map((index) => draft.nodes[index]!.node) : [];
-    const text = { action: "after", nodes, override, merge, splitOffIndexes: section, isInherited: true } as const;
+    const text = { action: "after", nodes, override, merge, removedIndexes: section, isInherited: true } as const;
     return cause === undefined ? [] : [{ ...text, chapter: draft.id, blockIndex: indexes[0]!, report: cause.report }];
   });
 }
 
-/** Headings become lead-ins, or the handbook's steps would be filed under them. */
+/**
+ * Puts one merged-away answer's passages below the page's title. Their headings become bold lead-ins, or the handbook's
+ * steps would look like part of the edition's last section.
+ */
 function placeFirst(patches: readonly Patch[], { title, indexes }: MergedPage): Patch[] {
   const titled = patches.find(({ override, isInherited }) => override.action === "replace" && isInherited !== true);
   const formerTitle = titled?.merge?.title === title ? undefined : titled?.merge?.title;
@@ -47,7 +53,11 @@ function placeFirst(patches: readonly Patch[], { title, indexes }: MergedPage): 
     // An answer that the passage adds keeps its own page.
     const split = nodes.findIndex((node, index) => startsSection(node) && (index > 0 || patch !== titled));
     const lead = split < 0 ? nodes : nodes.slice(0, split);
-    const first = { nodes: flattenHeadings(lead), leadAnchors: listHeadingIds(lead) };
+    const first = {
+      nodes: flattenHeadings(lead),
+      formerHeadingIds: listHeadingIds(lead),
+      isFirstOnPage: true,
+    } as const;
     return [
       { ...patch, action: "after", blockIndex: indexes[0]!, ...first },
       { ...patch, action: "after", blockIndex: indexes.at(-1)!, nodes: nodes.slice(lead.length) },
@@ -55,6 +65,7 @@ function placeFirst(patches: readonly Patch[], { title, indexes }: MergedPage): 
   });
 }
 
+/** Gives one merged-away answer's passages their old page back, because the edition hides the merged page. */
 function placeOnOwnPage(patches: readonly Patch[], { chapters, vocabulary }: MergedPage): Patch[] {
   const shown = patches.filter(({ nodes }) => nodes.length > 0);
   const first = shown.find(({ override }) => override.action === "replace") ?? shown[0];
@@ -62,7 +73,7 @@ function placeOnOwnPage(patches: readonly Patch[], { chapters, vocabulary }: Mer
   if (first?.merge === undefined) return [];
   const { nodes, ...position } = placeInFormerChapter(first.nodes, first.merge, chapters, vocabulary).at(-1)!;
   const page = { ...first, nodes: nodes.with(0, addSearchTerms({ node: nodes[0]! }, patches).node) };
-  return [page, ...rest].map((patch) => ({ ...patch, ...position, splitOffIndexes: [] }));
+  return [page, ...rest].map((patch) => ({ ...patch, ...position, removedIndexes: [] }));
 }
 
 /** Puts the text for merged-away answers first on their merged page, or on their own pages if that one is hidden. */
@@ -81,18 +92,18 @@ export function placeMergedPassages(
     const onPage = patches.filter(
       ({ chapter, blockIndex }) => chapter === found.chapter && indexes.includes(blockIndex),
     );
-    const own = onPage.find(({ answer }) => answer?.isWhole === true);
+    const pagePatch = onPage.find(({ answer }) => answer?.isWhole === true);
     const draft = drafts.find(({ id }) => id === found.chapter)!;
-    const page = { draft, title: found.block.text, indexes, own, chapters, vocabulary };
+    const page = { draft, title: found.block.text, indexes, pagePatch, chapters, vocabulary };
     const moved = onPage.filter(
-      (patch) => patch.merge && patch.nodes.length > 0 && (own ?? patch.override.keepsOriginal),
+      (patch) => patch.merge && patch.nodes.length > 0 && (pagePatch ?? patch.override.keepsOriginal),
     );
     const passages = [...moved, ...listInheritedPatches(onPage, page)].map((patch): Patch => ({
       ...patch,
       override: { ...patch.override, keepsOriginal: true },
     }));
     const groups = [...Map.groupBy(passages, (patch) => patch.merge?.from.fragment).values()];
-    const place = own?.action === "hide" ? placeOnOwnPage : placeFirst;
+    const place = pagePatch?.action === "hide" ? placeOnOwnPage : placeFirst;
     placed = [...groups.flatMap((group) => place(group, page)), ...placed.filter((patch) => !moved.includes(patch))];
   }
   return placed;
@@ -101,7 +112,7 @@ export function placeMergedPassages(
 /** Adds the search terms of a page's merged passages to its heading. */
 export function addSearchTerms(heading: DraftNode, passages: readonly Patch[]): DraftNode {
   const { node } = heading;
-  const added = passages.flatMap(({ terms }) => terms ?? []);
+  const added = passages.flatMap(({ searchTerms }) => searchTerms ?? []);
   if (node.type !== "heading" || node.data?.answer === undefined || added.length === 0) return heading;
   const all = [node.data.answer, ...added];
   const collect = (key: "errors" | "questions"): string[] => [...new Set(all.flatMap((terms) => terms[key] ?? []))];
@@ -112,8 +123,8 @@ export function addSearchTerms(heading: DraftNode, passages: readonly Patch[]): 
 /** Forwards the headings that became lead-ins to their page. */
 export function forwardLeadIns({ frontMatter, nodes }: ChapterDraft, patches: readonly Patch[]): FrontMatter {
   const formerly = { ...frontMatter.formerly };
-  for (const { override, leadAnchors = [] } of patches) {
-    for (const id of leadAnchors.filter((item) => !hasHeading({ nodes }, item) && !frontMatter.moved?.[item])) {
+  for (const { override, formerHeadingIds = [] } of patches) {
+    for (const id of formerHeadingIds.filter((item) => !hasHeading({ nodes }, item) && !frontMatter.moved?.[item])) {
       const start = nodes.findIndex((item) => item.override === override);
       formerly[id] ??= listHeadingIds(nodes.slice(0, start).map(({ node }) => node)).at(-1)!;
     }

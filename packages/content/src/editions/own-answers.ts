@@ -163,7 +163,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
   }
   const { chapter, heading, body } = replaced.page;
   const position = { chapter: chapter.id, blockIndex: chapter.blocks.indexOf(heading) };
-  if (merge !== undefined) return [{ ...patch, ...position, action: "after", nodes, terms: draft }];
+  if (merge !== undefined) return [{ ...patch, ...position, action: "after", nodes, searchTerms: draft }];
   return [{ ...patch, ...position, action: "replace", answer: coverAnswer(chapter, heading, body), nodes }];
 }
 

@@ -18,14 +18,16 @@ export interface Patch {
   readonly answer?: CoveredAnswer;
   /** Set if it was written for an answer that was merged into the target. */
   readonly merge?: Merge | undefined;
-  /** Set if it goes first on a merged page. These are the IDs of its former headings, which now lead to that page. */
-  readonly leadAnchors?: readonly string[];
+  /** Set if it goes directly below a merged page's title, above any replacement for that page. */
+  readonly isFirstOnPage?: true;
+  /** The IDs of its headings that became bold lead-ins, which are forwarded to the page. */
+  readonly formerHeadingIds?: readonly string[];
   /** The search terms in a merged-away answer's file. */
-  readonly terms?: Partial<Pick<AnswerMetadata, "errors" | "questions">>;
+  readonly searchTerms?: Partial<Pick<AnswerMetadata, "errors" | "questions">>;
   /** Whether it puts back a base edition's text, whose override has already been listed. */
   readonly isInherited?: boolean;
   /** The indexes of other blocks that it removes, such as the paragraphs that were split off the target. */
-  readonly splitOffIndexes?: readonly number[];
+  readonly removedIndexes?: readonly number[];
   readonly nodes: readonly RootContent[];
   readonly override: Override;
   /** Throws for a new entry, and only warns for a pinned one, where a change in the base may be the cause. */

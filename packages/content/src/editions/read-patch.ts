@@ -60,7 +60,12 @@ interface Successor {
   readonly isMergedPage?: true;
 }
 
-/** A block on a merged page may serve its other answers too, so an entry only removes one that says nothing new. */
+/**
+ * Returns the merged page as the successor of a merged-away answer, or of one of its blocks. A block on that page may
+ * now cover the other answers too, so an entry only replaces or hides it if its wording comes from the pinned block.
+ *
+ * @param similar The block that's closest to the entry's target.
+ */
 function findMergedPage(
   target: Target,
   similar: Block | undefined,
@@ -131,11 +136,9 @@ function placeLostEntry(
   const section = findFormerSection(home, blockId, chapters, vocabulary);
   const { blocks } = section.chapter;
   const body = action === "replace" && !isAnswer ? blocks.slice(section.start, section.end) : [];
-  const splitOffIndexes = findSplitOffBlocks(body, { pinnedText, rewordedHashes }).map((block) =>
-    blocks.indexOf(block),
-  );
+  const removedIndexes = findSplitOffBlocks(body, { pinnedText, rewordedHashes }).map((block) => blocks.indexOf(block));
   const passage = isAnswer ? addFormerTitle(nodes, pinnedText) : nodes;
-  return placePassage(passage, section, isAnswer).map((placement) => ({ ...placement, splitOffIndexes }));
+  return placePassage(passage, section, isAnswer).map((placement) => ({ ...placement, removedIndexes }));
 }
 
 /** @throws ContentError if the target never existed or the text is invalid */
@@ -195,10 +198,10 @@ export function readPatches(
   const patch = { chapter: found.chapter, blockIndex: found.index, nodes, override, report, merge };
   if (isMergedPage === true) return [{ ...patch, action: "before" }];
   // Text in place of its heading would leave a merged answer without a title, and so without a page.
-  const isTitle = found.block.kind === "heading" && found.block.answer?.merged && answer?.isWhole === false;
-  if (isTitle && !startsSection(nodes[0]!)) return [{ ...patch, action: "after" }];
+  const replacesOnlyTitle = found.block.kind === "heading" && found.block.answer?.merged && answer?.isWhole === false;
+  if (replacesOnlyTitle && !nodes.slice(0, 1).some(startsSection)) return [{ ...patch, action: "after" }];
   const isBelow = isAddedBelow(action, blockId, found.block, nodes);
-  return [{ ...patch, action: isBelow ? "after" : action, answer, splitOffIndexes: parts?.indexes }];
+  return [{ ...patch, action: isBelow ? "after" : action, answer, removedIndexes: parts?.indexes }];
 }
 
 /**
