@@ -151,6 +151,12 @@ it.each([
   expect(steps[1]!.untested).toBe(`"${line}" was skipped as sample output`);
 });
 
+it("reports a login, since the commands after it don't run on that host", async () => {
+  const { steps } = await follow([["ssh() { :; }"], ["$ ssh db1\n$ pwd"], ["ssh db1 pwd"], ["ssh db1 \\\n  pwd"]]);
+  const reason = '"ssh db1" ends at once, so the commands after it ran on app';
+  expect(steps.map(({ untested }) => untested)).toEqual([undefined, reason, undefined, undefined]);
+});
+
 it("doesn't report ordinary sample output or comments", async () => {
   const { steps } = await follow([["$ true\n# kill the session\ndone\nPGHOST=db1\n pid | state\n(1 row)"]]);
   expect(steps[0]).not.toHaveProperty("untested");

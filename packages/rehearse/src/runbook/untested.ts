@@ -30,3 +30,9 @@ export function explainUntested(
     return "it has a syntax error";
   return isExit127 ? "it exited with 127, which usually means that a command wasn't found" : undefined;
 }
+
+/** A step has no input, so a login such as `ssh db1` ends at once, and the commands meant for that host miss it. */
+export function explainLogin(code: string): string | undefined {
+  const login = /^ *(ssh +\S+) *$/mu.exec(code)?.[1];
+  return login === undefined ? undefined : `"${login}" ends at once, so the commands after it ran on app`;
+}
