@@ -230,6 +230,33 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
     }
   });
 
+  it("replaces a paragraph that the merged page kept word for word", () => {
+    plan({});
+    const { id } = listAnswerPages(assemble()).find((page) => page.id === "answers/queue")!.body[0]!;
+    write("released-sections.json", JSON.stringify({ [home]: { queue: id } }), paths.book);
+    plan({ blocks: [{ replace: `${home}#${id}`, text: "Use Kafka." }] });
+    pin();
+    merge(home);
+    expect(listPages()).toEqual({ ...bystander, ...onMergedPage("Use none.", "Use Kafka.") });
+  });
+
+  it("keeps the merged page when an entry replaced only its title with text", () => {
+    editBase("answers/cache.md", "Which cache?", "Caching");
+    plan({ blocks: [redis] });
+    pin();
+    merge(home);
+    expect(listPages()).toEqual({ ...bystander, ...onMergedPage("Use Redis.", ...ours) });
+  });
+
+  it("keeps links to the merged page when the old ID is hidden", () => {
+    plan({ blocks: [{ hide: queue }] }, { "answers/disk.md": `[Cache](../${keptChapter}.md#cache)` });
+    pin();
+    merge(home);
+    const book = assemble();
+    const disk = listAnswerPages(book).find(({ id }) => id === "answers/disk")!;
+    expect(renderAnswer(disk, { ...book, renderClaim: () => "" }).body).toContain(`href="/${keptChapter}/#cache"`);
+  });
+
   it("keeps links to it, and from it to its old chapter", () => {
     const files = {
       "answers/queue.md": "[A](#limits)",
