@@ -9,6 +9,9 @@ export type NumberKind = (typeof numberKinds)[number];
 /** A counter only drops when it resets, while per-row counts drop about half the time. */
 const maxResetRate = 0.05;
 
+/** One source has at most a total, successes, and errors. More columns cover instances that restart separately. */
+const maxColumnsPerSource = 3;
+
 /** Guesses what a series' numbers mean. */
 export function detectKind({ values, isRate = false }: RawSeries): NumberKind {
   if (isRate) return "rates";
@@ -58,17 +61,28 @@ const findPeakRate = (series: TimeSeries): number =>
 const findMedian = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
 
 /**
- * Whether a column with much of the traffic climbs for at least ten rows' worth of events and then starts over from
- * zero, as in 5000, 5100, 80, 180. Counts don't do that: they either dip or jump back up.
+ * Whether a column climbs for at least ten rows' worth of events, starts over from zero, and climbs again,
+ * as in 5000, 5100, 80, 180. Counts don't do that: they dip, jump back up, or stay down.
+ */
+function startsOver(series: TimeSeries): boolean {
+  if (detectKind(series) !== "counters") return false;
+  const [steps, rate] = [listSteps(series), findPeakRate(series)];
+  const perRow = rate * computeTypicalStep(series);
+  const beforeLastRise = steps.slice(0, Math.max(0, steps.findLastIndex(isRise)));
+  return beforeLastRise.some((step) => isDrop(step) && step.from >= 10 * perRow && step.to <= 2 * rate * step.ms);
+}
+
+/**
+ * Whether a column with much of the traffic clearly resets. If a table has a single source, its other columns can only
+ * drop at the same time, since errors that drop earlier or later could be the end of an outage.
  */
 export function hasClearReset(series: readonly TimeSeries[]): boolean {
   const busiestRate = findPeakRate(findBusiest(series));
-  return series.some((item) => {
-    const rate = findPeakRate(item);
-    if (rate < busiestRate / 4 || detectKind(item) !== "counters") return false;
-    const perRow = rate * computeTypicalStep(item);
-    return listSteps(item).some((step) => isDrop(step) && step.from >= 10 * perRow && step.to <= 2 * rate * step.ms);
-  });
+  const restarted = series.filter((item) => findPeakRate(item) >= busiestRate / 4 && startsOver(item));
+  if (restarted.length === 0) return false;
+  if (series.length > maxColumnsPerSource) return true;
+  const restarts = new Set(restarted.flatMap(listDropTimes));
+  return series.flatMap(listDropTimes).every((time) => restarts.has(time));
 }
 
 export const hasDrops = (series: readonly TimeSeries[]): boolean =>
@@ -81,12 +95,9 @@ export function isSawtooth(series: TimeSeries): boolean {
   // Noisy counts drop as often as they rise, and sometimes twice in a row.
   const alwaysRisesAgain = steps.every((step, index) => index === 0 || !isDrop(steps[index - 1]!) || isRise(step));
   const climbs = rises.length >= 1.5 * drops.length || alwaysRisesAgain;
-  const startsOver = findMedian(drops.map(({ to }) => to)) <= 2 * findMedian(rises.map(({ from, to }) => to - from));
-  return drops.length > 0 && climbs && startsOver;
+  const dropsToZero = findMedian(drops.map(({ to }) => to)) <= 2 * findMedian(rises.map(({ from, to }) => to - from));
+  return drops.length > 0 && climbs && dropsToZero;
 }
-
-/** One source has at most a total, successes, and errors. More columns cover instances that restart separately. */
-const maxColumnsPerSource = 3;
 
 /** Whether a column drops while another keeps counting. A column that's at zero may have been reset with it. */
 export function anyColumnDropsAlone(series: readonly TimeSeries[]): boolean {

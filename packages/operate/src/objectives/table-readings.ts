@@ -16,7 +16,7 @@ export interface Reading {
   }[])[];
 }
 
-/** The interpretation of a table that wasn't reported. */
+/** The other possible reading of a table, which only appears in a warning. */
 export interface TableDoubt {
   readonly numbers: NumberKind;
   /** The fraction of good events, from 0 to 1. */
@@ -48,9 +48,10 @@ const toDoubt = (other: Reading, failsStrict = false): TableDoubt => ({
   failsStrict,
 });
 
-/** Reports the worse of two readings that have the same verdicts. */
-function compare<Judged extends Reading>(first: Judged, second: Judged, failsStrict = false) {
-  // A reading with impossible numbers, such as more errors than requests, can't be the right one.
+/** Returns the worse of two readings, or undefined if their verdicts differ. */
+function chooseWorse<Judged extends Reading>(first: Judged, second: Judged, failsStrict = false) {
+  // A reading with impossible numbers, such as more errors than requests, can't be the right one. But
+  // errors that drop alone are too suspicious to pass on that evidence.
   if (!isJudged(second)) return failsStrict ? undefined : { reading: first };
   if (String(listVerdicts(first)) !== String(listVerdicts(second))) return undefined;
   const [worse, better] = findAttained(second) < findAttained(first) - 1e-9 ? [second, first] : [first, second];
@@ -73,15 +74,15 @@ export function chooseReading<Judged extends Reading>(
   if (numbers !== "counters") {
     const total = columns.reduce((max, item) => (sum(item) > sum(max) ? item : max));
     const mayBeCounters = isJudged(detected) && total.isRate !== true && isSawtooth(total);
-    return mayBeCounters ? compare(detected, readAs("counters")) : { reading: detected };
+    return mayBeCounters ? chooseWorse(detected, readAs("counters")) : { reading: detected };
   }
   if (hasClearReset(columns)) return { reading: detected, ...(anyColumnDropsAlone(columns) && { assumesReset: true }) };
   const passes = isJudged(detected) && !listVerdicts(detected).includes(false);
   // Errors of 300, 300, 0, 1, 2 next to a rising total could be a restart or the end of an outage.
-  if (mayBeRisingCounts(columns)) return passes ? compare(detected, readAs("counts"), true) : undefined;
+  if (mayBeRisingCounts(columns)) return passes ? chooseWorse(detected, readAs("counts"), true) : undefined;
   if (!passes) return { reading: detected };
   const asCounts = readAs("counts");
-  if (hasDrops(columns)) return compare(detected, asCounts);
+  if (hasDrops(columns)) return chooseWorse(detected, asCounts);
   // Every healthy counter only rises, and real counts almost never do, so this only deserves a warning.
   return { reading: detected, ...(listVerdicts(asCounts).includes(false) && { doubt: toDoubt(asCounts) }) };
 }

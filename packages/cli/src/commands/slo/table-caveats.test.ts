@@ -160,6 +160,12 @@ describe("a table that could hold counts or counters", () => {
         errors: (minute) => (minute < 40 ? 10_000 + minute : 0),
       },
     ],
+    ["an outage and a partial last row", { total: (minute) => (minute === 119 ? 70 : rising(minute)), errors: outage }],
+    [
+      "an outage that lasts until the traffic stops",
+      { total: (minute) => (minute < 100 ? rising(minute) : 0), errors: (minute) => (minute < 100 ? 500 : 0) },
+    ],
+    ["an outage in the first of two load tests", { total: (minute) => 1_000 * ((minute % 60) + 1), errors: outage }],
     ["counters that reset every 2 minutes", crashLoop(2)],
     ["counters that reset every 3 minutes", crashLoop(3)],
     ["counters that reset every 10 minutes", crashLoop(10)],
