@@ -83,6 +83,15 @@ describe("an alert with its value in a label", () => {
     (label) => expect(fire(label, climbing)).toContain('"for" starts over'),
   );
 
+  it("is unknown if a condition's branch prints the value", () => {
+    expect(fire("{{ if gt $value 1.0 }}{{ $value }}{{ end }}", climbing)).toContain('"for" starts over');
+  });
+
+  it("fires if the label only compares the value", () => {
+    const label = "{{ if gt $value 90.0 }}high{{ else if gt $value 50.0 }}medium{{ else }}low{{ end }}";
+    expect(fire(label, climbing)).toEqual([[3, 6]]);
+  });
+
   it("fires once the value settles", () => {
     expect(fire("{{ $value }}", series({ __name__: "heat" }, 1, 6, 7, 7, 7, 7, 1))).toEqual([[4, 5]]);
   });

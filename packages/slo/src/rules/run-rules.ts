@@ -19,7 +19,7 @@ import type { Caveats } from "./caveats.ts";
 import { collectCaveats, mergeCaveats, noCaveats, findUnmatchedSelectors } from "./caveats.ts";
 import { findFiringSpans } from "./firing.ts";
 import type { AlertingRule, Rule, RuleGroup } from "./rule.ts";
-import { findValueLabel, waitForSteadyValue } from "./value-labels.ts";
+import { findValueLabel, printsValue, waitForSteadyValue } from "./value-labels.ts";
 
 /** A period in Unix ms. Both ends are inclusive. */
 export interface Firing {
@@ -126,7 +126,7 @@ function findInstances(columns: readonly Column[], rule: AlertingRule, { start, 
   const label = findValueLabel(rule);
   const spans = columns.map((column) =>
     findFiringSpans(column, rule, step).map((span) =>
-      label === undefined ? span : waitForSteadyValue(column, span, rule, step),
+      label !== undefined && printsValue(rule) ? waitForSteadyValue(column, span, rule, step) : span,
     ),
   );
   const instances = columns.flatMap(({ labels }, index): readonly AlertInstance[] => {
@@ -136,7 +136,7 @@ function findInstances(columns: readonly Column[], rule: AlertingRule, { start, 
     return fired.length === 0 ? [] : [{ labels: withLabels(labels, rule.labels), fired }];
   });
   const valueWarning =
-    label && `Its label "${label}" contains the value, so "for" starts over whenever the value changes.`;
+    label && `Its label "${label}" depends on the value, and "for" starts over whenever the label changes.`;
   return { instances, valueWarning, mayStayPending: spans.flat().includes(undefined) };
 }
 

@@ -10,6 +10,13 @@ import type { AlertingRule } from "./rule.ts";
 /** Matches `$value`, `.Value`, and a query's `| value`, but not `$labels.value`. */
 const valueTemplate = /\{\{.*(?:\$value|(?<!\w)\.Value|\|\s*value)\b/s;
 
+/** Matches a condition, as in `{{ if gt $value 0.9 }}high{{ end }}`. */
+const condition = /\{\{-?\s*(?:else\s+)?if\b.*?\}\}/gs;
+
+/** Whether a label prints the value. One that only compares it rarely changes, so it just gets a warning. */
+export const printsValue = ({ labels }: AlertingRule): boolean =>
+  Object.values(labels).some((template) => valueTemplate.test(template.replaceAll(condition, "")));
+
 /** Returns the name of a label that can keep an alert pending. */
 export const findValueLabel = ({ labels, wait }: AlertingRule): string | undefined =>
   wait === 0 ? undefined : Object.keys(labels).find((name) => valueTemplate.test(labels[name]!));
