@@ -161,13 +161,13 @@ function checkRunbook(matching: readonly Fact[], { facts: serviceFacts }: Servic
 }
 
 /** Whether a change only deletes fields that a setting doesn't depend on. */
-const missesFields = ({ fields }: Fact, setting: Fact): boolean =>
+const onlyRemovesOtherFields = ({ fields }: Fact, setting: Fact): boolean =>
   fields?.every((field) => setting.fields?.includes(field) === false) === true;
 
 /** Describes the first patch that may change a fact. */
 function describePatch(fact: Fact, patches: readonly Fact[]): string | undefined {
   const patch = patches.find((candidate) => {
-    if (!mayShareNamespace(candidate, fact) || missesFields(candidate, fact)) return false;
+    if (!mayShareNamespace(candidate, fact) || onlyRemovesOtherFields(candidate, fact)) return false;
     if (fact.isMet === false) return candidate.containers === undefined;
     return (
       candidate.mayRemove === true &&
@@ -208,8 +208,10 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
   }
   const allMet = matching.filter(({ isMet }) => isMet === true);
   const missing = matching.filter(({ isMet }) => isMet === false);
+  // Compose merges its files, so a limit holds if no override deletes the field that it's in.
   const survivesRemovals =
-    closest === distances.compose && allMet.some((met) => missing.every((removal) => missesFields(removal, met)));
+    closest === distances.compose &&
+    allMet.some((met) => missing.every((removal) => onlyRemovesOtherFields(removal, met)));
   const allUnmet = survivesRemovals ? [] : missing;
   const decisive = allMet.find((candidate) =>
     allUnmet.every((other) => kind === "copies" && outweighs(candidate, other)),

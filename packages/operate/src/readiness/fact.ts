@@ -53,7 +53,7 @@ export interface Fact {
   readonly mayRemove?: boolean;
   /** A workload's long-running containers. For a patch, those with no memory limit, which only matter if they're new. */
   readonly containers?: readonly string[];
-  /** For a memory limit, the fields that hold it. For a change, the only fields that it can remove it from. */
+  /** The fields that hold a memory limit, such as `mem_limit`. For a patch or an override, the only ones it can delete. */
   readonly fields?: readonly string[];
   /** For a selector patch, whether it only changes a container's command or config. */
   readonly onlyReconfigures?: boolean;

@@ -16,7 +16,11 @@ function readProgram({ command, args }: Data): string {
   const words = [command, args].flatMap(asList).flatMap((word) => String(word).split(/\s+/));
   // In `sh -c "shop work"` and `python -m worker`, the program comes after the option.
   const end = words.findIndex((word) => word.startsWith("-") && !["-c", "-m"].includes(word));
-  return words.slice(0, end < 0 ? undefined : end).join(" ");
+  // A variable, as in `TRACK=canary shop`, is config.
+  return words
+    .slice(0, end < 0 ? undefined : end)
+    .filter((word) => !/^\w+=/.test(word))
+    .join(" ");
 }
 
 /** Serializes a value so that the order of its keys doesn't matter. */
@@ -77,9 +81,9 @@ export interface PeerCandidate {
   readonly pod: Fact;
   /** The reason that it may not replace the other workload. Undefined if the files show that it does. */
   readonly caveat: string | undefined;
-  /** Set if the two run the same program, so the caveat is no reason to fail. */
+  /** Set if only their config may differ, which makes the result unknown instead of failed. */
   readonly mayReplace?: true;
-  /** Set if the other workload gets no traffic, like the idle side of a blue-green pair. */
+  /** Set if this is the live side of a blue-green pair, and the workload being checked is the idle side. */
   readonly isLiveSide?: true;
 }
 
@@ -148,16 +152,15 @@ function findProgramCaveat(own: Fact, peer: Fact): string | undefined {
   return own.routing!.program === peer.routing!.program ? undefined : "they run different commands";
 }
 
-/** Explains why the same program may have two roles, as it does with `ROLE=worker`. A stopped workload has none. */
+/** Explains why the same program may have two roles, as it does with `ROLE=worker`. That can't matter with zero replicas. */
 function findConfigCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
   if (own.replicas === 0) return undefined;
   if (own.routing!.config !== peer.routing!.config)
     return "their options, environment variables, or volumes differ; if it's a canary, record a sign-off";
-  // A patch that reaches both workloads changes them in the same way.
-  const isPatchedAlone = selectors.some(
-    (patch) => patch.onlyReconfigures === true && mayTarget(patch, own) !== mayTarget(patch, peer),
+  const isPatched = selectors.some(
+    (patch) => patch.onlyReconfigures === true && [own, peer].some((target) => mayTarget(patch, target)),
   );
-  return isPatchedAlone ? `a patch may change what one of them runs; ${kustomizeHint}` : undefined;
+  return isPatched ? `a patch may change what one of them runs; ${kustomizeHint}` : undefined;
 }
 
 const listTargetPorts = (services: readonly Fact[]): readonly string[] =>

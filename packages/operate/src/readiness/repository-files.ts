@@ -251,7 +251,7 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
     }
     if (mayBeOutsideProduction(path, facts)) {
       result.skipped.push({ path, reason: "may be for another environment (list it if it's for production)" });
-      // If no other file has a service, it still shows which ones exist.
+      // Its services are only drafted if no other file has any.
       result.facts.push(...facts);
       for (const fact of facts) undeployed.add(fact);
       continue;

@@ -9,7 +9,7 @@ export function readWithDefaults(value: unknown): string {
   return expanded === text ? text.trim() : readWithDefaults(expanded);
 }
 
-/** No container can start with less. Such a limit is zero, which means none, or has the wrong unit. */
+/** No container can start with less. A smaller limit either has the wrong unit or is zero, which means unlimited. */
 const minLimitBytes = 2 ** 20;
 
 const quantityUnits: Readonly<Record<string, number>> = {

@@ -70,7 +70,7 @@ function extractLimitFact(pod: Data): FactSubject {
     .map((owner) => readWithDefaults(getMemoryLimit(owner)))
     .find((limit) => Number.parseFloat(limit) > 0 && !isKubernetesLimit(limit));
   if (invalid !== undefined) {
-    const value = `its memory limit of ${invalid} is too small to start with, or has an invalid unit; write it as in 512Mi`;
+    const value = `its memory limit of ${invalid} is under 1 MiB or has an invalid unit; use a unit such as Mi or Gi`;
     return { ...common, isMet: false, value };
   }
   const findUnlimited = (containers: readonly Data[]): Data | undefined =>

@@ -132,6 +132,11 @@ describe("workloads behind one Service", () => {
     ["another subcommand in args", [single, running("args: [work, --queue=mail]"), service()], "failed"],
     ["another command in a shell", [single, running('command: [sh, -c, "web work"]'), service()], "failed"],
     ["another role variable", [single, running("env: [{ name: ROLE, value: jobs }]"), service()], "unknown"],
+    [
+      "a role variable in a shell",
+      [running('command: [sh, -c, "web"]', "web", 1), running('command: [sh, -c, "ROLE=jobs web"]'), service()],
+      "unknown",
+    ],
     ["another ConfigMap", [single, running("envFrom: [{ configMapRef: { name: jobs } }]"), service()], "unknown"],
     [
       "the same variables in another order",
@@ -192,10 +197,9 @@ describe("workloads behind one Service", () => {
     const manifests = base([single, workload("jobs", 3), service()].join("---\n"));
     const checkPatched = (target: string) =>
       checkReplicas({ ...manifests, ...patched("prod", patch, target) }, "prod/kustomization.yaml");
-    expect([await checkPatched("target: { name: jobs }"), await checkPatched(anyDeployment)]).toEqual([
-      "unknown",
-      "passed",
-    ]);
+    for (const target of ["name: jobs", 'name: "jo.*"', 'kind: Deployment, labelSelector: "track=jobs"'])
+      expect(await checkPatched(`target: { ${target} }`), target).toBe("unknown");
+    expect(await checkPatched(anyDeployment)).toBe("passed");
   });
 
   const onlyMetrics = "ports: [{ containerPort: 9090 }]";

@@ -67,11 +67,11 @@ function narrowPatches(patches: readonly Fact[], resources: readonly Fact[]): re
     .flatMap((patch) => {
       if (manifests.length > 0 ? listTargets(patch).length > 0 : names.has(patch.service)) return [patch];
       const candidates = [...names].filter((name) => patch.service === "" || patch.service.includes(name));
-      const { kind, containers, fields, precedence, workloadKind, mayRemove = patch.isMet === false } = patch;
+      const { kind, containers, fields, onlyReconfigures, precedence, workloadKind } = patch;
+      const mayRemove = patch.mayRemove ?? patch.isMet === false;
+      const change = { kind, containers, fields, onlyReconfigures, precedence, workloadKind, mayRemove };
       const value = patch.isPatch === true ? patch.value : undefined;
-      const guesses = candidates.flatMap((name) =>
-        toPatchFacts([{ kind, containers, fields, precedence, workloadKind, mayRemove }], name, patch.location, value),
-      );
+      const guesses = candidates.flatMap((name) => toPatchFacts([change], name, patch.location, value));
       return patch.service === "" ? guesses : [patch, ...guesses];
     })
     .filter((patch) => patch.precedence !== precedences.patch || !isScaled(patch));

@@ -41,7 +41,11 @@ function assignChanges(changes: readonly Change[], target: Data, location: Locat
 /** Records that a patch may change a Service's selector, or a pod's labels or role. */
 function toSelectorPatchFacts(changes: readonly Change[], target: Data, location: Location): readonly Fact[] {
   const [kind = "", name = ""] = [target["kind"], target["name"]].map(asLiteral);
-  return kind === "" || kind === "Service" || workloads.has(kind) ? toPatchFacts(changes, name, location) : [];
+  if (kind !== "" && kind !== "Service" && !workloads.has(kind)) return [];
+  // A patch that reaches every workload changes them all in the same way.
+  const reachesAll = ["name", "labelSelector", "annotationSelector"].every((key) => target[key] === undefined);
+  const relevant = changes.filter(({ onlyReconfigures }) => !(reachesAll && onlyReconfigures === true));
+  return toPatchFacts(relevant, name, location);
 }
 
 const assignAnyChange = (target: Data, location: Location): readonly Fact[] => [
