@@ -96,6 +96,12 @@ describe("an alert with its value in a label", () => {
     expect(fire("{{ $value }}", series({ __name__: "heat" }, 1, 6, 7, 7, 7, 7, 1))).toEqual([[4, 5]]);
   });
 
+  it("doesn't take keep_firing_for for a settled value", () => {
+    const rule = alert("heat > 5", { wait: 2 * minute, keep: 5 * minute, labels: { label: "{{ $value }}" } });
+    const history = series({ __name__: "heat" }, 1, 6, 7, 8, 9, 1, 1, 1, 1, 1);
+    expect(listFiredAlerts([rule], history)[0]).toContain('"for" starts over');
+  });
+
   it("fires at once without `for`", () => {
     expect(fire("{{ $value }}", climbing, 0)).toEqual([[1, 6]]);
   });

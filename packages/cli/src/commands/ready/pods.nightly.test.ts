@@ -187,6 +187,16 @@ describe("workloads behind one Service", () => {
       "failed",
     ],
     ["no Service", [blue, green(1)], "failed"],
+    [
+      "one replica and an unknown live side",
+      [blue.replace("replicas: 3", "replicas: $COUNT"), green(1), toBlue],
+      "failed",
+    ],
+    [
+      "no value for the label that the Service picks by",
+      [blue, green(1).replaceAll("track:", "role:"), toBlue],
+      "failed",
+    ],
   ])("in a blue-green pair whose other side has %s", async (_, objects, result) => {
     const given = Object.fromEntries(objects.map((text, index) => [`${index}.yaml`, text]));
     expect([await checkReplicas(given, "*.yaml"), await checkReplicas(given)]).toEqual([result, result]);

@@ -166,6 +166,7 @@ describe("a table that could hold counts or counters", () => {
       { total: (minute) => (minute < 100 ? rising(minute) : 0), errors: (minute) => (minute < 100 ? 500 : 0) },
     ],
     ["an outage in the first of two load tests", { total: (minute) => 1_000 * ((minute % 60) + 1), errors: outage }],
+    ["an outage with more errors than requests", { total: rising, errors: (minute) => (minute < 40 ? 30_000 : 0) }],
     ["counters that reset every 2 minutes", crashLoop(2)],
     ["counters that reset every 3 minutes", crashLoop(3)],
     ["counters that reset every 10 minutes", crashLoop(10)],
