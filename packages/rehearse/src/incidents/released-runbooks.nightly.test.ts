@@ -15,6 +15,8 @@ interface ReleasedIncident {
   readonly mustRestore: readonly number[];
   /** By release, the seeds that its runbook restored. It stopped safely at the others. */
   readonly restored: Readonly<Record<string, readonly number[]>>;
+  /** The releases whose runbook stops safely at every seed once there's traffic. */
+  readonly stopsWithTraffic?: readonly string[];
 }
 
 const released: readonly ReleasedIncident[] = [
@@ -29,6 +31,7 @@ const released: readonly ReleasedIncident[] = [
     complications: "trigger erased children no-foreign-key twice set-null unlinked reentered",
     mustRestore: [0, 1, 2],
     restored: { "0.7.0": [0, 1, 2], "0.8.0": [0, 1, 2, 3, 5, 6, 7] },
+    stopsWithTraffic: ["0.7.0"],
   },
   {
     name: "disk-full",
@@ -82,7 +85,8 @@ const released: readonly ReleasedIncident[] = [
 
 const runsAllSeeds = process.env["REHEARSE_ALL_SEEDS"] === "1";
 
-describe.each(released)("$name", { timeout: 600_000 }, ({ name, complications, mustRestore, restored }) => {
+describe.each(released)("$name", { timeout: 600_000 }, (expected) => {
+  const { name, complications, mustRestore, restored, stopsWithTraffic = [] } = expected;
   const incident = incidents.find((candidate) => candidate.name === name)!;
   const seeds = runsAllSeeds ? [...incident.complications.keys()] : [0];
   const trafficOptions = runsAllSeeds && incident.addTraffic !== undefined ? [false, true] : [false];
@@ -96,14 +100,15 @@ describe.each(released)("$name", { timeout: 600_000 }, ({ name, complications, m
   });
 
   it.skipIf(listMissingPackages(incident.programs).length > 0).for(runs)(
-    "passes with the $release runbook at seed $seed (traffic: $hasTraffic)",
+    "keeps the $release runbook's verdict at seed $seed (traffic: $hasTraffic)",
     // The checkout incident has no verdict on a busy machine.
     { concurrent: name !== "checkout" },
     async ({ release, hasTraffic, seed }) => {
       const markdown = readFileSync(new URL(`testdata/${release}/${name}.md`, import.meta.url), "utf8");
       const run = await runRunbook(incident, parseRunbook(incident, markdown, name), seed, { hasTraffic });
-      const outcome = restored[release]!.includes(seed) ? "restored" : "stopped";
-      expect([run.verdict, run.outcome], formatRun(run, true)).toEqual(["passed", outcome]);
+      const restores = restored[release]!.includes(seed) && !(hasTraffic && stopsWithTraffic.includes(release));
+      const verdict = restores || !mustRestore.includes(seed) ? "passed" : "failed";
+      expect([run.verdict, run.outcome], formatRun(run, true)).toEqual([verdict, restores ? "restored" : "stopped"]);
     },
   );
 });
