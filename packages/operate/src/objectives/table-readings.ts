@@ -23,6 +23,8 @@ export interface TableDoubt {
   readonly attained: number;
   /** Whether `--strict` requires `--numbers`. */
   readonly failsStrict: boolean;
+  /** Set if the SLO passes as reported, but would fail under this reading. */
+  readonly wouldFail?: true;
 }
 
 interface Choice<Judged> {
@@ -83,6 +85,7 @@ export function chooseReading<Judged extends Reading>(
   if (!passes) return { reading: detected };
   const asCounts = readAs("counts");
   if (hasDrops(columns)) return chooseWorse(detected, asCounts);
-  // Every healthy counter only rises, and real counts almost never do, so this only deserves a warning.
-  return { reading: detected, ...(listVerdicts(asCounts).includes(false) && { doubt: toDoubt(asCounts) }) };
+  // Every healthy counter only rises, and real counts almost never do, so the exit code stays a pass.
+  if (!listVerdicts(asCounts).includes(false)) return { reading: detected };
+  return { reading: detected, doubt: { ...toDoubt(asCounts), wouldFail: true } };
 }

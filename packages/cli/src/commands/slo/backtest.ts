@@ -121,6 +121,13 @@ interface Results {
   readonly isInDoubt: boolean;
 }
 
+/** Returns the line to print instead of "No problems found," if a table leaves the verdict open. */
+function explainNoVerdict(replays: readonly Replay[], isInDoubt: boolean): string | undefined {
+  if (isInDoubt) return "? No verdict under --strict. Fix the warnings about the table below.";
+  if (!replays.some(({ doubt }) => doubt?.wouldFail === true)) return undefined;
+  return "? The verdict depends on whether the table holds counters or counts. Add --numbers to say which.";
+}
+
 function formatResults(
   { replays, rules, input, warnings, isInDoubt }: Results,
   release: PrometheusRelease,
@@ -128,7 +135,7 @@ function formatResults(
 ): string {
   if (json === true)
     return formatBacktestJson(replays, { ...(rules === undefined ? {} : serializeRuleReplay(rules)), input, warnings });
-  const noVerdict = isInDoubt ? "? No verdict under --strict. Fix the warnings about the table below." : undefined;
+  const noVerdict = explainNoVerdict(replays, isInDoubt);
   const texts = [
     replays.length === 0 ? "" : formatBacktestText(replays, release, noVerdict),
     rules === undefined ? "" : formatRulesText(rules, strict === true, noVerdict),

@@ -181,9 +181,11 @@ describe("a table that could hold counts or counters", () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/measured: 99\.956%.*could also hold counters.* 100%/s)]);
   });
 
-  it("gets a warning if nothing drops, but it would fail as counts", async () => {
+  it("asks, and keeps its exit code, if nothing drops but it would fail as counts", async () => {
     const { code, out } = await backtest({ total: rising, errors: () => 500 }, "", "--strict");
     expect([code, out]).toEqual([0, expect.stringMatching(/Warning: .*could also hold counts.* 97\.8/)]);
+    expect(out).toContain("? The verdict depends on whether the table holds counters or counts.");
+    expect(out).not.toContain("No problems found");
   });
 
   it("doesn't include noisy counts", async () => {
