@@ -193,17 +193,11 @@ export function couldSwitch(service: Fact, live: Fact, idle: Fact): boolean {
   return hasOtherValue && sharesLabel && findProgramCaveat(idle, live) === undefined;
 }
 
-/**
- * Whether a workload that no Service selects is the idle side of a blue-green pair. If it has replicas, it could be a
- * worker, so it has to be configured exactly like the live side.
- */
-function isIdleSideOf(own: Fact, live: Fact, selectors: readonly Fact[]): boolean {
-  const services = selectors.filter((service) => couldSwitch(service, live, own));
-  if (services.length === 0 || findDeploymentCaveat(own, live, selectors) !== undefined) return false;
-  if (own.replicas === 0) return true;
-  const portCaveat = findPortCaveat(own.routing!, live.routing!, listTargetPorts(services));
-  return (portCaveat ?? findConfigCaveat(own, live, selectors)) === undefined;
-}
+/** Whether a workload that no Service selects is the idle side of a blue-green pair. One with replicas could be a worker. */
+const isIdleSideOf = (own: Fact, live: Fact, selectors: readonly Fact[]): boolean =>
+  own.replicas === 0 &&
+  selectors.some((service) => couldSwitch(service, live, own)) &&
+  findDeploymentCaveat(own, live, selectors) === undefined;
 
 /**
  * Lists the workloads that share a Service with this one or, if it has no Service, that serve in its place.

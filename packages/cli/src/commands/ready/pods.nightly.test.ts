@@ -175,7 +175,7 @@ describe("workloads behind one Service", () => {
   it.each([
     ["no replicas", [blue, green(0), toBlue], "passed"],
     ["no replicas and other settings", [blue, green(0, "env: [{ name: COLOR }]"), toBlue], "passed"],
-    ["one replica", [blue, green(1), toBlue], "passed"],
+    ["one replica, as a worker could", [blue, green(1), toBlue], "failed"],
     ["one replica on both sides", [workload("blue", 1), green(1), toBlue], "failed"],
     ["the Service on the single replica", [blue, green(1), service("app: web, track: web")], "failed"],
     ["the Service on the stopped side", [blue, green(0), service("app: web, track: web")], "unknown"],
@@ -187,6 +187,13 @@ describe("workloads behind one Service", () => {
       "failed",
     ],
     ["no Service", [blue, green(1)], "failed"],
+    ["no replicas and no Service", [blue, green(0)], "unknown"],
+    [
+      "no replicas and an unknown live side",
+      [blue.replace("replicas: 3", "replicas: $COUNT"), green(0), toBlue],
+      "unknown",
+    ],
+    ["no replicas and no label to switch to", [blue, green(0).replaceAll("track:", "role:"), toBlue], "unknown"],
     [
       "one replica and an unknown live side",
       [blue.replace("replicas: 3", "replicas: $COUNT"), green(1), toBlue],
