@@ -24,6 +24,7 @@ it.each([
 it.each([
   [["packages/server/src/crash"], "npm run test:slow -- packages/server/src/crash"],
   [["--slow", "tools/testing/tiers"], "npm test -- tools/testing/tiers"],
+  [["--slow", "testing/tiers", "-t", "every test"], 'npm test -- testing/tiers -t "every test"'],
   [["tools/testing"], undefined],
   [["no/such/path"], undefined],
   [[], undefined],

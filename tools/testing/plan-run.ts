@@ -33,9 +33,10 @@ export function planRun(args: readonly string[]): RunPlan {
 }
 
 /** Returns the command to use instead, if all of the tests under a plan's paths are in the other command's tiers. */
-export function suggestCommand({ tiers, testsPackage, paths }: RunPlan): string | undefined {
+export function suggestCommand({ tiers, testsPackage, paths, vitestArgs }: RunPlan): string | undefined {
   const hasMatch = (files: readonly string[]) => files.some((file) => paths.some((path) => file.includes(path)));
   if (hasMatch(listTestFiles(tiers, testsPackage))) return undefined;
-  if (hasMatch(listTestFiles(["fast"], false))) return `npm test -- ${paths.join(" ")}`;
-  return hasMatch(listTestFiles(["slow", "nightly"], false)) ? `npm run test:slow -- ${paths.join(" ")}` : undefined;
+  const args = vitestArgs.map((arg) => (arg.includes(" ") ? JSON.stringify(arg) : arg)).join(" ");
+  if (hasMatch(listTestFiles(["fast"], false))) return `npm test -- ${args}`;
+  return hasMatch(listTestFiles(["slow", "nightly"], false)) ? `npm run test:slow -- ${args}` : undefined;
 }

@@ -58,6 +58,7 @@ describe.each(incidents)("$name", (incident) => {
 });
 
 it.each(listCases("slow"))("$incident.name runs each case in exactly one tier", async (slow) => {
+  expect([slow.complications.length, slow.controls.length]).toEqual([1, 1]);
   const nightly = listCases("nightly").find(({ incident }) => incident === slow.incident)!;
   const listNames = (...lists: (readonly { name: string }[])[]) =>
     lists
