@@ -8,6 +8,8 @@ export interface SearchHit {
   readonly names?: readonly RegExp[];
   /** Whether the section scores well enough to be a likely answer. */
   readonly fits: boolean;
+  /** Set if the section has the whole query, word for word. It's only checked when the first hit doesn't fit. */
+  readonly isExact?: true;
   /** The answer's error message that the query contains. */
   readonly error?: string;
   /** Set on every hit if no section has the query's quoted phrases, so their words were searched for instead. */

@@ -68,7 +68,7 @@ export function searchDocs(docs: Docs, question: string) {
   const quoted = overrides.slice(0, maxQuotedOverrides).map(describeOverride);
   const others = overrides.slice(maxQuotedOverrides);
   const results = [...groups.flat(), ...quoted];
-  const isWeak = isWeakMatch(hits);
+  const isWeak = isWeakMatch(hitGroups.flat());
   const emergencies = isWeak ? listEmergencies(docs) : [];
   if (results[0] === undefined) {
     const text = `Nothing in ${docs.title} matches. To list its pages, run \`fieldbook docs\`.`;
