@@ -36,9 +36,13 @@ const toPageId = (slug: string): string => `answers/${slug.slice(0, 120)}`;
 const getNamedTopic = ({ facts }: AnswerSection): AnswerTopic | undefined =>
   answerTopics.find(({ id }) => id === facts?.topic);
 
+/** A section's topic decides, and without one, its chapter's front matter does. */
+export const isEmergencySection = (section: AnswerSection, { emergencies = [] }: Chapter): boolean =>
+  getNamedTopic(section)?.isEmergency ?? emergencies.includes(section.heading.id);
+
 /** A section without a topic joins most of its chapter's answers, or else is listed under the chapter's name. */
-function inferTopic({ heading }: AnswerSection, siblings: readonly AnswerSection[], chapter: Chapter): AnswerTopic {
-  const isEmergency = chapter.emergencies?.includes(heading.id) === true;
+function inferTopic(section: AnswerSection, siblings: readonly AnswerSection[], chapter: Chapter): AnswerTopic {
+  const isEmergency = isEmergencySection(section, chapter);
   const topics = siblings.map(getNamedTopic).filter((topic) => topic?.isEmergency === isEmergency);
   const [commonest] = [...Map.groupBy(topics, (topic) => topic).values()].toSorted((a, b) => b.length - a.length);
   const id = slugify(`${isEmergency ? "emergencies" : "answers"} in ${chapter.id}`);

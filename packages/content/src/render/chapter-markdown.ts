@@ -3,6 +3,7 @@ import remarkGfm from "remark-gfm";
 import remarkStringify from "remark-stringify";
 import { unified } from "unified";
 import { visit } from "unist-util-visit";
+import { isEmergencySection } from "../answers/answer-pages.ts";
 import { listAnswerSections } from "../answers/answer-sections.ts";
 import type { AnswerSection } from "../answers/answer-sections.ts";
 import { slugify } from "../parse/block-ids.ts";
@@ -211,6 +212,7 @@ export function renderChapterMarkdown(
     const notes = formatHeadingNotes({
       id: needsId ? block.id : undefined,
       isAnswer: answer !== undefined,
+      isEmergency: answer !== undefined && isEmergencySection(answer, chapter),
       errors: (answer?.facts ?? (block.kind === "heading" ? block.answer : undefined))?.errors,
       editedBy: getEditedBy(block),
     });

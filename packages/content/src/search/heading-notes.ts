@@ -3,6 +3,8 @@ interface HeadingNotes {
   /** Set if it may not be the heading's slug, as after a title is reworded. */
   readonly id: string | undefined;
   readonly isAnswer: boolean;
+  /** Only an answer can be one. */
+  readonly isEmergency: boolean;
   readonly errors: readonly string[];
   /** Below a page's title: the company that wrote the whole page. */
   readonly company: string | undefined;
@@ -25,10 +27,13 @@ export const readAnnotations = (prose: string, label: string): string[] =>
     : [];
 
 /** Returns the comments, or an empty string if there's nothing to record. */
-export const formatHeadingNotes = ({ id, isAnswer, errors, company, editedBy }: Partial<HeadingNotes>): string =>
-  Object.entries({ ID: id, Answer: isAnswer ? "yes" : undefined, Company: company, Edited: editedBy, Error: errors })
+export function formatHeadingNotes({ id, isAnswer, isEmergency, errors, company, editedBy }: Partial<HeadingNotes>): string {
+  // An older `fieldbook docs` can read a newer server's pages. It accepts any value, but stops at an unknown label.
+  const kind = isEmergency ? "emergency" : "yes";
+  return Object.entries({ ID: id, Answer: isAnswer ? kind : undefined, Company: company, Edited: editedBy, Error: errors })
     .flatMap(([label, values = []]) => [values].flat().map((value) => formatAnnotation(label, value)))
     .join("\n");
+}
 
 /** Reads the notes of the heading that a section starts with. */
 export function readHeadingNotes(section: string): HeadingNotes {
@@ -37,6 +42,7 @@ export function readHeadingNotes(section: string): HeadingNotes {
   return {
     id: read("ID")[0],
     isAnswer: read("Answer").length > 0,
+    isEmergency: read("Answer").includes("emergency"),
     errors: read("Error"),
     company: read("Company")[0],
     editedBy: read("Edited")[0],

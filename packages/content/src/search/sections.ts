@@ -14,6 +14,8 @@ interface SectionName {
   readonly isOverride?: true;
   /** Set if the page's status says that it doesn't apply, as "superseded" and "example" do. */
   readonly isDemoted?: true;
+  /** Set for an emergency's answer and its subsections. */
+  readonly isEmergency?: true;
 }
 
 /** A heading and the Markdown up to the next heading. */
@@ -100,17 +102,19 @@ export function splitMarkdown(page: string, markdown: string): readonly Section[
   const author = readHeadingNotes(intro.markdown).company;
   const isDemoted = demotedStatus.test(removeCodeBlocks(intro.markdown));
   let isInProduction = false;
+  let isEmergency = false;
   return sections.map((section, index) => {
     const notes = readHeadingNotes(section.markdown);
     const id = section === intro ? page : `${page}#${takeAnchor(section.heading, notes.id)}`;
     if (section.depth <= 2) isInProduction = id.endsWith("#in-production") && !page.startsWith("docs/");
+    if (section.depth <= 3) isEmergency = notes.isEmergency;
     // A handbook that 0.6.0 built has no notes.
     const isAnswer = notes.isAnswer || (isInProduction && section.depth === 3 && section.heading.endsWith("?"));
     const source = author
       ? { company: author, ...(isDemoted && { isDemoted }) }
       : notes.editedBy && { company: notes.editedBy, isOverride: true as const };
     const answer = isAnswer && { isAnswer, ...(source && { subsections: joinSubsections(sections, index) }) };
-    return { id, ...section, title: intro.heading, ...answer, ...source };
+    return { id, ...section, title: intro.heading, ...answer, ...source, ...(isEmergency && { isEmergency }) };
   });
 }
 
@@ -209,7 +213,7 @@ const flattenAnswer = (markdown: string): string =>
     .replaceAll(unsearchedLines, "");
 
 export function toSearchEntry(section: Section): SearchEntry {
-  const { id, title, heading, markdown, subsections, isAnswer, company, isOverride, isDemoted } = section;
+  const { id, title, heading, markdown, subsections, isAnswer, company, isOverride, isDemoted, isEmergency } = section;
   const prose = removeCodeBlocks(markdown).replaceAll("\r\n", "\n");
   const code = splitAtFences(markdown)
     .map((span) => span.code ?? "")
@@ -223,6 +227,7 @@ export function toSearchEntry(section: Section): SearchEntry {
     title,
     heading,
     ...(company !== undefined && { company, isOverride, isDemoted }),
+    ...(isEmergency && { isEmergency }),
     text: toPlainText(joinWrappedLines(flattenQuotes(body.replaceAll(editionMarks, "")))),
     ...(code !== "" && { code }),
     ...(questions.length > 0 && { questions }),

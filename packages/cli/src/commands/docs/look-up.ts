@@ -42,14 +42,33 @@ function findUnlistedAnswer(pages: Docs["pages"], anchor: string): string | unde
   return isListed ? undefined : findAnswerId(pages, `answers/${anchor}`, "");
 }
 
-/** Returns the triage table and the list of emergencies, unless an edition hides them. */
-export function listEmergencies({ pages }: Docs): readonly Pick<Section, "id" | "heading">[] {
-  const find = (id: string): readonly Section[] =>
-    splitMarkdown(getPageId(id), pages.get(getPageId(id)) ?? "").filter((section) => section.id === id);
-  const triageId = findAnswerId(pages, triageAnswerId, "");
+function withSubsections(sections: readonly Section[], start: number): readonly Section[] {
+  const end = sections.findIndex(({ depth }, index) => index > start && depth <= sections[start]!.depth);
+  return sections.slice(start, end < 0 ? undefined : end);
+}
+
+/** Returns the triage page's section followed by its subsections, or nothing if an edition hides it. */
+function findTriage({ pages }: Docs): readonly Section[] {
+  const id = findAnswerId(pages, triageAnswerId, "");
+  if (id === undefined) return [];
+  const sections = splitMarkdown(getPageId(id), pages.get(getPageId(id))!);
   // A hidden answer's ID leads to the closest heading that's left.
-  const triage = triageId === undefined ? [] : find(triageId).filter(({ isAnswer }) => isAnswer);
-  return [...triage, ...find("answers#emergencies")].map(({ id, heading }) => ({ id, heading }));
+  const start = sections.findIndex((section) => section.id === id && section.isAnswer);
+  return start < 0 ? [] : withSubsections(sections, start);
+}
+
+/** Returns the triage table and the list of emergencies, unless an edition hides them. */
+export function listEmergencies(docs: Docs): readonly Pick<Section, "id" | "heading">[] {
+  const list = splitMarkdown("answers", docs.pages.get("answers") ?? "").filter(({ id }) => id === "answers#emergencies");
+  return [...findTriage(docs).slice(0, 1), ...list].map(({ id, heading }) => ({ id, heading }));
+}
+
+/** Returns a line that offers the triage page, since a result may be for a different emergency than the reader's. */
+export function offerTriage(docs: Docs, results: readonly SearchEntry[]): readonly string[] {
+  if (!results.some(({ isEmergency }) => isEmergency)) return [];
+  const ids = findTriage(docs).map(({ id }) => id);
+  const isListed = results.some(({ id }) => ids.includes(id));
+  return ids[0] === undefined || isListed ? [] : [`Not sure what's wrong? Start with triage: ${ids[0]}`];
 }
 
 const topAnchor = "_top";
@@ -102,7 +121,8 @@ function findSections(docs: Docs, id: string): { intro: Section; sections: reado
       .slice(0, 3)
       .map(({ entry }) => entry);
     const suggestions = similar.length === 0 ? "" : ` These sections are closest:${formatIds(similar)}`;
-    throw new UserError(`${docs.title} has no page ${page}. To list the pages, run \`fieldbook docs\`.${suggestions}`);
+    const problem = `${docs.title} has no page ${page}. To list the pages, run \`fieldbook docs\`.${suggestions}`;
+    throw new UserError([problem, ...offerTriage(docs, similar)].join("\n"));
   }
   const sections = splitMarkdown(page, source);
   const intro = sections[0]!;
@@ -112,8 +132,7 @@ function findSections(docs: Docs, id: string): { intro: Section; sections: reado
   // A heading that was once a section may now be the page's title.
   if (start < 0 && anchor === slugify(intro.heading)) return { intro, sections };
   if (start < 0) throw new UserError(`${page} has no section "${anchor}". Its sections are:${formatIds(sections)}`);
-  const end = sections.findIndex(({ depth }, index) => index > start && depth <= sections[start]!.depth);
-  return { intro, sections: sections.slice(start, end < 0 ? undefined : end) };
+  return { intro, sections: withSubsections(sections, start) };
 }
 
 /** Returns the company that wrote or changed a page or section, if any. */

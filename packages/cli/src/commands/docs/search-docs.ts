@@ -1,7 +1,7 @@
 /** Answers a question with the best sections, as text and as JSON. */
 import { findExcerpt, formatSectionTitle, groupHits, isWeakMatch, putMatchesFirst } from "@fieldbook/content/internal";
 import type { SearchEntry, SearchHit } from "@fieldbook/content/internal";
-import { describeOtherOverrides, listEmergencies, maxQuotedOverrides } from "./look-up.ts";
+import { describeOtherOverrides, listEmergencies, maxQuotedOverrides, offerTriage } from "./look-up.ts";
 import { openSearch } from "./open-search.ts";
 import type { Docs } from "./read-docs.ts";
 
@@ -65,7 +65,8 @@ export function searchDocs(docs: Docs, question: string) {
   const hitGroups = groupHits(hits, maxHandbookResults);
   const groups = hitGroups.map((group) => group.map(describeHit));
   const overrides = putMatchesFirst(search.listOverrides(hitGroups.flat()), hits);
-  const quoted = overrides.slice(0, maxQuotedOverrides).map(describeOverride);
+  const related = overrides.slice(0, maxQuotedOverrides);
+  const quoted = related.map(describeOverride);
   const others = overrides.slice(maxQuotedOverrides);
   const results = [...groups.flat(), ...quoted];
   const isWeak = isWeakMatch(hitGroups.flat());
@@ -75,9 +76,10 @@ export function searchDocs(docs: Docs, question: string) {
     return { json: { results, emergencies }, text: text + offerEmergencies(emergencies), isEmpty: true };
   }
   const lacksPhrase = hits[0]?.lacksPhrase === true;
+  const listed = [...hitGroups.flat().map(({ entry }) => entry), ...related];
   const paragraphs = [
     ...(lacksPhrase ? ["No section has that exact phrase, so these results match its words."] : []),
-    ...(isWeak ? [`No close match in ${docs.title}.${offerEmergencies(emergencies)}`] : []),
+    ...(isWeak ? [`No close match in ${docs.title}.${offerEmergencies(emergencies)}`] : offerTriage(docs, listed)),
     ...formatGroups(groups, quoted),
     ...describeOtherOverrides(others),
     `To read one, replace the question with its ID, such as '${results[0].id}'.`,

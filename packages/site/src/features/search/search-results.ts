@@ -81,11 +81,12 @@ export class SearchResults {
     const viewAllLink = document.createElement("a");
     viewAllLink.href = `/threads/?text=${encodeURIComponent(input)}`;
     viewAllLink.textContent = `${uiText.discussion}: ${counts.open + counts.resolved}`;
-    this.#count.append(" ", viewAllLink);
+    const triageLine = this.#count.querySelector(".search-triage");
+    this.#count.append(" ", viewAllLink, triageLine ?? "");
     this.#results.append(...addGroupTitle(uiText.discussion, threads.map(renderThreadItem)));
   }
 
-  #show(input: string, { results, isWeak, lacksPhrase, emergencies }: SiteResults): void {
+  #show(input: string, { results, isWeak, lacksPhrase, emergencies, triageUrl }: SiteResults): void {
     const hadFocus = this.#results.contains(document.activeElement);
     this.#results.replaceChildren(...renderGroups(results));
     if (hadFocus) (this.#results.querySelector("a") ?? this.#input).focus();
@@ -97,6 +98,8 @@ export class SearchResults {
       this.#count.replaceChildren(createText("strong", uiText.weakResults), " ", ...offerEmergencies(emergencies));
     else this.#count.textContent = lacksPhrase ? "" : uiText.bestResults(results.length, query);
     if (lacksPhrase) this.#count.prepend(uiText.phraseNotFound, " ");
+    // The notice for a weak match already links to the triage page.
+    if (triageUrl !== undefined && !isWeak) this.#count.append(" ", renderTriageLine(triageUrl));
   }
 }
 
@@ -175,6 +178,13 @@ function renderResult({
 /** Returns somewhere to go when there are no good results. An edition may have no emergencies. */
 const offerEmergencies = (links: readonly SiteLink[]): readonly (Node | string)[] =>
   links.length === 0 ? [createLink("/answers/", uiText.answers)] : [uiText.ifBroken, " ", ...createLinks(links)];
+
+/** It's outside the list of results, so Enter still opens the first one. */
+function renderTriageLine(url: string): HTMLElement {
+  const line = createText("span", `${uiText.unsureWhatIsWrong} `, "search-triage");
+  line.append(createLink(url, uiText.startWithTriage));
+  return line;
+}
 
 interface FoundThread {
   readonly id: string;

@@ -34,6 +34,8 @@ export const german: UiText = {
   noResults: (query) => `Zu „${query}“ wurde nichts gefunden.`,
   weakResults: "Kein guter Treffer.",
   ifBroken: "Bei einer akuten Störung hier anfangen:",
+  unsureWhatIsWrong: "Ursache unklar?",
+  startWithTriage: "Mit der Triage anfangen",
   fromCompany: (company) => `Von ${company}`,
   fromHandbook: "Aus dem Handbuch",
   moreResults: "Weitere Treffer",
