@@ -59,7 +59,9 @@ function findTriage({ pages }: Docs): readonly Section[] {
 
 /** Returns the triage table and the list of emergencies, unless an edition hides them. */
 export function listEmergencies(docs: Docs): readonly Pick<Section, "id" | "heading">[] {
-  const list = splitMarkdown("answers", docs.pages.get("answers") ?? "").filter(({ id }) => id === "answers#emergencies");
+  const list = splitMarkdown("answers", docs.pages.get("answers") ?? "").filter(
+    ({ id }) => id === "answers#emergencies",
+  );
   return [...findTriage(docs).slice(0, 1), ...list].map(({ id, heading }) => ({ id, heading }));
 }
 

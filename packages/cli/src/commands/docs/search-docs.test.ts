@@ -90,3 +90,57 @@ it("quotes five overrides, starting with any that match, and says where the rest
     expect(output).toContain("For the rest of the changes by Acme, read a/b.");
   }
 });
+
+const emergency = (heading: string, text: string): string =>
+  `### ${heading}\n\n<!-- Answer: emergency -->\n\n${text}\n`;
+
+const createEmergencyDocs = (triageAnchor: string) =>
+  createDocs({
+    "a/b": [
+      "# B\n\n## In production\n",
+      emergency("Paged", "Acknowledge any outage.\n\n#### Escalation\n\nPhone about storage."),
+      emergency("Full disk", "Grow the volume in an outage.\n\n#### Cleanup\n\nRotate logs to free storage."),
+      "### Sizing\n\n<!-- Answer: yes -->\n\nBuy headroom.\n",
+      formatFormerId(triageAnswerId, triageAnchor),
+    ].join("\n"),
+  });
+
+const triageLine = "Not sure what's wrong? Start with triage: a/b#paged";
+
+it.each([
+  ["an emergency", "volume", true],
+  ["an emergency's subsection", "rotate", true],
+  ["an everyday answer", "headroom", false],
+  ["an emergency and the triage page", "outage", false],
+  ["an emergency and part of the triage page", "storage", false],
+])("decides whether to offer triage with %s", (_, query, isOffered) => {
+  const { json, text } = searchDocs(createEmergencyDocs("paged"), query);
+  expect(text.split("\n").includes(triageLine)).toBe(isOffered);
+  expect(Object.keys(json)).toEqual(["results"]);
+  // An edition that hides the triage page gets the same results.
+  const hidden = searchDocs(createEmergencyDocs("in-production"), query);
+  expect(hidden.json).toEqual(json);
+  expect(hidden.text).not.toContain("triage");
+});
+
+it("offers triage once for a weak match, and with the suggestions for an unknown ID", () => {
+  const docs = createEmergencyDocs("paged");
+  expect(searchDocs(docs, "volume of tomato plants").text.match(/a\/b#paged/g)).toHaveLength(1);
+  expect(() => readSection(docs, "answers/full-disk")).toThrow(triageLine);
+});
+
+it.each([
+  ["zanzibarctl", false],
+  ["zanzibarctl flush", false],
+  ["`zanzibarctl flush --all`", false],
+  ['"zanzibarctl flush"', false],
+  ["zanzibarctl tomato plants", true],
+])("only reports no close match for %s if no result has it exactly", (query, isWeak) => {
+  const docs = createDocs({
+    "a/b": "# B\n\n## Backoff\n\nAdd jitter.",
+    "pages/gateway": "# Gateway\n\n<!-- Company: Acme -->\n\nDrain it.\n\n```sh\nzanzibarctl flush --all\n```\n",
+  });
+  const { json, text } = searchDocs(docs, query);
+  expect(json.results[0]?.id).toBe("pages/gateway");
+  expect([text.includes("No close match"), "weak" in json]).toEqual([isWeak, isWeak]);
+});

@@ -132,3 +132,26 @@ it("finds every section of an index that's built in several steps", async () => 
   const search = await createSiteSearch({ handbook, others: [], keywords: [] });
   expect(handbook.filter(({ id, text }) => search(text).results[0]?.url !== `/${id}/`)).toEqual([]);
 });
+
+it("offers triage with an emergency, unless it's a result or an edition hides it", async () => {
+  const index = {
+    handbook: [
+      { id: "a/b#paged", title: "B", heading: "Paged", text: "Acknowledge any outage.", isEmergency: true },
+      { id: "a/b#disk", title: "B", heading: "Full", text: "Grow the volume in an outage.", isEmergency: true },
+      { id: "a/b#sizing", title: "B", heading: "Sizing", text: "Buy headroom." },
+    ] as const,
+    others,
+    keywords: [{ typed: ["enospc"], title: "Full", url: "/answers/disk/#cleanup", says: "" }],
+    answerUrls: { "a/b#paged": "/answers/paged/", "a/b#disk": "/answers/disk/" },
+  };
+  const search = await createSiteSearch({ ...index, triageUrl: "/answers/paged/" });
+  const isOffered = (query: string): boolean => search(query).triageUrl === "/answers/paged/";
+  expect(["volume", "enospc", "outage", "headroom"].filter(isOffered)).toEqual(["volume", "enospc"]);
+  expect((await createSiteSearch(index))("volume")).toEqual({ ...search("volume"), triageUrl: undefined });
+});
+
+it("doesn't call a name in a code block a weak match", async () => {
+  const gateway = { id: "pages/gateway", title: "Gateway", heading: "Gateway", text: "Drain it.", code: "zanzibarctl" };
+  const search = await createSiteSearch({ handbook: [answer, gateway], others, keywords: [] });
+  expect(search("zanzibarctl")).toMatchObject({ results: [{ url: "/pages/gateway/" }], isWeak: false });
+});
