@@ -17,12 +17,12 @@ function formatUntested(node: RootContent): string | undefined {
   return `::runbook[${untestedBasis}]${rehearsal ? `{rehearsal="${rehearsal}"}` : ""}`;
 }
 
-/** Removes `merged` from the front matter, because only the handbook's own files can list merged answers. */
-function removeMergedList(source: string): string {
+/** Removes a front matter key that only the handbook's own files can have. */
+function removeKey(source: string, name: "merged" | "formerTitle"): string {
   // The front matter is the file's first YAML document.
   const { contents } = parseDocument(source.slice(0, source.indexOf("\n---") + 1));
   if (!isMap(contents)) return source;
-  const entry = contents.items.find(({ key }) => isScalar(key) && key.value === "merged");
+  const entry = contents.items.find(({ key }) => isScalar(key) && key.value === name);
   if (entry === undefined) return source;
   return source.slice(0, entry.key.range[0]) + source.slice(entry.value!.range[2]);
 }
@@ -41,5 +41,5 @@ export function readAnswerSource(bookDir: string, id: string, pin: string): stri
     const { start, end } = node.position!;
     source = source.slice(0, start.offset) + line + source.slice(end.offset);
   }
-  return setBasedOn(removeMergedList(source), pin);
+  return setBasedOn(removeKey(removeKey(source, "merged"), "formerTitle"), pin);
 }

@@ -7,7 +7,7 @@ import { toCanonicalText } from "../parse/canonical-text.ts";
 import type { FrontMatter, Merge } from "../parse/front-matter.ts";
 import type { FoundBlock } from "./find-block.ts";
 import type { PinnedText } from "./override.ts";
-import { isAnswerPin, pinAnswer, pinBlock } from "./pins.ts";
+import { ignoreNewTitles, isAnswerPin, pinAnswer, pinBlock } from "./pins.ts";
 
 export interface CoveredAnswer {
   readonly id: string;
@@ -38,7 +38,7 @@ function coversSection({ action, blockId, pin, pinnedText, merge }: Target, head
   if (action === "hide" && (merge ?? heading.answer?.merged) !== undefined) return true;
   if (pinnedText !== undefined) return isAnswerPin(pin, pinnedText);
   const title = blockId === heading.id ? heading.text : merge?.title;
-  return title?.endsWith("?") === true && pin !== heading.hash;
+  return title?.endsWith("?") === true && pin !== ignoreNewTitles(pinBlock(heading), pin, [heading]).hash;
 }
 
 /** Returns how much of an answer a `replace` or `hide` entry covers, or `undefined` if its target isn't one. */

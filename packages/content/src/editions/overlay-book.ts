@@ -17,11 +17,11 @@ import type { EditionPlan, PageEntry } from "./edition-file.ts";
 import type { EditionDir } from "./edition-dir.ts";
 import { forwardMergedAnchors, reserveMergedPages } from "./merged-answers.ts";
 import { getAdditionState, listHiddenIds } from "./override.ts";
-import type { Override } from "./override.ts";
+import type { Override, PinnedText } from "./override.ts";
 import { unlinkHiddenTargets, overlayChapters } from "./overlay-chapter.ts";
 import { overlayRings } from "./overlay-rings.ts";
 import { overlayGlossary } from "./overlay-glossary.ts";
-import { pinPage } from "./pins.ts";
+import { ignoreNewTitles, pinPage } from "./pins.ts";
 import { getTargetPage } from "./read-patch.ts";
 
 /** The handbook with one or more editions applied, before whole-book validation. */
@@ -191,17 +191,17 @@ function overlayPage(
   };
   const withPages = (pages: readonly DraftPage[]): readonly PartDraft[] =>
     parts.map((item) => (item === part ? { ...item, pages } : item));
+  const current = page && pinDraftPage(page, entry.pin, vocabulary);
   if (action === "add") {
     const override: Override = {
       ...fields,
-      ...getAdditionState(page === undefined ? undefined : pinPage(getText(page, vocabulary)), entry.pin),
+      ...getAdditionState(current, entry.pin),
     };
     const editionPage = readPage(override);
     if (page !== undefined)
       return { parts: withPages(part.pages.map((item) => (item === page ? editionPage : item))), override };
     return { parts: withPages(insertPage(part, editionPage, entry.after, location, reader.warnings)), override };
   }
-  const current = page === undefined ? undefined : pinPage(getText(page, vocabulary));
   if (page === undefined && base.text(entry.pin) === undefined) {
     const ids = parts.flatMap((item) => item.pages.map(({ draft }) => draft.id));
     throw new ContentError(location, `Unknown page "${id}" in the base.`, suggestNames(id, ids));
@@ -240,6 +240,11 @@ function getText({ draft, text }: DraftPage, vocabulary: Vocabulary): string {
   return buildChapter(draft, vocabulary)
     .blocks.map((block) => block.text)
     .join("\n\n");
+}
+
+function pinDraftPage(page: DraftPage, pin: string | undefined, vocabulary: Vocabulary): PinnedText {
+  const { blocks } = buildChapter({ ...page.draft, isLenient: true }, vocabulary);
+  return ignoreNewTitles(pinPage(getText(page, vocabulary)), pin, blocks);
 }
 
 function insertPage(

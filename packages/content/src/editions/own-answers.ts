@@ -27,7 +27,7 @@ import { findMerge, findMergedHeading, placeInFormerChapter } from "./merged-ans
 import { coverAnswer } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
 import type { Patch } from "./patch.ts";
-import { pinAnswer } from "./pins.ts";
+import { ignoreNewTitles, pinAnswer } from "./pins.ts";
 import { readReleasedAnswers } from "./released-book.ts";
 
 /** The base's answer that a file is named after. */
@@ -138,7 +138,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
   const path = dir.resolvePath(file);
   const text = dir.read(file);
   const pin = readBasedOn(text);
-  const current = page && pinAnswer([page.heading, ...page.body]);
+  const current = page && ignoreNewTitles(pinAnswer([page.heading, ...page.body]), pin, [page.heading]);
   const baseThen = current !== undefined && pin === current.hash ? current.text : base.text(pin);
   const nodes = toNodes(draft, replaced, baseThen);
   for (const root of nodes) visit(root, (node) => void (node.data = { ...node.data, file: path }));

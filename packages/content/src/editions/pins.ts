@@ -37,6 +37,25 @@ export function pinParts(paragraph: Block, others: readonly Block[]): PinnedText
   return { hash: hashContent("parts", text), text, id: paragraph.id };
 }
 
+/**
+ * Returns the text that `pin` was made from if only answers' titles have changed since, and otherwise `current`. A new
+ * title isn't new advice, so an edition has nothing to review.
+ *
+ * @param blocks The blocks that `current` was made from. Only headings matter.
+ */
+export function ignoreNewTitles(current: PinnedText, pin: string | undefined, blocks: readonly Block[]): PinnedText {
+  if (pin === undefined || pin === current.hash) return current;
+  const formerTitles = new Map(
+    blocks.map((block) => [block.text, block.kind === "heading" ? block.answer?.formerTitle : undefined]),
+  );
+  // A page's text is Markdown, so its titles follow "### ".
+  const text = current.text.replaceAll(
+    /^(### )?(.+)/gm,
+    (_, marks: string = "", line: string) => marks + (formerTitles.get(line) ?? line),
+  );
+  return matchesPin(pin, text) ? { ...current, hash: pin, text } : current;
+}
+
 export const isAnswerPin = (pin: string | undefined, text: string | undefined): boolean =>
   text !== undefined && hashContent("answer", text) === pin;
 

@@ -20,7 +20,7 @@ import type { Override } from "./override.ts";
 import type { OwnAnswerContext } from "./own-answers.ts";
 import { removesBlock } from "./patch.ts";
 import type { BlockAction, Patch } from "./patch.ts";
-import { isAnswerPin, pinBlock, pinParts } from "./pins.ts";
+import { ignoreNewTitles, isAnswerPin, pinBlock, pinParts } from "./pins.ts";
 import { readPassage } from "./read-passage.ts";
 import { findReleasedHeading, listRewordedSplits } from "./released-book.ts";
 import { isTakenFrom, findSplitOffBlocks, isVerbatimIn } from "./split-paragraph.ts";
@@ -172,7 +172,8 @@ export function readPatches(
     warnings.push(problem);
   };
   const parts = found && findSplitOffParagraphs(target, found, chapters);
-  const current = answer?.pinned ?? parts?.pinned;
+  const pinned = answer?.pinned ?? parts?.pinned;
+  const current = found && pinned && ignoreNewTitles(pinned, entry.pin, [found.block]);
   const { text } = entry;
   const passage = { location: plan.locationOf("blocks", index, "text"), chapter: page, vocabulary, report };
   const nodes = (text === undefined ? [] : readPassage(text, passage)).flatMap((node) =>

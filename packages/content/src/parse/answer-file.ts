@@ -6,8 +6,11 @@ import { answerTopics } from "../answers/topics.ts";
 import { readYaml } from "../yaml-data.ts";
 import { movedTargetSchema, splitYaml } from "./front-matter.ts";
 
+const titleSchema = v.pipe(textSchema, v.regex(/^[^\n]+$/u, "expected a title on one line"));
+
 const frontMatterSchema = v.strictObject({
-  title: v.pipe(textSchema, v.regex(/^[^\n]+$/u, "expected a title on one line")),
+  title: titleSchema,
+  formerTitle: v.optional(titleSchema),
   topic: v.optional(v.picklist(answerTopics.map(({ id }) => id))),
   errors: v.optional(v.array(textSchema), []),
   merged: v.optional(v.array(movedTargetSchema)),

@@ -100,7 +100,7 @@ function expandAnswer(
     const hint = "Use the name of a file in the handbook's answers directory, in lowercase and without .md.";
     throw new ContentError(location, `Unknown answer "${id}".`, hint);
   }
-  const { section, topic, errors, merged } = parseAnswerFile(file.text, file.path);
+  const { section, topic, errors, merged, formerTitle } = parseAnswerFile(file.text, file.path);
   const tree = readMarkdown(section);
   const [heading, ...body] = tree.children as [Heading, ...RootContent[]];
   const nextSection = body.find((child) => isAnswerDirective(child) || (child.type === "heading" && child.depth <= 3));
@@ -108,7 +108,7 @@ function expandAnswer(
     const hint = "Use #### for a subheading, and include other answers from the chapter.";
     throw new ContentError(locateNode(nextSection, file.path), "An answer can only have one section.", hint);
   }
-  heading.data = { answer: { id, topic, errors, ...(merged && { merged }) } };
+  heading.data = { answer: { id, topic, errors, ...(merged && { merged }), ...(formerTitle && { formerTitle }) } };
   resolveInline(tree, file.path, `answers/${id}`, vocabulary);
   tree.children = tree.children.flatMap((child) => expandAttachment(child, file.path, chapterId, vocabulary));
   visit(tree, (child) => void (child.data = { ...child.data, file: file.path }));

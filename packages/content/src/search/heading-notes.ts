@@ -27,10 +27,23 @@ export const readAnnotations = (prose: string, label: string): string[] =>
     : [];
 
 /** Returns the comments, or an empty string if there's nothing to record. */
-export function formatHeadingNotes({ id, isAnswer, isEmergency, errors, company, editedBy }: Partial<HeadingNotes>): string {
+export function formatHeadingNotes({
+  id,
+  isAnswer,
+  isEmergency,
+  errors,
+  company,
+  editedBy,
+}: Partial<HeadingNotes>): string {
   // An older `fieldbook docs` can read a newer server's pages. It accepts any value, but stops at an unknown label.
   const kind = isEmergency ? "emergency" : "yes";
-  return Object.entries({ ID: id, Answer: isAnswer ? kind : undefined, Company: company, Edited: editedBy, Error: errors })
+  return Object.entries({
+    ID: id,
+    Answer: isAnswer ? kind : undefined,
+    Company: company,
+    Edited: editedBy,
+    Error: errors,
+  })
     .flatMap(([label, values = []]) => [values].flat().map((value) => formatAnnotation(label, value)))
     .join("\n");
 }

@@ -19,14 +19,15 @@ import type { SiteBook } from "./site-book.ts";
 /** Returns the name that labels an edition's own text. */
 const getCompanyName = (book: SiteBook): string => book.edition?.edition.company ?? getBookTitle(book);
 
-/** Adds the `questions` of an edition's page or answers to the handbook's. */
-function addOwnQuestions(chapter: Chapter, book: SiteBook): SiteBook["questions"] {
+/** Adds the `questions` of an edition's page or answers, and each answer's former title, to the book's questions. */
+function collectQuestions(chapter: Chapter, book: SiteBook): SiteBook["questions"] {
   const questions = new Map(book.questions);
   if (chapter.questions !== undefined) questions.set(chapter.id, chapter.questions);
   for (const block of chapter.blocks) {
-    if (block.kind !== "heading" || block.answer?.questions === undefined) continue;
+    if (block.kind !== "heading" || block.answer === undefined) continue;
+    const { questions: own = [], formerTitle = [] } = block.answer;
     const id = `${chapter.id}#${block.id}`;
-    questions.set(id, [...block.answer.questions, ...(questions.get(id) ?? [])]);
+    questions.set(id, [own, formerTitle, questions.get(id) ?? []].flat());
   }
   return questions;
 }
@@ -55,7 +56,7 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
       facts,
     );
   const markdown = reuseForChapter(chapter, book, ["markdown", facts], render, "text");
-  return addQuestions(chapter.id, markdown, addOwnQuestions(chapter, book)) + formatRedirects(chapter, book);
+  return addQuestions(chapter.id, markdown, collectQuestions(chapter, book)) + formatRedirects(chapter, book);
 }
 
 const formatManual = (manual: Manual): string =>
