@@ -159,8 +159,12 @@ function writeKubeconfig(dir: string, proxy: Server): string {
   return path;
 }
 
-/** Starts a control plane, which takes about five seconds. */
-export async function startKubernetes(): Promise<TestKubernetes> {
+/**
+ * Starts a control plane, which takes about five seconds.
+ *
+ * @param options Without `runsPods`, pods stay pending until the test sets their status.
+ */
+export async function startKubernetes({ runsPods = true } = {}): Promise<TestKubernetes> {
   const supervisor = new Supervisor("kubernetes");
   const dir = supervisor.dir;
   const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
@@ -192,7 +196,7 @@ export async function startKubernetes(): Promise<TestKubernetes> {
   const proxy = await startProxy(api, cpuUsage);
   const kubeconfig = writeKubeconfig(dir, proxy);
   supervisor.start("kube-controller-manager", buildControllerFlags(kubeconfig));
-  const podRunner = setInterval(() => void runPods(api).catch(() => {}), 200);
+  const podRunner = runsPods ? setInterval(() => void runPods(api).catch(() => {}), 200) : undefined;
   return {
     kubectl: async (namespace, args, input) => {
       const allArgs = ["--kubeconfig", kubeconfig, "--namespace", namespace, ...args];
