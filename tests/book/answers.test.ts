@@ -1,6 +1,7 @@
 import { listAnswerPages, listAnswers } from "@fieldbook/content";
 import { expect, it } from "vitest";
 import retired from "../../book/retired-pages.json" with { type: "json" };
+import { commonEmergencies, rareEmergencies } from "../../packages/site/src/build/data/emergency-order.ts";
 import { chapters } from "../../tools/book/snippets.ts";
 
 it("every production tab has its emergencies before its other answers", () => {
@@ -32,6 +33,18 @@ it("every row of a retired table leads to a section", () => {
 });
 
 const answerPages = listAnswerPages({ parts: [{ chapters }] });
+
+it("every emergency has one place in the list", () => {
+  const slugs = answerPages.filter(({ topic }) => topic.isEmergency).map(({ heading }) => heading.id);
+  expect([...commonEmergencies, ...rareEmergencies].toSorted()).toEqual(slugs.toSorted());
+});
+
+// The exports and `fieldbook docs answers` list emergencies from the chapters' front matter.
+it("every question with an emergency's topic is one of its chapter's emergencies", () => {
+  const questions = answerPages.filter(({ topic, heading }) => topic.isEmergency && heading.text.endsWith("?"));
+  const unlisted = questions.filter(({ chapter, heading }) => chapter.emergencies?.includes(heading.id) !== true);
+  expect(unlisted.map(({ id }) => id)).toEqual([]);
+});
 
 const listTexts = (page: string, question: string): readonly string[] =>
   answerPages

@@ -1,9 +1,11 @@
+import { listAnswerPages } from "@fieldbook/content";
 import { listSearchEntries, SectionSearch } from "@fieldbook/content/internal";
 import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/internal";
 import { expect, it } from "vitest";
 import releasedErrors from "../released-names/errors.json" with { type: "json" };
 
-const entries = listSearchEntries(buildMarkdownPages(await readSiteBook(), readManuals()));
+const book = await readSiteBook();
+const entries = listSearchEntries(buildMarkdownPages(book, readManuals()));
 const answers = entries.filter(({ lead }) => lead !== undefined);
 
 it("every answer and runbook has at least six questions in book/questions.yaml", () => {
@@ -38,4 +40,19 @@ it("every listed error puts its answer first, alone, in quotes, or in a log line
   );
   expect(pastes).not.toEqual([]);
   expect(pastes.filter(({ id, query }) => search.search(query)[0]?.entry.id !== id)).toEqual([]);
+});
+
+it("marks the same answers as emergencies that the list of answers does", () => {
+  const listed = listAnswerPages(book).filter(({ topic }) => topic.isEmergency);
+  expect(new Set(answers.filter(({ isEmergency }) => isEmergency).map(({ id }) => id))).toEqual(
+    new Set(listed.map(({ chapter, heading }) => `${chapter.id}#${heading.id}`)),
+  );
+});
+
+it("puts a retitled answer first for both its titles", () => {
+  const retitled = listAnswerPages(book).filter(({ heading }) => heading.answer?.formerTitle !== undefined);
+  expect(retitled).not.toEqual([]);
+  for (const { chapter, heading } of retitled)
+    for (const title of [heading.text, heading.answer!.formerTitle!])
+      expect.soft(search.search(title)[0]?.entry.id, title).toBe(`${chapter.id}#${heading.id}`);
 });

@@ -31,6 +31,38 @@ describe.skipIf(whyNoChromium !== undefined)("answers", () => {
     });
   });
 
+  it("keep rare emergencies under a fold that opens without JavaScript", async () => {
+    await site.visit("/answers/", { viewport: narrow, javaScriptEnabled: false }, async (page) => {
+      const rare = page.locator('main [href="/answers/when-several-cells-fail/"]');
+      expect(await rare.isVisible()).toBe(false);
+      await page.locator("section:has(> #outages) summary").press("Enter");
+      expect(await rare.isVisible()).toBe(true);
+    });
+  });
+
+  it("come with a link to triage in search, which Enter doesn't open", async () => {
+    await site.visit("/answers/", {}, async (page) => {
+      await page.locator(".answer-search").click();
+      await page.getByRole("searchbox").fill("ImagePullBackOff");
+      expect(await page.getByRole("link", { name: "Start with triage" }).getAttribute("href")).toContain("been-paged");
+      await page.keyboard.press("Enter");
+      await page.locator("h1#pods-won-t-start-or-nodes-aren-t-ready").waitFor();
+    });
+  });
+
+  it.each([
+    "a-provider-or-dependency-is-down",
+    "a-zone-or-region-is-down",
+    "dns-lookups-are-failing",
+    "pods-won-t-start-or-nodes-aren-t-ready",
+  ])("fit two phone screens: %s", async (id) => {
+    await site.visit(`/answers/${id}/`, { viewport: { width: 390, height: 844 } }, async (page) => {
+      await page.evaluate("document.fonts.ready");
+      const box = (await page.locator(".answer-basis").boundingBox())!;
+      expect(box.y + box.height).toBeLessThan(2 * 844);
+    });
+  });
+
   it.each([true, false])("keep their anchors in the chapter (JavaScript: %s)", async (javaScriptEnabled) => {
     await site.visit(answer, { javaScriptEnabled }, async (page) => {
       const block = await page.locator(".answer-basis").getAttribute("id");

@@ -20,8 +20,8 @@ export function readChapters(version: string): ReleasedBook["chapters"] {
 interface Entry {
   readonly action: string;
   readonly target: string;
-  /** The kind and the text of what it pins. */
-  readonly base: { readonly kind: string; readonly text: string };
+  /** The kind and the text of what it pins. Absent if it's unpinned. */
+  readonly base?: { readonly kind: string; readonly text: string } | undefined;
   readonly text?: string | undefined;
 }
 
@@ -38,8 +38,8 @@ export async function build(
   };
   for (const [file, text] of files) write(file, text);
   const items = entries.map(({ action, target, base, text }) => {
-    const pin = hashContent(base.kind, base.text);
-    write(`base/${pin}.txt`, base.text);
+    const pin = base && hashContent(base.kind, base.text);
+    if (base !== undefined) write(`base/${pin}.txt`, base.text);
     if (list === "pages" && text !== undefined) write(`pages/${target}.md`, text);
     return { [action]: target, pin, why: "Ours.", ...(list === "blocks" && { text }) };
   });

@@ -4,6 +4,7 @@ import { slugify, splitMarkdown, toSearchEntry, triageAnswerId, unsearchedMark }
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { groupChaptersByPart } from "./contents.ts";
 import { groupChaptersByUnit } from "./course.ts";
+import { commonEmergencies, rareEmergencies } from "./emergency-order.ts";
 import type { SiteBook } from "./site-book.ts";
 
 export interface ListedAnswer extends ShortAnswer {
@@ -28,13 +29,26 @@ export interface TopicGroup extends AnswerTopic {
 export const findTriagePage = (book: SiteBook): AnswerPage | undefined =>
   listAnswerPages(book).find(({ id }) => id === triageAnswerId);
 
-/** Questions come before the procedures that they lead to. */
-const getRank = ({ id, heading }: AnswerPage): number =>
-  id === triageAnswerId ? 0 : heading.text.endsWith("?") ? 1 : 2;
+const emergencyIds = [...commonEmergencies, ...rareEmergencies].map((slug) => `answers/${slug}`);
+
+/** The handbook's emergencies have their own order. Otherwise, questions come before the procedures that they lead to. */
+function getRank({ id, heading }: AnswerPage): number {
+  if (emergencyIds.includes(id)) return emergencyIds.indexOf(id);
+  return emergencyIds.length + (heading.text.endsWith("?") ? 0 : 1);
+}
+
+const sortPages = (book: SiteBook): readonly AnswerPage[] =>
+  listAnswerPages(book).toSorted((a, b) => getRank(a) - getRank(b));
+
+/** An emergency that an edition has changed probably isn't rare at that company. */
+export const isRareEmergency = ({ id, chapter, body }: AnswerPage): boolean =>
+  rareEmergencies.some((slug) => id === `answers/${slug}`) &&
+  body.every(({ override }) => override === undefined) &&
+  chapter.overrides?.some(({ target }) => target === "page") !== true;
 
 /** Returns every answer's and runbook's page once. An edition's own topics come last. */
 export function groupAnswersByTopic(book: SiteBook): readonly TopicGroup[] {
-  const all = listAnswerPages(book).toSorted((a, b) => getRank(a) - getRank(b));
+  const all = sortPages(book);
   const topics = new Map([...answerTopics, ...all.map(({ topic }) => topic)].map((topic) => [topic.id, topic]));
   return [...topics.values()]
     .map((topic) => ({ ...topic, pages: all.filter((page) => page.topic.id === topic.id) }))
@@ -48,10 +62,10 @@ export function groupAnswers(book: SiteBook, groups = groupChaptersByPart(book))
     title,
     answers: chapters.flatMap((chapter) => listAnswers(chapter).map((answer) => ({ ...answer, chapter }))),
   }));
-  const triage = findTriagePage(book)?.heading;
+  const order = sortPages(book).map(({ heading }) => heading);
   const emergencies = parts
     .flatMap(({ answers }) => answers.filter(({ isEmergency }) => isEmergency))
-    .toSorted((a, b) => Number(b.heading === triage) - Number(a.heading === triage));
+    .toSorted((a, b) => order.indexOf(a.heading) - order.indexOf(b.heading));
   return [
     { id: "emergencies", title: "Emergencies", answers: emergencies },
     ...parts.map((part) => ({ ...part, answers: part.answers.filter(({ isEmergency }) => !isEmergency) })),

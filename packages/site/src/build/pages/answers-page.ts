@@ -1,7 +1,7 @@
 import { icon } from "../../features/navigation/icons.ts";
 import { answerText as text } from "../../shared/i18n/answer-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
-import { answersSummary, groupAnswers, groupAnswersByTopic } from "../data/answers.ts";
+import { answersSummary, groupAnswers, groupAnswersByTopic, isRareEmergency } from "../data/answers.ts";
 import type { TopicGroup } from "../data/answers.ts";
 import { groupChaptersByUnit } from "../data/course.ts";
 import type { SiteBook } from "../data/site-book.ts";
@@ -28,12 +28,22 @@ function renderJumps(headingId: string, topics: readonly TopicGroup[]): string {
   return `<nav class="answer-jumps" aria-labelledby="${headingId}">${links.join("")}</nav>`;
 }
 
+function renderPages({ pages }: TopicGroup, book: SiteBook): string {
+  const rare = pages.filter(isRareEmergency);
+  const list = renderAnswerList(
+    pages.filter((page) => !rare.includes(page)),
+    book,
+  );
+  if (rare.length === 0) return list;
+  return `${list}<details class="rare-answers"><summary>${text.lessCommon(rare.length)}</summary>${renderAnswerList(rare, book)}</details>`;
+}
+
 export function buildAnswersPage(book: SiteBook): Page {
   const topics = groupAnswersByTopic(book);
   const units = placeUnitAnchors(book, topics);
   const renderTopic = (topic: TopicGroup): string => {
     const anchors = (units.get(topic) ?? []).map(({ id }) => `<span id="${escapeHtml(id)}"></span>`);
-    return `<section><h3 id="${topic.id}">${anchors.join("")}${escapeHtml(topic.title)}</h3>${renderAnswerList(topic.pages, book)}</section>`;
+    return `<section><h3 id="${topic.id}">${anchors.join("")}${escapeHtml(topic.title)}</h3>${renderPages(topic, book)}</section>`;
   };
   const renderHalf = (id: "emergencies" | "everyday", members: readonly TopicGroup[]): string =>
     members.length === 0

@@ -4,6 +4,7 @@ import { uiText } from "./ui-text.ts";
 const english = {
   emergencies: "Emergencies",
   everyday: "Decisions and procedures",
+  lessCommon: (count: number): string => `Less common (${count})`,
   search: "Describe the problem, or paste an error",
   related: "Related",
   lesson: "The lesson behind it",
@@ -19,6 +20,7 @@ const english = {
 const german: typeof english = {
   emergencies: "Notfälle",
   everyday: "Entscheidungen und Abläufe",
+  lessCommon: (count) => `Seltener (${count})`,
   search: "Problem beschreiben oder Fehler einfügen",
   related: "Siehe auch",
   lesson: "Die Lektion dazu",
