@@ -29,7 +29,8 @@ export class BaseTexts {
     if (pin === undefined) return undefined;
     const file = `base/${pin}.txt`;
     if (!this.#dir.has(file)) return undefined;
-    const text = this.#dir.read(file);
+    // Git can check it out with other line endings than it was written with.
+    const text = this.#dir.read(file).replaceAll("\r\n", "\n");
     if (matchesPin(pin, text)) return text;
     const location = { path: this.#dir.resolvePath(file), line: 1 };
     throw new ContentError(

@@ -71,8 +71,10 @@ export function coverAnswer(chapter: Chapter, block: Block, section: readonly Bl
 }
 
 /** Whether the base's question stays, because the replacement doesn't start with its own. */
-export const keepsQuestion = (answer: CoveredAnswer | undefined, [first]: readonly RootContent[]): boolean =>
-  answer?.isWhole === true && first !== undefined && (first.type !== "heading" || first.depth > 3);
+export const keepsQuestion = (
+  answer: Pick<CoveredAnswer, "isWhole"> | undefined,
+  [first]: readonly RootContent[],
+): boolean => answer?.isWhole === true && first !== undefined && (first.type !== "heading" || first.depth > 3);
 
 export const listHeadingIds = (nodes: readonly RootContent[]): readonly string[] =>
   nodes
@@ -82,7 +84,7 @@ export const listHeadingIds = (nodes: readonly RootContent[]): readonly string[]
 /** Passes an answer's anchors and emergency status on to its replacement, which is empty for a hidden answer. */
 export function forwardAnswer(
   frontMatter: FrontMatter,
-  answer: CoveredAnswer,
+  answer: Pick<CoveredAnswer, "id" | "isWhole" | "anchors">,
   replacement: readonly RootContent[],
 ): FrontMatter {
   const ids = listHeadingIds(replacement);
