@@ -65,11 +65,12 @@ export const workspaces: readonly Workspace[] = [
       "./puzzles": "./physics/puzzles/index.ts",
     },
   },
-  // The server imports only the anchors, not the Markdown pipeline.
+  // The server imports the anchors, and only loads the Markdown pipeline for the first suggested edit.
   library("content", ["lab", "schema", "kernel"], {
     "./anchors": "./src/anchors/index.ts",
     "./atom": "./src/atom.ts",
     "./discussion": "./src/discussion.ts",
+    "./edits": "./src/edits/index.ts",
     "./internal": "./src/internal.ts",
     "./internal/answer-file": "./src/parse/answer-file.ts",
     "./internal/incident-file": "./src/extract/incident-file.ts",

@@ -7,6 +7,7 @@ export { anchorChapter, indexInSteps, indexRevision } from "./revision.ts";
 export type { AnchorChapter, Revision } from "./revision.ts";
 export { selectorsFor } from "./selectors-for.ts";
 export type { Selection } from "./selectors-for.ts";
+export { splitSentences } from "./sentences.ts";
 export type { Steps } from "./steps.ts";
 export type { DiffPart } from "./word-diff.ts";
 export * from "../released/anchors.ts";

@@ -43,13 +43,16 @@ function onlyKnownDirectives(this: Processor, text: string): void {
   }
 }
 
+const createParser = (text: string) =>
+  unified().use(remarkParse).use(remarkGfm, { singleTilde: false }).use(remarkDirective).use(onlyKnownDirectives, text);
+
 /** Parses an edition's text: GitHub-flavored Markdown, plus Fieldbook's directives. */
 export const readPageMarkdown = (text: string): Root =>
-  parseWithStore("page", text, () =>
-    unified()
-      .use(remarkParse)
-      .use(remarkGfm, { singleTilde: false })
-      .use(remarkDirective)
-      .use(onlyKnownDirectives, text)
-      .parse(text),
-  );
+  parseWithStore("page", text, () => createParser(text).parse(text));
+
+function disableIndentedCode(this: Processor): void {
+  this.data("micromarkExtensions")!.push({ disable: { null: ["codeIndented"] } });
+}
+
+/** Like `readPageMarkdown`, but indented text isn't code, because MkDocs indents the body of a callout or a tab. */
+export const readIndentedMarkdown = (text: string): Root => createParser(text).use(disableIndentedCode).parse(text);

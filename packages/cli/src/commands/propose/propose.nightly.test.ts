@@ -165,6 +165,59 @@ it("patches an edition's own ledger and pages, in its own repository", async () 
   expect(readFileSync(answer, "utf8")).toBe("It began at 09:15.\n");
 });
 
+it("patches a command, a table cell, and a passage, and only overrides the handbook's text with --override", async () => {
+  const dir = join(scratch, "kinds");
+  mkdirSync(join(dir, "pages"), { recursive: true });
+  const yaml =
+    "title: Ours\nowner: Ops\nbase: fieldbook\nblocks:\n  - after: operate/queues#limits\n    why: Ours.\n    text: At most 200 requests.\n";
+  const text = "\uFEFF```sh\r\nzctl flush --all\r\n```\r\n\r\n| Action | Due |\r\n| - | - |\r\n| Cap it | May 15 |\r\n";
+  const [plan, page] = [writeTempFile("kinds/edition.yaml", yaml), writeTempFile("kinds/pages/a.md", text)];
+  const run = async (chapter: string, before: string, after: string, ...args: string[]) => {
+    const { thread, posts } = buildThread(before, suggest(after));
+    return propose({ thread: { ...thread, chapter }, posts }, "--edition", dir, ...args);
+  };
+  const apply = async (...args: Parameters<typeof run>): Promise<void> => {
+    const { code, output, patch } = await run(...args);
+    expect([code, output]).toEqual([0, expect.stringContaining(`git -C ${dir} apply`)]);
+    expect(spawnSync("git", ["apply", patch], { cwd: dir }).status).toBe(0);
+  };
+  await apply("pages/a", "zctl flush --all", "zctl flush --zone a");
+  await apply("pages/a", "Cap it May 15", "Cap it May 22");
+  await apply("operate/queues", "At most 200 requests.", "At most 150 requests.");
+  expect(readFileSync(page, "utf8")).toBe(text.replace("--all", "--zone a").replace("15", "22"));
+  expect(readFileSync(plan, "utf8")).toBe(yaml.replace("200", "150"));
+  const corrected = quote.replace(" ", " really ");
+  expect(readFileSync((await run("operate/queues", quote, corrected)).patch, "utf8")).toContain("+++ b/book/operate/");
+  await apply("operate/queues", quote, corrected, "--override");
+  const book = await loadEdition(dir);
+  expect(findPage(book, "operate/queues")?.blocks.filter((block) => block.text.includes(corrected))).toMatchObject([
+    { override: { action: "replace", state: "fits" } },
+  ]);
+  expect((await propose(buildThread(quote, suggest(corrected)), "--override")).output).toContain("needs an edition");
+});
+
+it("patches an answer's title in its front matter", async () => {
+  const title = "Should I use Kafka, a message queue, or a database table?";
+  const { thread, posts } = buildThread(title, suggest(title.replace("Kafka,", "Kafka:")));
+  const { patch } = await propose({ thread: { ...thread, chapter: "physics/logs-and-queues" }, posts });
+  expect(readFileSync(patch, "utf8")).toContain('+title: "Should I use Kafka: a message queue, or a database table?"');
+});
+
+it("patches the thread's own block if the page has its sentence twice", async () => {
+  const dir = join(scratch, "twice");
+  mkdirSync(join(dir, "pages"), { recursive: true });
+  writeTempFile("twice/edition.yaml", "title: Ours\nowner: Ops\nbase: fieldbook\n");
+  writeTempFile("twice/pages/a.md", "East. Stop it now.\n\nWest. Stop it now.\n");
+  const { thread, posts } = buildThread("Stop it now.", suggest("Drain it now."));
+  const run = async (...selectors: object[]) => {
+    const anchor = { selector: [...selectors, ...thread.anchor.selector] };
+    return propose({ thread: { chapter: "pages/a", anchor }, posts }, "--edition", dir);
+  };
+  expect((await run()).output).toContain("2 times");
+  const { patch } = await run({ type: "FragmentSelector", value: (await loadEdition(dir)).pages[0]!.blocks[1]!.id });
+  expect(readFileSync(patch, "utf8").match(/^\+\w.*/gm)).toEqual(["+West. Drain it now."]);
+});
+
 it("fixes one word of a step, and overwrites nothing but a patch with --force", async () => {
   const dir = join(scratch, "steps");
   mkdirSync(join(dir, "pages"), { recursive: true });

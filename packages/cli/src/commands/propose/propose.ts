@@ -1,6 +1,6 @@
 import { bookDir } from "@fieldbook/book/folder";
 import type { EditionBook } from "@fieldbook/content";
-import { extractSuggestion } from "@fieldbook/content/discussion";
+import { extractSuggestion, isUnedited, withoutCellMarks } from "@fieldbook/content/discussion";
 import { useShippedResults } from "@fieldbook/site/static";
 import type { Command } from "commander";
 import { existsSync } from "node:fs";
@@ -9,10 +9,10 @@ import { readTextFile } from "../../files.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { completeSuggestion, describeAssumption, describeRemovals } from "./complete-suggestion.ts";
-import { editChapter } from "./edit-chapter.ts";
-import { findOwnFile, findPage, loadEdition, proposeEditionText } from "./propose-edition.ts";
+import { findPage, loadEdition } from "./propose-edition.ts";
 import { isReviews, isServiceReviews, proposeReviews, saveServiceReviews } from "./propose-reviews.ts";
-import { writePatch } from "./write-patch.ts";
+import { proposeText } from "./propose-text.ts";
+import type { Proposal } from "./propose-text.ts";
 
 interface ProposeOptions {
   readonly output: string;
@@ -20,6 +20,7 @@ interface ProposeOptions {
   readonly replace?: string;
   readonly strict?: true;
   readonly edition?: string;
+  readonly override?: true;
   readonly force?: true;
 }
 
@@ -33,6 +34,7 @@ export function addPropose(program: Command, terminal: Terminal): void {
     .option("--replace <words>", "the part of the quoted text that the suggestion replaces")
     .option("--strict", "require --replace instead of assuming that a rewrite is for the whole quote")
     .option("--edition <dir>", "patch this edition's ledger and pages (default: FIELDBOOK_EDITION)")
+    .option("--override", "change the handbook's text in your edition, instead of in the handbook")
     .option("--force", "overwrite an existing file")
     .action(async (source: string, options: ProposeOptions) => {
       if (options.post !== undefined && !/^[1-9]\d{0,5}$/.test(options.post)) {
@@ -50,33 +52,18 @@ export function addPropose(program: Command, terminal: Terminal): void {
         terminal.out(await proposeReviews(response, options, edition));
         return;
       }
+      if (options.override === true && edition === undefined)
+        throw new UserError("--override needs an edition. Pass --edition, or set FIELDBOOK_EDITION.");
       const proposal = readProposal(response, source, options, edition);
-      const removals = describeRemovals(proposal.quote, proposal.suggestion);
-      const assumption = options.replace === undefined ? describeAssumption(proposal.quote, proposal.suggestion) : "";
-      const change = `- ${JSON.stringify(proposal.quote)}\n+ ${JSON.stringify(proposal.suggestion)}\n${removals}${assumption}`;
-      const path = edition && findOwnFile(edition, proposal.chapter, proposal.quote);
-      if (edition !== undefined && path !== undefined) {
-        terminal.out(proposeEditionText(edition, path, proposal.quote, proposal.suggestion, options) + change);
-        return;
-      }
-      const { file, before, suggested } = editChapter(bookDir, proposal.chapter, proposal.quote, proposal.suggestion);
-      await writePatch({ file, before, after: suggested.text }, options);
-      const markup = suggested.tookMarkup
-        ? `It replaces markup: ${suggested.replaced}\nMake sure that nothing you need is lost, such as a citation.\n`
-        : "";
-      terminal.out(`book/${file}:${suggested.line}. ${markup}Apply it: git apply ${options.output}\n${change}`);
-      if (edition !== undefined) {
-        terminal.err(
-          "This changes the handbook itself. To change only your edition, replace the passage in edition.yaml.\n",
-        );
-      }
+      await proposeText(proposal, edition, options, terminal);
+      terminal.out(describeChange(proposal, options));
     });
 }
 
-interface Proposal {
-  readonly chapter: string;
-  readonly quote: string;
-  readonly suggestion: string;
+function describeChange({ quote, suggestion }: Proposal, { replace }: ProposeOptions): string {
+  const after = withoutCellMarks(quote, suggestion);
+  const assumption = replace === undefined ? describeAssumption(quote, after) : "";
+  return `- ${JSON.stringify(quote)}\n+ ${JSON.stringify(after)}\n${describeRemovals(quote, after)}${assumption}`;
 }
 
 const isRecord = (data: unknown): data is Readonly<Record<string, unknown>> =>
@@ -94,8 +81,8 @@ function readProposal(
   const anchor = isRecord(thread) ? thread["anchor"] : undefined;
   const selectors =
     isRecord(anchor) && Array.isArray(anchor["selector"]) ? (anchor["selector"] as readonly unknown[]) : [];
-  const quoted = selectors.find((selector) => isRecord(selector) && selector["type"] === "TextQuoteSelector");
-  const quote = isRecord(quoted) ? quoted["exact"] : undefined;
+  const findSelector = (type: string) => selectors.filter(isRecord).find((selector) => selector["type"] === type);
+  const quote = findSelector("TextQuoteSelector")?.["exact"];
   const chapter = isRecord(thread) ? thread["chapter"] : undefined;
   if (typeof chapter !== "string" || typeof quote !== "string") {
     throw new UserError(
@@ -110,7 +97,7 @@ function readProposal(
   const suggestion = chosen
     .map((item) => (isRecord(item) && typeof item["body"] === "string" ? extractSuggestion(item["body"]) : undefined))
     // A prefilled block that nobody edited suggests nothing.
-    .findLast((candidate) => candidate !== undefined && candidate !== quote);
+    .findLast((candidate) => candidate !== undefined && !isUnedited(quote, candidate));
   if (suggestion === undefined && post !== undefined) {
     throw new UserError(
       `${source}: post ${post} of ${posts.length} has no suggestion. Omit --post to use the latest suggestion.`,
@@ -121,7 +108,15 @@ function readProposal(
       `${source}: no post has a suggestion. A suggestion is a code block that starts with \`\`\`suggestion.`,
     );
   }
-  return { chapter, quote, suggestion: completeSuggestion(quote, suggestion, replace, strict) };
+  const { value, refinedBy } = findSelector("FragmentSelector") ?? {};
+  const start = isRecord(refinedBy) ? refinedBy["start"] : undefined;
+  return {
+    chapter,
+    quote,
+    block: typeof value === "string" ? value : undefined,
+    offset: typeof start === "number" ? start : undefined,
+    suggestion: completeSuggestion(quote, suggestion, replace, strict),
+  };
 }
 
 /** Reads JSON from a thread's page URL, an API URL, or a file. */

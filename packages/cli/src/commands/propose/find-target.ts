@@ -1,0 +1,35 @@
+/** Finds the block that a thread quotes, and the file that it's in. */
+import { anchorChapter } from "@fieldbook/content";
+import type { Chapter } from "@fieldbook/content";
+import { findQuotes, listBlockSources } from "@fieldbook/content/edits";
+import type { EditTarget } from "@fieldbook/content/edits";
+
+/** What a thread's anchor says about its text. Only the quote is required. */
+export interface QuotedText {
+  readonly quote: string;
+  readonly block?: string | undefined;
+  /** The quote's offset in the block's text, in code points. */
+  readonly offset?: number | undefined;
+}
+
+export interface Match extends Omit<EditTarget, "fileText"> {
+  /** The file's path for messages. */
+  readonly path: string;
+  readonly line: number;
+}
+
+/** Returns the thread's own block if it still has the quote. Otherwise, it returns every block in the page that does. */
+export function findMatches(page: Chapter, { quote, block: blockId, offset }: QuotedText): readonly Match[] {
+  const sources = listBlockSources(page);
+  const matches = anchorChapter(page).blocks.flatMap((block) => {
+    const source = sources.get(block.id);
+    if (source === undefined) return [];
+    const location = { path: `${source.edition ?? "book"}/${source.file}`, line: source.line };
+    return findQuotes(block.text, quote).map((span) => ({ chapter: page.id, block, quote: span, source, ...location }));
+  });
+  const inBlock = matches.filter(({ block }) => block.id === blockId);
+  const atOffset = inBlock.filter(
+    ({ block, quote: { start } }) => Array.from(block.text.slice(0, start)).length === offset,
+  );
+  return [atOffset, inBlock].find(({ length }) => length > 0) ?? matches;
+}

@@ -1,0 +1,100 @@
+/** Writes the patch for a suggested edit. */
+import { bookDir } from "@fieldbook/book/folder";
+import { applySuggestion, assembleBook } from "@fieldbook/content";
+import type { EditionBook } from "@fieldbook/content";
+import {
+  applyEdit,
+  findSourceDir,
+  getEditedFile,
+  planEdit,
+  requireOneMatch,
+  withLocation,
+} from "@fieldbook/content/edits";
+import { parseAnswerFile } from "@fieldbook/content/internal/answer-file";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { readTextFile } from "../../files.ts";
+import { loadClaims } from "../../load-claims.ts";
+import type { Terminal } from "../../terminal.ts";
+import { findMatches } from "./find-target.ts";
+import type { Match, QuotedText } from "./find-target.ts";
+import { findPage, writeEditionPatch } from "./propose-edition.ts";
+import { writePatch } from "./write-patch.ts";
+
+export interface Proposal extends QuotedText {
+  readonly chapter: string;
+  readonly suggestion: string;
+}
+
+interface TextOptions {
+  readonly output: string;
+  readonly force?: true;
+  readonly override?: true;
+}
+
+/** Unlike `readTextFile`, this keeps a byte order mark, which a patch has to match. */
+function readExactly(path: string): string {
+  readTextFile(path);
+  return readFileSync(path, "utf8");
+}
+
+async function findTarget(proposal: Proposal, edition: EditionBook | undefined, options: TextOptions): Promise<Match> {
+  const { chapter, quote } = proposal;
+  const page = edition && findPage(edition, chapter);
+  const matches = page === undefined ? [] : findMatches(page, proposal);
+  if (matches.length > 0 || page?.isEditionPage === true || options.override === true)
+    return requireOneMatch(matches, quote, page?.path ?? `book/${chapter}.md`);
+  // The handbook's text can still be corrected after an edition has replaced it.
+  const stock = findPage(assembleBook(bookDir, await loadClaims()), chapter);
+  return requireOneMatch(stock === undefined ? [] : findMatches(stock, proposal), quote, `book/${chapter}.md`);
+}
+
+const describeLostMarkup = (markup: string | undefined): string =>
+  markup === undefined
+    ? ""
+    : `It replaces markup: ${markup}\nMake sure that nothing you need is lost, such as a link or a citation.\n`;
+
+/** An answer's title is in its front matter, and not in its Markdown. */
+function editAnswerTitle(text: string, { source, path }: Match, { quote, suggestion }: Proposal) {
+  const title = applySuggestion(parseAnswerFile(text, source.file).title, quote, suggestion, path);
+  return {
+    after: text.replace(/^title:.*(?:\r?\n +.*)*/mu, () => `title: ${JSON.stringify(title.text)}`),
+    line: text.split("\n").findIndex((line) => line.startsWith("title:")) + 1,
+    lostMarkup: title.tookMarkup ? title.replaced : undefined,
+  };
+}
+
+function editHandbookFile(fileText: string, match: Match, proposal: Proposal) {
+  if (match.block.answers !== undefined) return editAnswerTitle(fileText, match, proposal);
+  const options = { allowsMarkup: true, editsHandbook: true };
+  const { edit, ...notes } = withLocation(match, () => planEdit({ ...match, fileText }, proposal.suggestion, options));
+  return { ...notes, after: applyEdit(edit, fileText).get(match.source.file)! };
+}
+
+/** Prints where the edit is, and how to apply its patch. */
+export async function proposeText(
+  proposal: Proposal,
+  edition: EditionBook | undefined,
+  options: TextOptions,
+  terminal: Terminal,
+): Promise<void> {
+  const match = await findTarget(proposal, edition, options);
+  const { source, path } = match;
+  const sourceDir = findSourceDir(source, edition, bookDir);
+  const fileText = readExactly(join(sourceDir, source.file));
+  if (edition === undefined || (source.edition === undefined && options.override !== true)) {
+    const { after, line, lostMarkup } = editHandbookFile(fileText, match, proposal);
+    await writePatch({ file: source.file, before: fileText, after }, options);
+    terminal.out(`${path}:${line}. ${describeLostMarkup(lostMarkup)}Apply it: git apply ${options.output}\n`);
+    if (edition !== undefined)
+      terminal.err("This changes the handbook itself. To change only your edition, pass --override.\n");
+    return;
+  }
+  const dir = source.edition === undefined ? edition.edition.dir : sourceDir;
+  const { files, line, lostMarkup } = withLocation(match, () => {
+    const { edit, ...notes } = planEdit({ ...match, fileText }, proposal.suggestion, { allowsMarkup: true });
+    return { ...notes, files: applyEdit(edit, readExactly(join(dir, getEditedFile(edit)))) };
+  });
+  const location = source.edition === undefined ? `An override of ${path}:${line}` : `${path}:${line}`;
+  terminal.out(`${location}. ${describeLostMarkup(lostMarkup)}Apply it: ${writeEditionPatch(dir, files, options)}\n`);
+}

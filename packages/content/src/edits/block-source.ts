@@ -1,0 +1,80 @@
+/** Finds the file and lines that each block came from. */
+import type { Block, Chapter } from "../chapter.ts";
+import { isBasis } from "../parse/basis.ts";
+
+/** The first line of a block, and the first line of the next one in its file, if there is one. Both are 1-based. */
+export interface LineRange {
+  readonly line: number;
+  readonly nextLine?: number | undefined;
+}
+
+/** A brief, decision, or `:::lens` box. An edition can only replace one whole. */
+interface EnclosingBox extends LineRange {
+  readonly id: string;
+  readonly hash: string;
+  readonly text: string;
+}
+
+export interface BlockSource extends LineRange {
+  /** The directory name of the edition that wrote the block. Absent for the handbook's text. */
+  readonly edition?: string | undefined;
+  /** Relative to the edition's or the handbook's directory. */
+  readonly file: string;
+  /** For a passage in `edition.yaml`, its index in `blocks`. */
+  readonly entry?: number | undefined;
+  readonly box?: EnclosingBox | undefined;
+  /** For code that a `::recipe` includes from another file, the text after its opening fence. */
+  readonly recipeInfo?: string | undefined;
+}
+
+type Origin = Pick<BlockSource, "edition" | "file" | "entry">;
+
+function findOrigin({ override, file }: Block, chapter: Chapter): Origin {
+  const [dir, ...rest] = (override?.place.path ?? file ?? chapter.path).split("/");
+  // An edition's page can include one of the handbook's answers, whose blocks name their own file.
+  const isHandbookText = override === undefined && (chapter.isEditionPage !== true || file !== undefined);
+  return { edition: isHandbookText ? undefined : dir, file: rest.join("/"), entry: override?.entry?.[1] };
+}
+
+/** Whether someone wrote a block. The build adds some itself, such as the title above a passage that lost its answer. */
+function isWritten(block: Block, { edition }: Origin): boolean {
+  if (block.kind === "claim") return false;
+  if (block.kind === "lens") return true;
+  if (block.kind === "heading") return block.content.some(({ position }) => position !== undefined);
+  // Our "Basis" lines report what we ran, so a changed copy would be a false claim.
+  return block.content.position !== undefined && !(edition === undefined && isBasis(block));
+}
+
+const findRange = ({ line }: Block, firstLines: readonly number[]): LineRange => ({
+  line,
+  nextLine: firstLines.find((other) => other > line),
+});
+
+const listFirstLines = (blocks: readonly Block[]): readonly number[] =>
+  blocks.map(({ line }) => line).toSorted((a, b) => a - b);
+
+function findRecipeInfo(block: Block): string | undefined {
+  if (block.kind !== "code" || block.content.type !== "code" || block.content.data?.recipe !== "file") return undefined;
+  return `${block.content.lang} ${block.content.meta}`;
+}
+
+/** Returns the source of each block that a suggestion can change, by block ID. */
+export function listBlockSources(chapter: Chapter): ReadonlyMap<string, BlockSource> {
+  const sources = new Map<string, BlockSource>();
+  const byOrigin = Map.groupBy(chapter.blocks, (block) => JSON.stringify(findOrigin(block, chapter)));
+  for (const blocks of byOrigin.values()) {
+    const origin = findOrigin(blocks[0]!, chapter);
+    const firstLines = listFirstLines(blocks);
+    for (const block of blocks.filter((candidate) => isWritten(candidate, origin))) {
+      const range = findRange(block, firstLines);
+      if (block.kind !== "lens") {
+        sources.set(block.id, { ...origin, ...range, recipeInfo: findRecipeInfo(block) });
+        continue;
+      }
+      const box = { id: block.id, hash: block.hash, text: block.text, ...range };
+      const innerLines = listFirstLines([...blocks, ...block.blocks]);
+      for (const inner of block.blocks) sources.set(inner.id, { ...origin, ...findRange(inner, innerLines), box });
+    }
+  }
+  return sources;
+}

@@ -1,0 +1,127 @@
+/** Applies a suggestion to a block's Markdown. A reader edits plain text, so the markup around their words stays. */
+import type { Nodes } from "mdast";
+import type { Span } from "../anchors/sentences.ts";
+import { flattenNodes } from "../parse/flatten-nodes.ts";
+import { findLineStart, placeAddedText } from "./added-text.ts";
+import type { Insertion } from "./added-text.ts";
+import { createGeneratedTextError, EditError } from "./edit-error.ts";
+import { contains, isInline, listHunks, listTouchedNodes } from "./hunks.ts";
+import type { Hunk } from "./hunks.ts";
+import { readsBackAs } from "./read-back.ts";
+import { getInnerSpan, getSpan, isBlank, isInside } from "./source-map.ts";
+import type { SourceMap } from "./source-map.ts";
+
+export interface BlockEdit {
+  readonly markdown: string;
+  /** The part of the old Markdown that has the quote. */
+  readonly quoted: Span;
+  /** Whether it removed a link, a citation, or other formatting. */
+  readonly tookMarkup: boolean;
+}
+
+export interface EditOptions {
+  /** Whether Markdown in the suggestion is formatting. By default, it's shown as it was typed. */
+  readonly allowsMarkup?: boolean;
+}
+
+/**
+ * The characters to escape, from the fewest to all. The first attempt that reads back correctly is used. The first set
+ * is always needed, because its meaning depends on the rest of the page, such as whether `[name]` is defined there.
+ */
+const escapeAttempts = [/[[{]|<(?=\S)/g, /[\\`*_[\]{<&~|]/g, /[!-/:-@[-`{-~]/g];
+
+/** A changed number no longer comes from its claim or source. */
+const isQuotedNumber = (node: Nodes): boolean =>
+  node.type === "textDirective" && (node.name === "number" || node.name === "result");
+
+/** Returns the delimiters of the links, commands, and emphasis that a hunk can't keep. */
+function listLostMarkup(map: SourceMap, hunk: Hunk): readonly Span[] {
+  return listTouchedNodes(map, hunk).flatMap(([node, extent]) => {
+    const isEmptied = contains(hunk, extent) && isBlank(hunk.added);
+    if (!isInline(node) || (contains(extent, hunk) && !isEmptied && !isQuotedNumber(node))) return [];
+    const [outer, inner] = [getSpan(node), getInnerSpan(node, map.markdown)];
+    return [
+      { start: outer.start, end: inner.start },
+      { start: inner.end, end: outer.end },
+    ];
+  });
+}
+
+const lineTypes = new Set(["listItem", "tableRow", "code"]);
+
+/** Returns the lines of the items, rows, and blocks that a deletion empties, and the citations among its words. */
+function listEmptiedSource(map: SourceMap, hunk: Hunk): readonly Span[] {
+  const { markdown, root, chars } = map;
+  const isTopLevel = (node: Nodes): boolean => root.children.some((child) => child === node && child.type !== "html");
+  const lines = listTouchedNodes(map, hunk)
+    .filter(([node, extent]) => contains(hunk, extent) && (lineTypes.has(node.type) || isTopLevel(node)))
+    .map(([node]) => ({ start: findLineStart(markdown, getSpan(node).start), end: getSpan(node).end + 1 }));
+  const deleted = { start: chars[hunk.start]?.start ?? Infinity, end: chars[hunk.end - 1]?.end ?? 0 };
+  const citations = flattenNodes([root]).filter((node) => node.type === "textDirective");
+  return [...lines, ...citations.map(getSpan).filter((span) => contains(deleted, span))];
+}
+
+function listRemovedChars({ text, chars }: SourceMap, { start, end }: Hunk): readonly Span[] {
+  const removed = chars.slice(start, end);
+  if (removed.some((char, index) => char === undefined && !isBlank(text[start + index]!)))
+    throw new EditError("Some of the changed words are generated, such as a label or a footnote's number. Keep those.");
+  return removed.filter((char) => char !== undefined);
+}
+
+function splice(markdown: string, removals: readonly Span[], insertions: readonly Insertion[]): string {
+  const pieces = [...markdown.split(""), ""];
+  for (const { start, end } of removals) pieces.fill("", start, end);
+  for (const { offset, markdown: added } of insertions.toReversed()) pieces[offset] = added + pieces[offset];
+  const result = pieces.join("");
+  return isBlank(result) ? "" : result;
+}
+
+/** Returns the quote's Markdown, including the whole of any link or emphasis that it starts or ends in. */
+function findQuotedSource(map: SourceMap, quote: Span): Span {
+  const nodes = listTouchedNodes(map, quote).flatMap(([node]) => (isInline(node) ? getSpan(node) : []));
+  const spans = [...map.chars.slice(quote.start, quote.end).filter((char) => char !== undefined), ...nodes];
+  if (spans.length === 0) throw createGeneratedTextError();
+  return {
+    start: spans.reduce((min, { start }) => Math.min(min, start), Infinity),
+    end: spans.reduce((max, { end }) => Math.max(max, end), 0),
+  };
+}
+
+/** Replaces the whole quote with a suggestion that has its own formatting. */
+function replaceWithMarkup(map: SourceMap, quote: Span, suggestion: string): BlockEdit {
+  if (listTouchedNodes(map, quote).some(([node, extent]) => isInline(node) && !contains(quote, extent)))
+    throw new EditError("Replacing the quote would also remove text that shares its formatting.");
+  const quoted = findQuotedSource(map, quote);
+  return {
+    markdown: splice(map.markdown, [quoted], [{ offset: quoted.start, markdown: suggestion }]),
+    quoted,
+    tookMarkup: /[:[\]*_`]/.test(map.markdown.slice(quoted.start, quoted.end)),
+  };
+}
+
+/**
+ * @param quote The part of the block's text that the suggestion replaces.
+ * @throws EditError
+ */
+export function editBlock(map: SourceMap, quote: Span, suggestion: string, options: EditOptions = {}): BlockEdit {
+  const quoted = findQuotedSource(map, quote);
+  const hunks = listHunks(map, quote, suggestion);
+  const lostMarkup = hunks.flatMap((hunk) => listLostMarkup(map, hunk));
+  const removals = [
+    ...lostMarkup,
+    ...hunks.flatMap((hunk) => listRemovedChars(map, hunk)),
+    ...hunks.flatMap((hunk) => (hunk.added === "" ? listEmptiedSource(map, hunk) : [])),
+  ];
+  const expected = map.text.slice(0, quote.start) + suggestion + map.text.slice(quote.end);
+  const isOneParagraph = map.chars
+    .slice(quote.start, quote.end)
+    .every((char) => char?.isGap === false && !isInside(char, "code"));
+  const takesMarkup = options.allowsMarkup === true && isOneParagraph;
+  for (const escape of takesMarkup ? [undefined] : escapeAttempts) {
+    const insertions = hunks.flatMap((hunk) => (hunk.added === "" ? [] : placeAddedText(map, hunk, escape)));
+    const markdown = splice(map.markdown, removals, insertions);
+    if (readsBackAs(map, markdown, expected)) return { markdown, quoted, tookMarkup: lostMarkup.length > 0 };
+  }
+  if (takesMarkup) return replaceWithMarkup(map, quote, suggestion);
+  throw new EditError("The page wouldn't show this change as you typed it, because of the formatting around it.");
+}

@@ -1,0 +1,54 @@
+/** Checks an edit by reading the new Markdown as a build would. Any new text that's taken as syntax goes missing. */
+import { measureCommonEnds } from "../anchors/word-diff.ts";
+import { translateDialects } from "../pages/dialects.ts";
+import { sanitizeHtml } from "../pages/embedded-html.ts";
+import { readPageMarkdown } from "../pages/page-markdown.ts";
+import { PageSource } from "../pages/page-source.ts";
+import { toCanonicalText } from "../parse/canonical-text.ts";
+import type { SourceMap } from "./source-map.ts";
+
+function readText(markdown: string): string {
+  // The build reports the page's warnings.
+  const source = new PageSource("", "", []);
+  const root = readPageMarkdown(translateDialects(markdown, source).text);
+  sanitizeHtml(root, source);
+  return root.children.map(toCanonicalText).join("\n");
+}
+
+/** Whitespace only matters in a code block. The padding lets a text's first and last words be removed like any other. */
+const normalize = (text: string, isCode: boolean): string =>
+  isCode
+    ? `\n${text}\n`
+        .replaceAll(/[ \t]+\n/g, "\n")
+        .replace(/^\n+/, "\n")
+        .replace(/\n+$/, "\n")
+    : ` ${text} `.replaceAll(/\s+/g, " ");
+
+/** Whether `after` is `before` with one occurrence of `removed` replaced by `added`. */
+function hasOneReplacement(before: string, after: string, removed: string, added: string): boolean {
+  const { head } = measureCommonEnds(before.split(""), after.split(""));
+  for (let start = head; start >= 0; start -= 1) {
+    const isCandidate = before.startsWith(removed, start) && after.startsWith(added, start);
+    if (isCandidate && before.slice(start + removed.length) === after.slice(start + added.length)) return true;
+  }
+  return false;
+}
+
+/**
+ * Whether the edit changes the block's text to `expected`, and changes no other text. Some of a block's text comes from
+ * outside its lines, such as a glossary term, so this compares the changes instead of the whole texts.
+ */
+export function readsBackAs({ markdown, text, kind }: SourceMap, edited: string, expected: string): boolean {
+  const toComparable = (value: string): string => normalize(value.normalize("NFC"), kind === "code");
+  const [oldText, newText] = [toComparable(text), toComparable(expected)];
+  const { head, tail } = measureCommonEnds(oldText.split(""), newText.split(""));
+  const getMiddle = (value: string): string => value.slice(head, value.length - tail);
+  try {
+    const [before, after] = [toComparable(readText(markdown)), toComparable(readText(edited))];
+    return hasOneReplacement(before, after, getMiddle(oldText), getMiddle(newText));
+  } catch (error) {
+    // Thousands of ">" characters nest too deeply to read.
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}
