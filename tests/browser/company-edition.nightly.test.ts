@@ -13,6 +13,7 @@ import type { SmtpServer } from "../../packages/server/src/mail/smtp.fixture.ts"
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { companyFiles } from "./company-edition.ts";
+import { inviteContributor, joinAs } from "./join-team.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "fieldbook-company-"));
 const dir = join(scratch, "ours");
@@ -63,30 +64,12 @@ async function startServer(): Promise<string> {
   return ownerLink.exec(output)![1]!;
 }
 
-async function joinAs(name: string, invitation: string): Promise<Page> {
-  const page = await browser.newPage({ baseURL: url, permissions: ["clipboard-read", "clipboard-write"] });
-  await page.goto(invitation);
-  await page.getByLabel("Name").fill(name);
-  await page.getByLabel("Email").fill(`${name.toLowerCase()}@example.org`);
-  await page.getByLabel(/Password/).fill("correct horse battery");
-  await click(page, "Join");
-  await page.waitForURL("/");
-  return page;
-}
-
-async function invite(): Promise<string> {
-  await ada.goto("/people/");
-  await ada.getByRole("combobox", { name: "Role" }).first().selectOption("contributor");
-  await click(ada, "Create invitation");
-  return ada.locator("[role=status] code").innerText();
-}
-
 describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team server", () => {
   beforeAll(async () => {
     [browser, smtp] = await Promise.all([connectToChromium(), startSmtp()]);
-    ada = await joinAs("Ada", await startServer());
-    bob = await joinAs("Bob", await invite());
-    cy = await joinAs("Cy", await invite());
+    ada = await joinAs(browser, "Ada", await startServer());
+    bob = await joinAs(browser, "Bob", await inviteContributor(ada));
+    cy = await joinAs(browser, "Cy", await inviteContributor(ada));
   }, 600_000);
 
   afterAll(async () => {

@@ -1,6 +1,8 @@
 import { isUserError } from "@fieldbook/kernel";
 import { Hono } from "hono";
 import type { HonoRequest } from "hono";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { localUser } from "./accounts/actor.ts";
 import type { Users } from "./accounts/open-team.ts";
 import type { TeamSettings } from "./accounts/team-settings.ts";
@@ -28,6 +30,10 @@ import { isLoopback, serve } from "./serve.ts";
 import type { RunningServer, ServeOptions } from "./serve.ts";
 import { withServicesLink } from "./services/link-to-services.ts";
 import type { Settings } from "./settings.ts";
+import { AcceptQueue } from "./suggestions/accept-queue.ts";
+import type { AcceptSettings } from "./suggestions/accept-settings.ts";
+import { closePublishedSuggestions } from "./suggestions/close-published.ts";
+import { EditPlanner } from "./suggestions/edit-planner.ts";
 import { readSiteTheme } from "./threads/pages/site-theme.ts";
 import { createPageRedirects } from "./edition/moved-pages.ts";
 import { startReminders } from "./edition/review-reminders.ts";
@@ -55,6 +61,9 @@ export interface StartedServer {
 interface StartSettings extends Settings {
   /** Whether a server without accounts may show a database that has them. Default: false. */
   readonly showsTeamData?: boolean;
+  /** The edition that the site was built from. */
+  readonly editionDir?: string | undefined;
+  readonly accept?: AcceptSettings | undefined;
 }
 
 const accountCheckIntervalMs = 1_000;
@@ -80,6 +89,14 @@ async function createLocalUsers(store: Store, settings: StartSettings, log: Log)
     start: () => async () => {},
     close: async () => {},
   };
+}
+
+/** Accepting an edit takes a signed-in editor, so a server without accounts has no queue. */
+function openAcceptQueue(store: Store, settings: StartSettings, teamSettings: TeamSettings | undefined, log: Log) {
+  const { accept, editionDir, dataDir } = settings;
+  if (accept === undefined || editionDir === undefined || teamSettings === undefined) return undefined;
+  const workDir = join(dataDir, "serve", "accept");
+  return new AcceptQueue(store, { ...accept, editionDir, workDir, publicUrl: teamSettings.publicUrl }, log.error);
 }
 
 /**
@@ -109,10 +126,12 @@ export async function start(
         ? await createLocalUsers(store, settings, log)
         : // Load the account code only if accounts are enabled.
           await (await import("./accounts/open-team.ts")).openTeam(store, { settings, teamSettings, log, builds });
-    const context = { store, settings, teamSettings, log, builds, people };
+    const acceptQueue = openAcceptQueue(store, settings, teamSettings, log);
+    const context = { store, settings, teamSettings, log, builds, people, acceptQueue };
     let site = await openSite(options, context);
     const server = await listen(site.options);
     let jobs = Promise.resolve(site.startJobs());
+    void acceptQueue?.run();
     const stopSweeping = startSweeping(store, teamSettings?.sessionLimits, log.error);
     const notices = new BackgroundJob(() => builds.saveNotices(), log.error);
     const reportBuild = (failure: string | undefined): Promise<void> => {
@@ -134,7 +153,7 @@ export async function start(
       publishing: { reopenSite, reportBuild },
       stop: async () => {
         await server.close();
-        await site.retire();
+        await Promise.all([site.retire(), acceptQueue?.stop()]);
         await Promise.all([jobs.then((stopJobs) => stopJobs()), people.close()]);
         await Promise.all([stopSweeping(), notices.stop()]);
         await store.close();
@@ -155,6 +174,7 @@ interface ServerContext {
   readonly log: Log;
   readonly builds: BuildStatus;
   readonly people: Users;
+  readonly acceptQueue: AcceptQueue | undefined;
 }
 
 /** The build that's being served while the next one opens. */
@@ -169,10 +189,16 @@ const accountApis = new Set(["account", "people", "invitations"].map((name) => `
 const isDiscussionWrite = ({ method, path }: HonoRequest): boolean =>
   method !== "GET" && method !== "HEAD" && !accountApis.has(path.split("/", 4).join("/"));
 
+/** A container has the built site, but may not have the edition's files. */
+const createPlanner = (text: PublishedText | undefined, { editionDir }: StartSettings): EditPlanner | undefined =>
+  text?.sources !== undefined && editionDir !== undefined && existsSync(editionDir)
+    ? new EditPlanner(text.sources, editionDir)
+    : undefined;
+
 /** Creates the routes and background jobs for one build of the site. */
 async function openSite(
   options: ServeOptions,
-  { store, settings, teamSettings, log, builds, people }: ServerContext,
+  { store, settings, teamSettings, log, builds, people, acceptQueue }: ServerContext,
   replaced?: ReplacedSite,
 ) {
   const { folder } = options;
@@ -185,7 +211,7 @@ async function openSite(
   const counterexamples = new Counterexamples(store, new Replayer());
   const discussion = createDiscussion({
     store,
-    subjects: { resolver, counterexamples },
+    subjects: { resolver, counterexamples, planner: createPlanner(text, settings), acceptQueue },
     services,
     builds,
     identify: people.identify,
@@ -212,6 +238,7 @@ async function openSite(
   const linked = services === undefined ? marks : withServicesLink(marks);
   const additions = teamSettings === undefined ? linked : withAccountMark(linked);
   const stopReminders = startReminders(store, text ?? {}, log.error);
+  const stopClosing = text && startJob(() => closePublishedSuggestions(store, text), log.error);
   return {
     text,
     options: { ...options, discussion: routes, additions },
@@ -225,7 +252,7 @@ async function openSite(
     retire: async (): Promise<void> => {
       isRetired = true;
       await resolver?.retire();
-      await stopReminders();
+      await Promise.all([stopReminders(), stopClosing?.()]);
     },
   };
 }

@@ -28,3 +28,6 @@ export const localUser: Actor = { id: "local", name: "Local", role: "owner" };
 
 /** The author of the threads that the server starts itself. It has no account. */
 export const reminderAuthor: Actor = { id: "reminders", name: "Review reminder", role: "contributor" };
+
+/** The user that resolves a thread once its suggestion is published. It has no account. */
+export const suggestionsAuthor: Actor = { id: "suggested-edits", name: "Suggested edits", role: "editor" };

@@ -1,5 +1,6 @@
 import { indexInSteps } from "@fieldbook/content/anchors";
 import type { AnchorChapter, Revision } from "@fieldbook/content/anchors";
+import type { PublishedSources } from "@fieldbook/content/edits";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as v from "valibot";
@@ -22,7 +23,26 @@ export interface PublishedText {
   /** Links to the Git host's editor. The first one that matches a passage applies. */
   readonly editLinks?: readonly v.InferOutput<typeof editLinkSchema>[] | undefined;
   readonly outdatedAnswers?: readonly OutdatedAnswer[] | undefined;
+  /** Each block's file and lines. Absent for the handbook, and for a site that an older version built. */
+  readonly sources?: PublishedSources | undefined;
 }
+
+const rangeEntries = { line: v.number(), nextLine: v.optional(v.number()) };
+
+const blockSourceSchema = v.object({
+  ...rangeEntries,
+  edition: v.optional(v.string()),
+  file: v.string(),
+  entry: v.optional(v.number()),
+  box: v.optional(v.object({ ...rangeEntries, id: v.string(), hash: v.string(), text: v.string() })),
+  recipeInfo: v.optional(v.string()),
+});
+
+const sourcesSchema = v.object({
+  edition: v.string(),
+  blocks: v.record(v.string(), v.record(v.string(), blockSourceSchema)),
+  hashes: v.record(v.string(), v.string()),
+});
 
 const outdatedAnswerSchema = v.object({
   file: v.string(),
@@ -88,6 +108,7 @@ const textSchema = v.object({
   pages: v.optional(v.array(pageSchema)),
   editLinks: v.optional(v.array(editLinkSchema)),
   outdatedAnswers: v.optional(v.array(outdatedAnswerSchema)),
+  sources: v.optional(sourcesSchema),
   titles: v.record(v.string(), v.string()),
   claims: v.record(v.string(), v.string()),
 });

@@ -4,6 +4,7 @@ import type { Team } from "../accounts/team.ts";
 import { anchorRoutes } from "../anchors/anchor-routes.ts";
 import { operationsRoutes } from "../operations/operations-routes.ts";
 import { reviewRoutes } from "../reviews/review-routes.ts";
+import { checkSuggestionRoute } from "../suggestions/check-route.ts";
 import { submitThread } from "../threads/submit-thread.ts";
 import type { Subjects } from "../threads/submit-thread.ts";
 import { getThreadCache } from "../threads/thread-cache.ts";
@@ -36,6 +37,7 @@ export function createApiRoutes(
     ...threadRoutes(renderer, withHtml, subjects),
     ...threadDeletionRoutes,
     ...anchorRoutes(subjects),
+    checkSuggestionRoute(subjects),
     ...postRoutes(withHtml),
     ...postHistoryRoutes(withHtml),
     ...subscriptionRoutes(),

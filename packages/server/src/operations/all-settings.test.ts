@@ -27,9 +27,13 @@ describe("the settings", () => {
     expect(matches.length).toBeGreaterThan(8);
   });
 
-  it("are all passed through by Compose, except those hardcoded in the image", () => {
+  it("are all passed through by Compose, except those that the image fixes or can't use", () => {
     const missing = names.filter((name) => !read("deploy/compose.yaml").includes(`      ${name}: `));
-    expect(missing.filter((name) => !name.endsWith("_FILE"))).toEqual(["PORT", "FIELDBOOK_DATA"]);
+    expect(missing.filter((name) => !name.endsWith("_FILE"))).toEqual([
+      "PORT",
+      "FIELDBOOK_DATA",
+      "FIELDBOOK_ACCEPT_BRANCH",
+    ]);
   });
 
   it("allow ten minutes for startup on Kubernetes", () => {

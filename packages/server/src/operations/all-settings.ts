@@ -1,6 +1,7 @@
 import { teamSettingDescriptions } from "../accounts/team-settings.ts";
 import { settingDescriptions, SettingsError } from "../settings.ts";
 import type { SettingDescription } from "../settings.ts";
+import { acceptSettingDescriptions } from "../suggestions/accept-settings.ts";
 import { logSettingDescriptions } from "./log.ts";
 import { telemetrySettingDescriptions } from "./telemetry.ts";
 
@@ -42,6 +43,7 @@ export const allSettings: readonly SettingDescription[] = [
   ...addressDescriptions,
   ...settingDescriptions,
   ...teamSettingDescriptions,
+  ...acceptSettingDescriptions,
   ...logSettingDescriptions,
   ...telemetrySettingDescriptions,
   ...buildDescriptions,

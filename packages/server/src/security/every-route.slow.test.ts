@@ -155,7 +155,7 @@ const findThreadRule = (route: string): Caller | undefined => {
   const [method, path = ""] = route.split(" ");
   if (!path.startsWith("/threads/:thread{")) return undefined;
   if (path.endsWith("/subscription")) return "reader";
-  if (/^\/threads\/:thread\{[^/]*\}\/delete$/.test(path)) return "editor";
+  if (/^\/threads\/:thread\{[^/]*\}\/(?:delete|accept)$/.test(path)) return "editor";
   return method === "GET" && !/\/(?:edit|history)$/.test(path) ? "reader" : "contributor";
 };
 

@@ -2,7 +2,7 @@ import type { Person } from "@fieldbook/content/discussion";
 import { randomBytes } from "node:crypto";
 import type { Transaction } from "kysely";
 import { getAccountDatabase } from "../accounts/account-tables.ts";
-import { reminderAuthor } from "../accounts/actor.ts";
+import { reminderAuthor, suggestionsAuthor } from "../accounts/actor.ts";
 import type { Actor } from "../accounts/actor.ts";
 import type { Tables } from "../data/schema.ts";
 import type { Store } from "../data/store.ts";
@@ -42,6 +42,7 @@ export async function listNames(store: Store, viewerId: string): Promise<readonl
   const excluded = new Set([
     viewerId,
     reminderAuthor.id,
+    suggestionsAuthor.id,
     ...users.filter(({ shutOut }) => Boolean(shutOut)).map(({ id }) => id),
   ]);
   return people.filter(({ id }) => !excluded.has(id)).map((person) => ({ ...person, name: sanitizeName(person.name) }));

@@ -29,6 +29,9 @@ const editorOnlyKinds: ReadonlySet<string> = new Set(["decision", "counterexampl
 /** Deleting a thread removes other people's posts, so its author can only delete their own. */
 export const canDeleteThread = (actor: Actor): boolean => isAtLeast(actor, "editor");
 
+/** Accepting an edit changes what everyone reads and runs, so a token can't, whatever its scope. */
+export const canAcceptEdit = (actor: Actor): boolean => isAtLeast(actor, "editor") && actor.scope === undefined;
+
 /** The author or an editor can resolve or reopen a thread. */
 export const canResolve = (actor: Actor, thread: { readonly authorId: string; readonly kind: string }): boolean =>
   isAtLeast(actor, "editor") || (thread.authorId === actor.id && !editorOnlyKinds.has(thread.kind) && canPost(actor));

@@ -6,6 +6,8 @@ import { withFieldError } from "../anchors/anchor-resolver.ts";
 import type { AnchorResolver, UserSelection } from "../anchors/anchor-resolver.ts";
 import type { Counterexamples } from "../counterexamples/counterexamples.ts";
 import type { Store } from "../data/store.ts";
+import type { AcceptQueue } from "../suggestions/accept-queue.ts";
+import type { EditPlanner } from "../suggestions/edit-planner.ts";
 import { toTitle } from "./excerpt.ts";
 import { findStoredResult, toIdempotentRequest } from "./idempotency.ts";
 import { canPost } from "./permissions.ts";
@@ -13,11 +15,15 @@ import { ThreadError } from "./thread-error.ts";
 import { startThread } from "./write-threads.ts";
 import type { NewThread, StartedThread } from "./write-threads.ts";
 
-/** The things a thread can refer to: locations in the text, and runs. */
+/** The things a thread can refer to: locations in the text, runs, and the edition's files. */
 export interface Subjects {
   /** Undefined when the site was built without its text. */
   readonly resolver: AnchorResolver | undefined;
   readonly counterexamples: Counterexamples | undefined;
+  /** Undefined unless the server has an edition's files. */
+  readonly planner?: EditPlanner | undefined;
+  /** Undefined unless the host has named a branch for accepted edits. */
+  readonly acceptQueue?: AcceptQueue | undefined;
 }
 
 export interface ThreadInput extends NewThread {

@@ -1,4 +1,4 @@
-import { extractSuggestion } from "@fieldbook/content/discussion";
+import { extractSuggestion, isUnedited, withoutCellMarks } from "@fieldbook/content/discussion";
 import { getAnchorDatabase } from "../anchors/anchor-tables.ts";
 import type { PublishedText } from "../anchors/published-text.ts";
 import type { Store } from "../data/store.ts";
@@ -18,8 +18,9 @@ export function findQuote(anchor: unknown): string | undefined {
 
 /** Returns the change that a post suggests to its thread's quote. A prefilled block that nobody edited suggests none. */
 export function findSuggestedChange(quote: string | undefined, body: string): SuggestedChange | undefined {
-  const after = extractSuggestion(body);
-  return quote === undefined || after === undefined || after === quote ? undefined : { before: quote, after };
+  const suggestion = extractSuggestion(body);
+  if (quote === undefined || suggestion === undefined || isUnedited(quote, suggestion)) return undefined;
+  return { before: quote, after: withoutCellMarks(quote, suggestion) };
 }
 
 /** Returns the URL of the Git host's editor for the file that has a thread's passage now. */

@@ -21,10 +21,19 @@ export function recordBuild(siteDir: string, inputsHash: string, warnings: strin
   writeFileSync(join(siteDir, recordFile), `${hashBuild(siteDir, inputsHash)}\n${warnings}`);
 }
 
-/** Returns the site's build, if it had these inputs and its files are complete. */
-export function findBuild(siteDir: string, inputsHash: string): { readonly warnings: string } | undefined {
+function readRecord(siteDir: string): { readonly hash: string; readonly warnings: string } | undefined {
   const file = join(siteDir, recordFile);
   if (!existsSync(file)) return undefined;
-  const [recordedHash, ...lines] = readFileSync(file, "utf8").split("\n");
-  return recordedHash === hashBuild(siteDir, inputsHash) ? { warnings: lines.join("\n") } : undefined;
+  const [hash = "", ...lines] = readFileSync(file, "utf8").split("\n");
+  return { hash, warnings: lines.join("\n") };
+}
+
+export const readBuildWarnings = (siteDir: string): string => readRecord(siteDir)?.warnings ?? "";
+
+/** Returns the site's build, if it had these inputs and its files are complete. */
+export function findBuild(siteDir: string, inputsHash: string): { readonly warnings: string } | undefined {
+  const record = readRecord(siteDir);
+  return record !== undefined && record.hash === hashBuild(siteDir, inputsHash)
+    ? { warnings: record.warnings }
+    : undefined;
 }

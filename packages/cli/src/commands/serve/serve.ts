@@ -10,6 +10,7 @@ import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { withUserErrors } from "../data/data-store.ts";
 import { runBuilder } from "../edition/build-pages.ts";
+import { createCopyBuilder } from "./build-copy.ts";
 import { hashBuildInputs } from "./build-inputs.ts";
 import { EditionWatcher } from "./edition-watcher.ts";
 import { untilAborted, withStopSignal } from "./lifetime.ts";
@@ -84,7 +85,12 @@ async function planServer(
   createStateDir(given, built === undefined ? listEditionDirs(edition) : [built]);
   const defaults = addTeamDefaults(given, `http://${loopbackHosts.get(host)}:${port}`);
   const environment = { ...defaults, FIELDBOOK_EDITION: edition };
-  readAllSettings(environment);
+  const { acceptBranch, team } = readAllSettings(environment);
+  if (acceptBranch !== undefined && (edition === undefined || team === undefined)) {
+    throw new UserError(
+      "FIELDBOOK_ACCEPT_BRANCH needs accounts, and an edition's Git checkout to serve. Unset it, or serve that directory.",
+    );
+  }
   return { built, edition, environment, address: { folder: built ?? locateState(given, "site"), host, port } };
 }
 
@@ -96,7 +102,8 @@ async function listen(
   else if (built !== shippedSite) writeState(environment, "edition", resolve(built));
   const { dataDir, databaseUrl, publicUrl } = readSettings(environment);
   writeState(environment, "url", publicUrl!);
-  const started = await startServer(address, environment, { rebuildsSite: built === undefined });
+  const buildEdition = edition === undefined ? undefined : createCopyBuilder(edition, resolve(address.folder));
+  const started = await startServer(address, environment, { rebuildsSite: built === undefined, buildEdition });
   terminal.out(`The data is in ${databaseUrl === undefined ? dataDir : "PostgreSQL"}.\n`);
   return { ...started, url: started.server.url };
 }

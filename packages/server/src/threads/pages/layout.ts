@@ -135,6 +135,11 @@ export const styleSheet = `body { background: var(--paper, #fff); color: var(--i
 .threads-scroll .threads-facts :is(th, td):nth-child(-n + 3) { white-space: nowrap; }
 .threads-scroll .threads-facts :is(th, td):nth-child(n + 4) { min-width: 9rem; }
 .threads-facts th { font-weight: 600; overflow-wrap: normal; }
+.threads-source { margin: 0; padding: 0.5rem 0; white-space: pre-wrap; overflow-wrap: anywhere; border: 1px solid var(--line, #ccc); }
+.threads-source > * { display: block; padding-inline: calc(0.5rem + 2ch) 0.5rem; text-indent: -2ch; text-decoration: none; }
+.threads-source > ins { background: var(--accent-soft, #e2eef4); }
+.threads-source > del { color: var(--ink-muted, #555); }
+.threads-form > p { margin: 0; }
 .threads-diff ins { text-decoration: underline; text-decoration-thickness: 2px; background: var(--accent-soft, #e2eef4); }
 .threads-diff del { color: var(--ink-muted, #555); }
 .threads-diff del + ins { margin-inline-start: 0.25em; }

@@ -15,7 +15,8 @@ import { submitThread } from "../submit-thread.ts";
 import { followChapter, readNotificationLevel } from "../chapter-followers.ts";
 import { notificationRoutes } from "./notification-routes.ts";
 import type { NotificationPagesOptions } from "./notification-routes.ts";
-import { findEditUrl } from "../suggestions.ts";
+import { renderEditSection } from "../../suggestions/edit-templates.ts";
+import { acceptRoute } from "../../suggestions/accept-route.ts";
 import { PostHtmlCache } from "./post-html-cache.ts";
 import { renderThreadFooter, renderThreadHeader } from "./thread-templates.ts";
 import { sendFragment } from "./thread-fragment.ts";
@@ -64,6 +65,7 @@ export function createThreadPages(options: ThreadPagesOptions): Hono {
   threadRoutes(pages, options);
   threadFormRoutes(pages, options);
   postRoutes(pages, options);
+  pages.post(`${threadPath}/accept`, acceptRoute(options));
   return pages;
 }
 
@@ -177,7 +179,7 @@ function listRoutes(pages: Hono, options: ThreadPagesOptions): void {
 
 function threadRoutes(pages: Hono, options: ThreadPagesOptions): void {
   const { store, subjects } = options;
-  const postCache = new PostHtmlCache(options.renderer, (id) => findEditUrl(store, subjects.resolver?.text, id));
+  const postCache = new PostHtmlCache(options.renderer);
   /** @param formError The validation error for the submitted form. */
   const showThread = async (
     { context, actor, show }: PageRequest,
@@ -190,6 +192,7 @@ function threadRoutes(pages: Hono, options: ThreadPagesOptions): void {
     const main = [
       renderThreadHeader(view),
       await postCache.render(cached, actor),
+      await renderEditSection(store, subjects, cached, actor),
       renderThreadFooter(view, actor, submitted, formError),
     ];
     const status = formError === undefined ? 200 : 400;
@@ -204,7 +207,8 @@ function threadRoutes(pages: Hono, options: ThreadPagesOptions): void {
     page(options, async ({ context, actor }) => {
       const { cached } = await getThreadCache(store).read(getParam(context, "thread"));
       const note = await renderSubjectNotes(store, subjects, cached.thread, actor, true);
-      return sendFragment(context, { cached, note, posts: await postCache.render(cached, actor), actor });
+      const edits = await renderEditSection(store, subjects, cached, actor);
+      return sendFragment(context, { cached, note, posts: await postCache.render(cached, actor), edits, actor });
     }),
   );
   pages.post(

@@ -19,11 +19,9 @@ const getViewKey = (posts: readonly Post[], actor: Actor | undefined): string =>
 /** Caches the encoded HTML of each thread's posts, which dominates the cost of a long page. */
 export class PostHtmlCache {
   readonly #renderer: PostRenderer;
-  readonly #findEditUrl: (threadId: string) => Promise<string | undefined>;
   readonly #cache = new VersionedCache<Uint8Array>(maxBytes);
 
-  constructor(renderer: PostRenderer, findEditUrl: (threadId: string) => Promise<string | undefined>) {
-    this.#findEditUrl = findEditUrl;
+  constructor(renderer: PostRenderer) {
     this.#renderer = renderer;
   }
 
@@ -37,7 +35,7 @@ export class PostHtmlCache {
     const rendered: string[] = [];
     for (const post of posts) {
       const change = findSuggestedChange(quote, post.body);
-      const diff = change && renderSuggestedChange(change, await this.#findEditUrl(thread.id));
+      const diff = change && renderSuggestedChange(change);
       rendered.push(this.#renderPost(post, actor, post === settledMemo, diff).text);
     }
     const html = Buffer.from(rendered.join(" "));

@@ -23,18 +23,18 @@ const renderDiff = (diff: ThreadLocation["diff"]): Html =>
     )}
   </p>`;
 
-/** Shows a suggestion as a diff, with a way to apply it. */
-export const renderSuggestedChange = ({ before, after }: SuggestedChange, editUrl: string | undefined): Html =>
+export const renderSuggestedChange = ({ before, after }: SuggestedChange): Html =>
   markup`<p class="threads-muted">Suggested change:</p>
-    ${renderDiff(diffWords(before, after))}
-    <p class="threads-muted">To apply it, ${editUrl !== undefined && markup`<a href="${editUrl}">open the file on your Git host</a> or `}run <code>fieldbook propose</code> with this thread's URL.</p>`;
+    ${renderDiff(diffWords(before, after))}`;
 
 const changeMessages: Readonly<Record<ThreadLocation["changes"][number], string>> = {
   number: "A number has changed.",
   negation: "The statement may have been reversed.",
 };
 
-const confirmForm = (thread: Thread, confirmLabel: string): Html =>
+/** Nobody needs to say where a resolved thread belongs, least of all after its own suggestion changed the text. */
+const confirmForm = (thread: Thread, confirmLabel: string): Html | false =>
+  thread.state === "open" &&
   markup`<form class="threads-row" method="post" action="/threads/${thread.id}/place">
     <input type="hidden" name="version" value="${thread.version}" />
     <button name="confirm" value="1">${confirmLabel}</button>

@@ -13,6 +13,8 @@ export interface ThreadFragment {
   /** The thread's location in the current text. */
   readonly note: Html;
   readonly posts: Uint8Array;
+  /** What can be done with its suggestions. */
+  readonly edits: Html;
   readonly actor: Actor | undefined;
 }
 
@@ -20,12 +22,12 @@ export interface ThreadFragment {
  * Sends a thread for display inside its chapter. The note, posts, and tools are separate elements, so the page can
  * replace only what changed. Supports `If-None-Match`.
  */
-export function sendFragment(context: Context, { cached, note, posts, actor }: ThreadFragment): Response {
+export function sendFragment(context: Context, { cached, note, posts, edits, actor }: ThreadFragment): Response {
   const { thread, events } = cached;
   const fragment = Buffer.concat([
     Buffer.from(markup`<div>${note}</div><div data-state="${describeState(thread)}">`.text),
     posts,
-    Buffer.from(markup`${renderEventItems(events)}</div><div>${renderThreadTools(thread, actor)}</div>`.text),
+    Buffer.from(markup`${renderEventItems(events)}</div><div>${edits}${renderThreadTools(thread, actor)}</div>`.text),
   ]);
   const tag = `"${createHash("sha256").update(fragment).digest("base64url").slice(0, 22)}"`;
   context.header("Cache-Control", "no-store");

@@ -9,6 +9,7 @@ import {
   collectReviewFacts,
 } from "@fieldbook/content";
 import type { DueItem } from "@fieldbook/content";
+import { publishSources } from "@fieldbook/content/edits";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -66,7 +67,11 @@ function buildPublishedText(book: SiteBook) {
     const history = { origin, otherOrigins, predecessors, formerIds };
     return [{ id, title, file, hash, ...history, owner, reviewed: review?.day, reviewEveryDays }];
   });
-  const edition = book.edition && { pages, outdatedAnswers: listOutdatedAnswers(book) };
+  const edition = book.edition && {
+    pages,
+    outdatedAnswers: listOutdatedAnswers(book),
+    sources: publishSources({ ...book, edition: book.edition.edition }, bookDir),
+  };
   return { revision, chapters, titles, claims: statements, editLinks: listEditLinks(book), ...edition };
 }
 

@@ -4,6 +4,7 @@ import type {
   Post,
   ChapterThreads,
   SignedReview,
+  SuggestionCheck,
   Thread,
   ThreadEvent,
 } from "@fieldbook/content/discussion";
@@ -80,9 +81,13 @@ export async function fetchPlacedThreads(chapter: string): Promise<ChapterThread
   return call<ChapterThreads>("GET", `/placed-threads?chapter=${encodeURIComponent(chapter)}`).catch(() => undefined);
 }
 
-/** Fetches the whole sentences that a thread on this selection would quote. */
-export const fetchQuote = async (chapter: string, selection: PageSelection): Promise<string> =>
-  (await call<{ readonly quote: string | null }>("POST", "/quote", { chapter, selection })).quote ?? "";
+/** The text that a suggestion is for: the whole sentences around a selection, or the ones that a thread quotes. */
+export type SuggestionSubject =
+  | { readonly chapter: string; readonly selection: PageSelection }
+  | { readonly thread: string };
+
+export const checkSuggestion = (subject: SuggestionSubject, suggestion?: string): Promise<SuggestionCheck> =>
+  call("POST", "/suggestion-check", { ...subject, suggestion });
 
 export const listNames = async (): Promise<readonly Person[]> =>
   (await call<{ readonly people: readonly Person[] }>("GET", "/names")).people;

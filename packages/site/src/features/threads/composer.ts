@@ -1,7 +1,8 @@
 import type { PageSelection } from "@fieldbook/content/discussion";
 import { make } from "../../shared/dom.ts";
-import { fetchQuote, startThread } from "./api.ts";
+import { startThread } from "./api.ts";
 import { addSuggestEdit } from "./suggest-edit.ts";
+import type { SuggestEdit } from "./suggest-edit.ts";
 import { createTextForm } from "./text-form.ts";
 
 export interface ComposerOptions {
@@ -74,6 +75,7 @@ export function createComposer(options: ComposerOptions): HTMLFormElement {
     before: [...renderAnchorNotice(options), ...(isRun ? [explanation] : [kindRow, scaleRow])],
     onCancel,
     send: async (text, key) => {
+      await suggestEdit?.confirm(text);
       const lens = document.documentElement.dataset["lens"] ?? null;
       const kind = isRun ? "counterexample" : select.value;
       const scaleNote =
@@ -83,14 +85,16 @@ export function createComposer(options: ComposerOptions): HTMLFormElement {
     },
     onSent: async ({ id: threadId }) => onDone(threadId),
   });
-  if (selection === undefined || selection.kind === "claim") return form;
   const preferCorrection = (): void => {
     if (select.value === "question") select.value = "correction";
   };
-  const { prefill, discard } = addSuggestEdit(form, async () => fetchQuote(chapter, selection), preferCorrection);
+  const isText = selection !== undefined && selection.kind !== "claim";
+  const suggestEdit: SuggestEdit | undefined = isText
+    ? addSuggestEdit(form, { chapter, selection }, preferCorrection)
+    : undefined;
   select.addEventListener("change", () => {
-    if (select.value === "correction") void prefill();
-    else discard();
+    if (select.value === "correction") void suggestEdit?.prefill();
+    else suggestEdit?.discard();
   });
   return form;
 }

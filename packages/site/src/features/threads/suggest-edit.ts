@@ -1,18 +1,32 @@
 import { diffWords, extractSuggestion } from "@fieldbook/content/discussion";
+import type { SuggestionCheck } from "@fieldbook/content/discussion";
 import { make, makeButton } from "../../shared/dom.ts";
-import { ApiError } from "./api.ts";
+import { ApiError, checkSuggestion } from "./api.ts";
+import type { SuggestionSubject } from "./api.ts";
 
-interface SuggestEdit {
+export interface SuggestEdit {
   /** Starts a suggestion, unless the form has one. */
   readonly prefill: () => Promise<void>;
   /** Removes a prefilled suggestion, unless it has been edited. */
   readonly discard: () => void;
+  /**
+   * Call this before sending a post. A suggestion that can't be applied is still worth discussing, so each one is only
+   * stopped once.
+   *
+   * @throws ApiError with the reason
+   */
+  readonly confirm: (body: string) => Promise<void>;
 }
 
 const toBlock = (quote: string): string => `\`\`\`suggestion\n${quote}\n\`\`\`\n`;
 
+const describeProblem = (problem: string): string => `This can’t be applied automatically. ${problem}`;
+
+const renderProblem = ({ problem }: SuggestionCheck): readonly HTMLElement[] =>
+  problem === null ? [] : [make("p", { class: "thread-error", role: "alert" }, describeProblem(problem))];
+
 function renderPreview(quote: string, suggestion: string): readonly HTMLElement[] {
-  if (suggestion === quote)
+  if (suggestion === quote.trim())
     return [make("p", { class: "thread-muted" }, "Edit the text between the ``` lines. Your change will appear here.")];
   const parts = diffWords(quote, suggestion).map(({ kind, text }) =>
     kind === "same" ? text : make(kind === "added" ? "ins" : "del", {}, text),
@@ -23,19 +37,33 @@ function renderPreview(quote: string, suggestion: string): readonly HTMLElement[
   ];
 }
 
+function createConfirmation(subject: SuggestionSubject): SuggestEdit["confirm"] {
+  let stopped: string | undefined;
+  return async (body) => {
+    const suggestion = extractSuggestion(body);
+    if (suggestion === undefined || suggestion === stopped) return;
+    const { draft, problem } = await checkSuggestion(subject, suggestion);
+    if (problem === null || suggestion === draft.trim()) return;
+    stopped = suggestion;
+    throw new ApiError(`${describeProblem(problem)} To post it anyway, send it again.`);
+  };
+}
+
 /**
  * Adds a button that starts a suggestion from the text that it replaces, and previews the form's suggestion as a diff.
  *
  * @param onStart Called when the form gains a suggestion, including one that was typed or restored from a draft.
  */
-export function addSuggestEdit(
-  form: HTMLFormElement,
-  getQuote: () => Promise<string>,
-  onStart?: () => void,
-): SuggestEdit {
+export function addSuggestEdit(form: HTMLFormElement, subject: SuggestionSubject, onStart?: () => void): SuggestEdit {
   const textarea = form.querySelector("textarea")!;
   const preview = make("div", { role: "group", "aria-label": "Suggested change", hidden: true });
+  const notice = make("div");
   let request: Promise<string> | undefined;
+  const getQuote = async (): Promise<string> => {
+    const check = await checkSuggestion(subject);
+    notice.replaceChildren(...renderProblem(check));
+    return check.draft;
+  };
   const withQuote = async (use: (quote: string) => void): Promise<void> => {
     try {
       use(await (request ??= getQuote()));
@@ -72,14 +100,14 @@ export function addSuggestEdit(
     const suggestion = extractSuggestion(textarea.value);
     if (suggestion !== undefined && !hadSuggestion) onStart?.();
     hadSuggestion = suggestion !== undefined;
-    preview.hidden = suggestion === undefined;
+    preview.hidden = notice.hidden = suggestion === undefined;
     if (suggestion !== undefined)
       void withQuote((quote) => preview.replaceChildren(...renderPreview(quote, suggestion)));
   };
   textarea.addEventListener("input", update);
   const actions = form.querySelector(".thread-actions:last-child")!;
-  actions.before(preview);
+  actions.before(preview, notice);
   actions.append(button);
   update();
-  return { prefill, discard };
+  return { prefill, discard, confirm: createConfirmation(subject) };
 }

@@ -4,6 +4,7 @@ import type { LocatedThread, ChapterThreads } from "@fieldbook/content/discussio
 import { make } from "../../shared/dom.ts";
 import { ApiError, ConflictError, fetchThread, reply, sendForm } from "./api.ts";
 import { addSuggestEdit } from "./suggest-edit.ts";
+import type { SuggestEdit } from "./suggest-edit.ts";
 import { createTextForm } from "./text-form.ts";
 
 /** Each element's original HTML, since typing and expanding modify the element itself. */
@@ -196,13 +197,16 @@ export class ThreadCard {
       draftKey: `reply:${id}`,
       label: "Your reply (Markdown)",
       submit: "Reply",
-      send: async (text, key) => reply(id, text, key),
+      send: async (text, key) => {
+        await suggestEdit?.confirm(text);
+        return reply(id, text, key);
+      },
       onSent: async () => this.#load(),
     });
     const selectors = (this.#thread.anchor as Partial<Anchor> | null)?.selector ?? [];
     const isClaim = selectors.some((selector) => selector.type === "FragmentSelector" && selector.hash === undefined);
-    const quote = selectors.find((selector) => selector.type === "TextQuoteSelector");
-    if (quote !== undefined && !isClaim) addSuggestEdit(form, async () => quote.exact);
+    const isText = !isClaim && selectors.some((selector) => selector.type === "TextQuoteSelector");
+    const suggestEdit: SuggestEdit | undefined = isText ? addSuggestEdit(form, { thread: id }) : undefined;
     return form;
   }
 

@@ -1,0 +1,299 @@
+import { anchorChapter, assembleEdition } from "@fieldbook/content";
+import { publishSources } from "@fieldbook/content/edits";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { chmodSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { getAccountDatabase } from "../accounts/account-tables.ts";
+import type { Actor } from "../accounts/actor.ts";
+import { AnchorResolver } from "../anchors/anchor-resolver.ts";
+import { readPublishedText } from "../anchors/published-text.ts";
+import { describeEachStore } from "../data/each-store.fixture.ts";
+import type { Store } from "../data/store.ts";
+import { createDiscussion } from "../discussion.ts";
+import { EditionRepository } from "../edition/edition-repository.fixture.ts";
+import { readPosts, readThread } from "../threads/read-threads.ts";
+import { submitThread } from "../threads/submit-thread.ts";
+import { updateThread } from "../threads/update-thread.ts";
+import { editPost } from "../threads/write-threads.ts";
+import { AcceptQueue } from "./accept-queue.ts";
+import type { BuildEdition } from "./accept-settings.ts";
+import { closePublishedSuggestions } from "./close-published.ts";
+import { EditPlanner } from "./edit-planner.ts";
+
+const ada: Actor = { id: "p-ada", name: "Ada", role: "editor" };
+const ben: Actor = { id: "p-ben", name: "--force Ben", role: "contributor" };
+const chapter = "pages/gateway";
+const file = "handbook/pages/gateway.md";
+const gateway =
+  "---\nowner: Cy\n---\n\n# Gateway\n\nWait 3 seconds. <!-- Private. -->\n\n```sh\nzctl drain\nzctl flush --all\n```\n\n- Check it.\n";
+const toBody = (text: string): string => `\`\`\`suggestion\n${text}\n\`\`\`\n`;
+
+/** A served checkout, its bare remote, and a colleague's clone. The edition is in a subdirectory. */
+async function setUp(store: Store, { branch = "main", text = gateway } = {}) {
+  const served = new EditionRepository();
+  const locate = (name: string): string => join(served.tmp, name);
+  const editionDir = join(served.root, "handbook");
+  served.write("handbook/edition.yaml", "title: Ours\nowner: Ops\nbase: fieldbook\n");
+  served.write(file, text);
+  served.write("handbook/pages/bystander.md", text);
+  served.commit("Start");
+  served.git(["clone", "--bare", ".", locate("remote.git")]);
+  served.git(["remote", "add", "origin", "../remote.git"]);
+  served.git(["clone", locate("remote.git"), locate("colleague")]);
+  const remote = (...args: string[]): string => served.git(["-C", locate("remote.git"), ...args]);
+  const pushAsColleague = (edit: (dir: string) => void): void => {
+    const git = (...args: string[]): string => served.git(["-C", locate("colleague"), ...args]);
+    git("pull", "--ff-only");
+    edit(locate("colleague"));
+    git("add", "--all");
+    git("commit", "-m", "A colleague's edit");
+    git("push");
+  };
+  const writeSite = (dir: string, siteDir: string): void => {
+    const book = assembleEdition(dir, { bookDir: locate("book"), claims: [] });
+    const chapters = book.pages.map(anchorChapter);
+    const revision = createHash("sha256").update(JSON.stringify(chapters)).digest("hex").slice(0, 12);
+    const published = { revision, chapters, titles: {}, claims: {}, sources: publishSources(book, locate("book")) };
+    mkdirSync(join(siteDir, "published"), { recursive: true });
+    writeFileSync(join(siteDir, "published/text.json"), JSON.stringify(published));
+  };
+  const hooks = { duringBuild: (_signal: AbortSignal): Promise<void> | void => {} };
+  const build: BuildEdition = async (dir, siteDir, signal) => {
+    await hooks.duringBuild(signal);
+    writeSite(dir, siteDir);
+    return [];
+  };
+  const user = {
+    email: "ada@example.org",
+    emailVerified: 0,
+    shutOut: 0,
+    createdAt: "2027-01-01",
+    updatedAt: "2027-01-01",
+  };
+  await getAccountDatabase(store)
+    .insertInto("user")
+    .values({ ...ada, ...user } as never)
+    .execute();
+  const settings = { branch, build, editionDir, workDir: locate("work"), publicUrl: "https://handbook.example.org" };
+  /** Starts the server on the served checkout's current text. */
+  const start = async () => {
+    writeSite(editionDir, locate("site"));
+    const published = readPublishedText(locate("site"))!;
+    const resolver = new AnchorResolver(store, published);
+    await resolver.publish();
+    await closePublishedSuggestions(store, published);
+    const acceptQueue = new AcceptQueue(store, settings, (error) => expect.soft(error).toBeUndefined());
+    onTestFinished(() => acceptQueue.stop());
+    const planner = new EditPlanner(published.sources!, editionDir);
+    return createClient(store, { resolver, counterexamples: undefined, planner, acceptQueue });
+  };
+  return { served, remote, locate, pushAsColleague, hooks, start, ...(await start()) };
+}
+
+function createClient(store: Store, subjects: Required<Parameters<typeof submitThread>[1]>) {
+  const request = async (actor: Actor | undefined, path: string, init?: RequestInit, overrides = {}) =>
+    createDiscussion({
+      store,
+      subjects: { ...subjects, ...overrides },
+      identify: async () => actor,
+      localOnly: true,
+    }).request(`http://localhost${path}`, init);
+  const view = async (threadId: string, actor = ada, overrides = {}): Promise<string> =>
+    (await request(actor, `/threads/${threadId}/`, {}, overrides)).text();
+  const select = (index: number) => {
+    const { blocks } = subjects.resolver!.text.chapters.find(({ id }) => id === chapter)!;
+    return { kind: "block", block: blocks[index]!.id } as const;
+  };
+  /** Posts a suggestion for one of the page's blocks, and opens its diff as an editor. */
+  const suggest = async (index: number, text: string) => {
+    const input = { kind: "correction", chapter, selection: select(index), body: toBody(text) } as const;
+    const { threadId, postId } = await submitThread(store, subjects, ben, input);
+    const diff = /name="diff" value="(.*?)"/.exec(await view(threadId))?.[1] ?? "";
+    const body = new URLSearchParams({ post: postId, diff });
+    const press = async (actor: Actor | undefined, overrides = {}): Promise<number> =>
+      (await request(actor, `/threads/${threadId}/accept`, { method: "POST", body }, overrides)).status;
+    const readOutcome = async (): Promise<string> => (await readPosts(store.db, threadId)).at(-1)!.body;
+    const accept = async (): Promise<string> => {
+      expect(await press(ada)).toBe(303);
+      await subjects.acceptQueue.run();
+      return readOutcome();
+    };
+    return { threadId, postId, press, accept, readOutcome };
+  };
+  return { request, view, select, suggest, queue: subjects.acceptQueue };
+}
+
+const rewrite = (from: string, to: string) => (dir: string) =>
+  writeFileSync(join(dir, file), readFileSync(join(dir, file), "utf8").replace(from, to));
+
+describeEachStore(({ open }) => {
+  it("pushes the diff that it showed, with credit, and closes the thread once that's published", async () => {
+    const store = await open();
+    const { served, remote, view, suggest, start } = await setUp(store);
+    const [command, bystander] = [
+      await suggest(1, "zctl drain\nzctl flush --zone a"),
+      await suggest(0, "Wait 5 seconds."),
+    ];
+    const { threadId } = command;
+    expect(await view(threadId)).toContain(
+      "  zctl drain\n</span><del>- zctl flush --all\n</del><ins>+ zctl flush --zone a\n",
+    );
+    const head = served.git(["rev-parse", "HEAD"]);
+    expect(await command.accept()).toContain(`pushed to \`main\` as \`${remote("rev-parse", "--short=10", "main")}\``);
+    expect(remote("diff", "--numstat", head, "main")).toBe(`1\t1\t${file}`);
+    expect(remote("log", "-1", "--format=%an, %cn, %P", "main")).toBe(`${ben.name}, Ada, ${head}`);
+    expect([served.git(["rev-parse", "HEAD"]), served.git(["status", "--porcelain"])]).toEqual([head, ""]);
+    expect(await view(threadId)).not.toContain(">Accept<");
+
+    served.git(["pull", "--ff-only", "origin", "main"]);
+    expect(await view(bystander.threadId)).toContain("hasn&#39;t been published yet");
+    const restarted = await start();
+    const readStates = () => Promise.all([command, bystander].map(async (item) => readThread(store.db, item.threadId)));
+    expect(await readStates()).toMatchObject([{ state: "resolved" }, { state: "open" }]);
+    expect(await restarted.view(threadId)).not.toMatch(/To apply it|Keep it here|Move it here|>Accept</);
+    await updateThread(store, ada, threadId, (await readThread(store.db, threadId)).version, { state: "open" });
+    await start();
+    expect(await readStates()).toMatchObject([{ state: "open" }, { state: "open" }]);
+  });
+});
+
+describeEachStore(
+  ({ open }) => {
+    it("only shows the source to a signed-in editor or owner, and only lets them accept", async () => {
+      const { remote, view, suggest, queue } = await setUp(await open());
+      const { threadId, press } = await suggest(0, "Wait 5 seconds.");
+      const pageOwner: Actor = { id: "p-cy", name: "Cy", role: "contributor" };
+      const tokens = (["read", "write", "manage"] as const).map((scope): Actor => ({ ...ada, role: "owner", scope }));
+      for (const actor of [{ ...ben, role: "reader" } as const, ben, pageOwner, ...tokens]) {
+        expect(await view(threadId, actor)).not.toMatch(/Private|>Accept</);
+        expect(await press(actor)).toBe(403);
+      }
+      expect([await press(undefined), await press(ada, { acceptQueue: undefined })]).toEqual([401, 403]);
+      expect(await view(threadId, ada, { acceptQueue: undefined })).toContain("To apply it, run");
+      await queue.run();
+      expect(remote("rev-list", "--count", "--all")).toBe("1");
+      expect(await view(threadId, { ...ada, role: "owner" })).toMatch(/Private[^]*>Accept</);
+    });
+
+    it("refuses if the suggestion was edited after its diff was shown, or its thread was resolved", async () => {
+      const store = await open();
+      const { suggest } = await setUp(store);
+      const [edited, resolved] = [await suggest(1, "zctl drain"), await suggest(0, "Wait.")];
+      await editPost(store, ben, edited.postId, 1, toBody("zctl wipe"));
+      await updateThread(store, ada, resolved.threadId, 1, { state: "resolved" });
+      expect([await edited.press(ada), await resolved.press(ada)]).toEqual([412, 412]);
+    });
+
+    it("applies two at once to a CRLF file that has moved, and refuses a third for the same text", async () => {
+      const text = gateway.replaceAll("\n", "\r\n");
+      const { served, remote, locate, pushAsColleague, suggest, queue } = await setUp(await open(), { text });
+      const all = [
+        await suggest(0, "Wait 5 seconds."),
+        await suggest(2, "Check it.\nLog it."),
+        await suggest(0, "Go."),
+      ];
+      pushAsColleague(rewrite("# Gateway", "# Gateway\r\n\r\nNew."));
+      for (const { press } of [...all, ...all]) await press(ada);
+      await queue.run();
+      expect(await all[2]!.readOutcome()).toContain("couldn't be applied. The text has changed in Git");
+      served.git(["-C", locate("colleague"), "pull"]);
+      expect(readFileSync(join(locate("colleague"), file), "utf8")).toBe(
+        `${text.replace("# Gateway", "# Gateway\r\n\r\nNew.").replace("3 s", "5 s")}- Log it.\r\n`,
+      );
+      expect(remote("rev-list", "--count", "main")).toBe("4");
+    });
+
+    it("starts over, and never forces, if someone pushes during the build", async () => {
+      const { remote, pushAsColleague, hooks, suggest } = await setUp(await open());
+      hooks.duringBuild = () => {
+        hooks.duringBuild = () => {};
+        pushAsColleague(rewrite("Check", "Verify"));
+      };
+      expect(await (await suggest(0, "Wait 5 seconds.")).accept()).toContain("Accepted, and pushed");
+      expect(remote("show", `main:${file}`)).toBe(gateway.replace("3 s", "5 s").replace("Check", "Verify").trim());
+    });
+
+    it("says why the remote rejected a push, and can be tried again", async () => {
+      const { remote, locate, suggest } = await setUp(await open());
+      const hook = join(locate("remote.git"), "hooks/pre-receive");
+      mkdirSync(join(hook, ".."), { recursive: true });
+      writeFileSync(hook, "#!/bin/sh\necho 'Protected: https://bot:secret@git.example.org'\nexit 1\n", { mode: 0o755 });
+      const { accept } = await suggest(0, "Wait 5 seconds.");
+      expect(await accept()).toContain("Protected: https://git.example.org");
+      expect(remote("rev-list", "--count", "main")).toBe("1");
+      chmodSync(hook, 0o644);
+      expect(await accept()).toContain("Accepted, and pushed");
+    });
+
+    it.each([
+      ["doesn't build", (dir: string) => writeFileSync(join(dir, "handbook/edition.yaml"), "title: Ours\n")],
+      ["doesn't build", rewrite("owner: Cy", "draft: true")],
+      ["doesn't show the suggested text", rewrite("# Gateway\n", "# Gateway\n\n<!--\n")],
+      [
+        "isn't a regular UTF-8 file",
+        (dir: string) => {
+          symlinkSync("bystander.md", join(dir, `${file}.new`));
+          renameSync(join(dir, `${file}.new`), join(dir, file));
+        },
+      ],
+    ])("pushes nothing if the result %s", async (message, breakEdition) => {
+      const { remote, pushAsColleague, suggest } = await setUp(await open());
+      const { accept } = await suggest(0, "Wait 5 seconds.");
+      pushAsColleague(breakEdition);
+      expect(await accept()).toContain(message);
+      expect(remote("rev-list", "--count", "main")).toBe("2");
+    });
+
+    it("finishes after a restart, and doesn't repeat a push that it had already made", async () => {
+      const store = await open();
+      const { remote, locate, hooks, suggest, queue, start } = await setUp(store, { branch: "edits/" });
+      const { threadId, postId, press } = await suggest(2, "Check it.\nLog it.");
+      const building = Promise.withResolvers<void>();
+      hooks.duringBuild = async (signal) => {
+        building.resolve();
+        await once(signal, "abort");
+      };
+      await press(ada);
+      await building.promise;
+      await queue.stop();
+      expect(remote("rev-list", "--count", "--all")).toBe("1");
+      hooks.duringBuild = () => {};
+      const pendingFile = join(locate("work"), "pending", postId);
+      const pending = readFileSync(pendingFile);
+      await (await start()).queue.run();
+      // As if it had crashed after the push.
+      writeFileSync(pendingFile, pending);
+      await (await start()).queue.run();
+      expect(["main", `edits/${postId}`].map((name) => remote("rev-list", "--count", name))).toEqual(["1", "2"]);
+      const outcomes = (await readPosts(store.db, threadId)).slice(1).map(({ body }) => body);
+      expect(outcomes).toEqual([expect.stringContaining("once that branch is merged")]);
+    });
+
+    it("drops a waiting edit whose editor has lost that role", async () => {
+      const store = await open();
+      const { remote, suggest } = await setUp(store);
+      await getAccountDatabase(store).updateTable("user").set({ role: "contributor" }).execute();
+      expect(await (await suggest(0, "Wait.")).accept()).toContain("no longer an editor");
+      expect(remote("rev-list", "--count", "main")).toBe("1");
+    });
+
+    it("tells the form whether a suggestion can be applied", async () => {
+      const { request, select } = await setUp(await open(), { text: "| A | B |\n| - | - |\n| c | d |\n" });
+      const check = async (suggestion?: string, overrides = {}): Promise<unknown> => {
+        const body = JSON.stringify({ chapter, selection: select(0), suggestion });
+        const init = { method: "POST", headers: { "Content-Type": "application/json" }, body };
+        return (await request(ben, "/api/v1/suggestion-check", init, overrides)).json();
+      };
+      expect(await check()).toEqual({ draft: "A\tB\nc\td", verdict: "unknown", problem: null });
+      expect(await check("A\tB\nc e\td")).toMatchObject({ verdict: "applies" });
+      expect(await check("A B\nc e d")).toMatchObject({
+        verdict: "fails",
+        problem: expect.stringContaining("cell") as string,
+      });
+      expect(await check("A B\nc e d", { planner: undefined })).toMatchObject({ verdict: "unknown" });
+    });
+  },
+  ["sqlite"],
+);

@@ -1,0 +1,81 @@
+/** Decides whether a page has a suggestion's change, however it got there. */
+import { splitSentences } from "@fieldbook/content/anchors";
+import type { AnchorChapter } from "@fieldbook/content/anchors";
+import type { ThreadLocation } from "@fieldbook/content/discussion";
+
+/** A suggestion, and the text on each side of its quote when the thread was started. */
+export interface SuggestionInContext {
+  readonly prefix: string;
+  readonly before: string;
+  readonly after: string;
+  readonly suffix: string;
+}
+
+const collapseSpaces = (text: string): string => text.normalize("NFC").replaceAll(/\s+/g, " ").trim();
+
+/** Whether a page has this text, in one block or in several. */
+export const hasText = ({ blocks }: AnchorChapter, text: string): boolean =>
+  collapseSpaces(blocks.map((block) => block.text).join("\n")).includes(collapseSpaces(text));
+
+interface Sentence {
+  readonly text: string;
+  /** Whether it's part of the text that the thread is attached to now. */
+  readonly isAtThread: boolean;
+}
+
+/** A run of whole sentences, as indexes from `start` up to `end`. */
+interface Run {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Returns each run of whole sentences with this text, so "Wait 3" never matches "Wait 30". An empty text matches every gap. */
+function findRuns(sentences: readonly Sentence[], text: string): readonly Run[] {
+  return Array.from({ length: sentences.length + 1 }, (_, start) => start).flatMap((start) => {
+    let [end, rest] = [start, text === "" ? "" : `${text} `];
+    for (; rest !== "" && end < sentences.length && rest.startsWith(`${sentences[end]!.text} `); end += 1)
+      rest = rest.slice(sentences[end]!.text.length + 1);
+    return rest === "" ? [{ start, end }] : [];
+  });
+}
+
+/** An anchor's context is at most 200 characters, so it never spans more sentences than this. */
+const maxContextSentences = 100;
+
+export function isPublished(
+  { blocks }: AnchorChapter,
+  suggestion: SuggestionInContext,
+  location: Pick<ThreadLocation, "block" | "start" | "end">,
+): boolean {
+  // Where a paragraph wraps is irrelevant, but a suggestion for a command can be all about its spacing.
+  const isAboutSpacing = collapseSpaces(suggestion.before) === collapseSpaces(suggestion.after);
+  const normalize = isAboutSpacing ? (text: string): string => text.trim() : collapseSpaces;
+  const sentences = blocks.flatMap(({ id, kind, text }) =>
+    splitSentences(kind === "claim" ? "" : text, kind).map(({ start, end }) => ({
+      text: normalize(text.slice(start, end)),
+      isAtThread: id === location.block && start < (location.end ?? 0) && (location.start ?? 0) < end,
+    })),
+  );
+  const readText = (start: number, end: number): string =>
+    collapseSpaces(
+      sentences
+        .slice(Math.max(0, start), end)
+        .map(({ text }) => text)
+        .join(" "),
+    );
+  const [prefix, suffix] = [collapseSpaces(suggestion.prefix), collapseSpaces(suggestion.suffix)];
+  const followsPrefix = ({ start }: Run): boolean =>
+    prefix === "" ? start === 0 : readText(start - maxContextSentences, start).endsWith(prefix);
+  const precedesSuffix = ({ end }: Run): boolean =>
+    suffix === "" ? end === sentences.length : readText(end, end + maxContextSentences).startsWith(suffix);
+  const isInPlace = (run: Run): boolean => followsPrefix(run) && precedesSuffix(run);
+  const [before, after] = [normalize(suggestion.before), normalize(suggestion.after)];
+  if (findRuns(sentences, before).some(isInPlace)) return false;
+  // What's left after a deletion was already there, so only the text on both sides shows that the rest is gone.
+  const wasAlreadyThere = ` ${before} `.includes(` ${after} `) || after === "";
+  const isNearby = (run: Run): boolean =>
+    followsPrefix(run) ||
+    precedesSuffix(run) ||
+    sentences.slice(run.start, run.end).some(({ isAtThread }) => isAtThread);
+  return findRuns(sentences, after).some(wasAlreadyThere ? isInPlace : isNearby);
+}

@@ -1,0 +1,121 @@
+import { freePort } from "@fieldbook/trials";
+import { execFileSync, spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { fieldbookScript } from "../../packages/cli/src/fieldbook.fixture.ts";
+import { findProblemsInAllLayouts } from "./axe.ts";
+import { connectToChromium, whyNoChromium } from "./chromium.ts";
+import { inviteContributor, joinAs } from "./join-team.ts";
+
+const scratch = mkdtempSync(join(tmpdir(), "fieldbook-accept-"));
+const [dir, remote] = [join(scratch, "ours"), join(scratch, "remote.git")];
+const patiently = { timeout: 400_000, interval: 500 };
+const gateway = "/pages/gateway/";
+
+let browser: Browser;
+let server: ChildProcess;
+let editor: Page;
+let manager: Page;
+
+const git = (cwd: string, ...args: string[]): string =>
+  execFileSync("git", ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...args], {
+    cwd,
+    encoding: "utf8",
+    stdio: "pipe",
+  });
+
+/** Returns the first owner's link. */
+async function startServer(): Promise<string> {
+  // The base edition isn't in the repository, so the server's clone has to find it too.
+  mkdirSync(join(scratch, "parent"));
+  writeFileSync(join(scratch, "parent/edition.yaml"), "title: Parent\nowner: Ops\nbase: fieldbook\n");
+  mkdirSync(join(dir, "pages"), { recursive: true });
+  writeFileSync(join(dir, "edition.yaml"), "title: Ours\nowner: Ops\nbase: parent\n");
+  writeFileSync(
+    join(dir, "pages/gateway.md"),
+    "# Gateway\n\n| Action | Owner | Due |\n| - | - | - |\n| Cap it | Platform | May 15 |\n",
+  );
+  git(dir, "init", "-b", "main");
+  git(dir, "add", ".");
+  git(dir, "commit", "-m", "Start");
+  git(dir, "clone", "--bare", ".", remote);
+  git(dir, "remote", "add", "origin", remote);
+  const env = { ...process.env, FIELDBOOK_DATA: join(scratch, "data"), FIELDBOOK_ACCEPT_BRANCH: "main" };
+  server = spawn(process.execPath, [fieldbookScript, "serve", dir, "--port", String(await freePort())], { env });
+  let output = "";
+  for (const stream of [server.stdout!, server.stderr!]) stream.on("data", (chunk) => (output += String(chunk)));
+  await vi.waitUntil(() => output.includes("is open at") || server.exitCode !== null, patiently);
+  expect(output).toContain("become the owner");
+  return /become the owner: (\S+)\n/.exec(output)![1]!;
+}
+
+/** Selects an element's text, and returns the form's box once it has a suggestion to edit. */
+async function startSuggestion(path: string, selector: string) {
+  await manager.goto(path);
+  await manager.getByRole("button", { name: "Choose a paragraph to discuss" }).waitFor();
+  await manager.locator(selector).first().selectText();
+  await manager.locator(".threads-select").click();
+  await manager.getByRole("button", { name: "Suggest an edit" }).click();
+  await manager.getByText("Your change will appear here.").waitFor();
+  return manager.locator(".threads-panel textarea");
+}
+
+const send = () => manager.getByRole("button", { name: "Start thread" }).click();
+
+async function acceptOn(path: string): Promise<void> {
+  await manager.getByText("An editor can accept the suggestion here.").first().waitFor();
+  await editor.goto(path);
+  await editor.locator(".threads-mark").first().click();
+  const panel = editor.locator(".threads-panel");
+  await panel.locator(".threads-source").waitFor();
+  expect(await findProblemsInAllLayouts(editor)).toEqual([]);
+  await panel.getByRole("button", { name: "Accept", exact: true }).click();
+  await panel.getByText("Accepted, and pushed to").waitFor(patiently);
+}
+
+describe.skipIf(whyNoChromium !== undefined)("a suggested edit on a team server", () => {
+  beforeAll(async () => {
+    browser = await connectToChromium();
+    editor = await joinAs(browser, "Ada", await startServer());
+    manager = await joinAs(browser, "Bob", await inviteContributor(editor));
+  }, 600_000);
+
+  afterAll(async () => {
+    await browser.close();
+    if (server.kill()) await once(server, "close");
+    rmSync(scratch, { recursive: true, force: true });
+  });
+
+  it("is checked in the form, accepted on the page, and closed once it's published", async () => {
+    const row = await startSuggestion(gateway, "td:text('Platform')");
+    const draft = await row.inputValue();
+    await row.fill(draft.replace("\tPlatform\t", " Platform team "));
+    await send();
+    await manager.getByText(/which table cell.*send it again/).waitFor();
+    await row.fill(draft.replace("Platform", "Platform team"));
+    await send();
+    await acceptOn(gateway);
+
+    const paragraph = await startSuggestion("/operate/queues/", ".prose > p[id]");
+    await paragraph.fill((await paragraph.inputValue()).replace("\n```\n", " Ask *Ops* first.\n```\n"));
+    await send();
+    await acceptOn("/operate/queues/");
+
+    expect(git(remote, "log", "--format=%an", "--name-only", "-2", "main")).toMatch(
+      /^Bob\s+base\/\w{12}\.txt\nedition\.yaml\nBob\s+pages\/gateway\.md\n$/,
+    );
+    git(dir, "pull", "--ff-only", "origin", "main");
+    const countOpen = async (): Promise<unknown> =>
+      ((await (await editor.request.get("/api/v1/threads")).json()) as { counts: unknown }).counts;
+    await expect.poll(countOpen, patiently).toEqual({ open: 0, resolved: 2 });
+    await manager.goto(gateway);
+    expect(await manager.locator("td").allInnerTexts()).toEqual(["Cap it", "Platform team", "May 15"]);
+    await manager.goto("/operate/queues/");
+    expect(await manager.innerText("main")).toContain("Ask *Ops* first.");
+  }, 1_200_000);
+});
