@@ -19,6 +19,9 @@ it.each([
   ["Wait 3 s.", "Wait 3 s. Retry.", "Drain it first. Wait 3 s. Then check.", false],
   ["Wait. Retry.", "Wait.", "Drain it first. Wait. Give up. Then check.", false],
   ["Wait 3 s.", "", "Drain it first. Wait 9 s. Then check.", false],
+  ["Wait 3 s.", "Wait 5 s.", "New start. Wait 3 s. Then check.\n\nWest. Wait 5 s. Then check.", false],
+  ["Wait 3 s.", "Wait 5 s.", "Drain it first. Wait 5 s. Then check.\n\nWest. Wait 3 s. Then check.", true],
+  ["Wait 3 s.", "Wait 3 s. Retry.", "Drain it first. Wait 3 s. Retry. New ending.", true],
   ["a  b", "a b", "Drain it first.\n\na  b\n\nThen check.", false],
   ["a  b", "a b", "Drain it first.\n\na b\n\nThen check.", true],
 ])("decides whether %j became %j in %j", (before, after, text, expected) => {

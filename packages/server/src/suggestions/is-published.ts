@@ -39,9 +39,13 @@ function findRuns(sentences: readonly Sentence[], text: string): readonly Run[] 
   });
 }
 
-/** An anchor's context is at most 200 characters, so it never spans more sentences than this. */
+/** An anchor's prefix or suffix is at most 200 characters, so it never spans more sentences than this. */
 const maxContextSentences = 100;
 
+/**
+ * Whether the suggested text is where the quote was. It has to be between the same neighbors, or else next to one of
+ * them or at the thread's location, with the quote gone from there.
+ */
 export function isPublished(
   { blocks }: AnchorChapter,
   suggestion: SuggestionInContext,
@@ -70,12 +74,18 @@ export function isPublished(
     suffix === "" ? end === sentences.length : readText(end, end + maxContextSentences).startsWith(suffix);
   const isInPlace = (run: Run): boolean => followsPrefix(run) && precedesSuffix(run);
   const [before, after] = [normalize(suggestion.before), normalize(suggestion.after)];
-  if (findRuns(sentences, before).some(isInPlace)) return false;
+  const [oldRuns, newRuns] = [findRuns(sentences, before), findRuns(sentences, after)];
+  if (oldRuns.some(isInPlace)) return false;
+  if (newRuns.some(isInPlace)) return true;
   // What's left after a deletion was already there, so only the text on both sides shows that the rest is gone.
-  const wasAlreadyThere = ` ${before} `.includes(` ${after} `) || after === "";
+  if (after === "" || ` ${before} `.includes(` ${after} `)) return false;
   const isNearby = (run: Run): boolean =>
     followsPrefix(run) ||
     precedesSuffix(run) ||
     sentences.slice(run.start, run.end).some(({ isAtThread }) => isAtThread);
-  return findRuns(sentences, after).some(wasAlreadyThere ? isInPlace : isNearby);
+  // Parallel sections often share one side, so a nearby match only counts if the old text isn't nearby as well.
+  const remaining = oldRuns.filter(isNearby);
+  return newRuns.some(
+    (run) => isNearby(run) && remaining.every(({ start, end }) => run.start <= start && end <= run.end),
+  );
 }
