@@ -1,6 +1,5 @@
 /** Finds the file and lines that each block came from. */
 import type { Block, Chapter } from "../chapter.ts";
-import { isBasis } from "../parse/basis.ts";
 
 /** The first line of a block, and the first line of the next one in its file, if there is one. Both are 1-based. */
 export interface LineRange {
@@ -37,12 +36,11 @@ function findOrigin({ override, file }: Block, chapter: Chapter): Origin {
 }
 
 /** Whether someone wrote a block. The build adds some itself, such as the title above a passage that lost its answer. */
-function isWritten(block: Block, { edition }: Origin): boolean {
+function isWritten(block: Block): boolean {
   if (block.kind === "claim") return false;
   if (block.kind === "lens") return true;
   if (block.kind === "heading") return block.content.some(({ position }) => position !== undefined);
-  // Our "Basis" lines report what we ran, so a changed copy would be a false claim.
-  return block.content.position !== undefined && !(edition === undefined && isBasis(block));
+  return block.content.position !== undefined;
 }
 
 const findRange = ({ line }: Block, firstLines: readonly number[]): LineRange => ({
@@ -65,7 +63,7 @@ export function listBlockSources(chapter: Chapter): ReadonlyMap<string, BlockSou
   for (const blocks of byOrigin.values()) {
     const origin = findOrigin(blocks[0]!, chapter);
     const firstLines = listFirstLines(blocks);
-    for (const block of blocks.filter((candidate) => isWritten(candidate, origin))) {
+    for (const block of blocks.filter(isWritten)) {
       const range = findRange(block, firstLines);
       if (block.kind !== "lens") {
         sources.set(block.id, { ...origin, ...range, recipeInfo: findRecipeInfo(block) });

@@ -1,6 +1,7 @@
 /** Applies a suggestion to a block's Markdown. A reader edits plain text, so the markup around their words stays. */
 import type { Nodes } from "mdast";
 import type { Span } from "../anchors/sentences.ts";
+import { toCanonicalText } from "../parse/canonical-text.ts";
 import { flattenNodes } from "../parse/flatten-nodes.ts";
 import { findLineStart, placeAddedText } from "./added-text.ts";
 import type { Insertion } from "./added-text.ts";
@@ -22,11 +23,13 @@ export interface BlockEdit {
 export interface EditOptions {
   /** Whether Markdown in the suggestion is formatting. By default, it's shown as it was typed. */
   readonly allowsMarkup?: boolean;
+  /** The most characters that the suggestion can add. Default: no limit. */
+  readonly maxAddedLength?: number;
 }
 
 /**
  * The characters to escape, from the fewest to all. The first attempt that reads back correctly is used. The first set
- * is always needed, because its meaning depends on the rest of the page, such as whether `[name]` is defined there.
+ * is always escaped, because parsing one block can't show what it means: `[^1]` is a footnote if the page defines it.
  */
 const escapeAttempts = [/[[{]|<(?=\S)/g, /[\\`*_[\]{<&~|]/g, /[!-/:-@[-`{-~]/g];
 
@@ -34,11 +37,18 @@ const escapeAttempts = [/[[{]|<(?=\S)/g, /[\\`*_[\]{<&~|]/g, /[!-/:-@[-`{-~]/g];
 const isQuotedNumber = (node: Nodes): boolean =>
   node.type === "textDirective" && (node.name === "number" || node.name === "result");
 
+/** Whether a link's label is its target too, as in `[name]` or `[URL](URL)`. With a new label, it would break or mislead. */
+function isLabeledWithTarget(node: Nodes, markdown: string): boolean {
+  if (node.type === "linkReference") return node.referenceType !== "full";
+  return node.type === "link" && markdown[getSpan(node).start] === "[" && toCanonicalText(node) === node.url;
+}
+
 /** Returns the delimiters of the links, commands, and emphasis that a hunk can't keep. */
 function listLostMarkup(map: SourceMap, hunk: Hunk): readonly Span[] {
   return listTouchedNodes(map, hunk).flatMap(([node, extent]) => {
     const isEmptied = contains(hunk, extent) && isBlank(hunk.added);
-    if (!isInline(node) || (contains(extent, hunk) && !isEmptied && !isQuotedNumber(node))) return [];
+    const dependsOnText = isQuotedNumber(node) || isLabeledWithTarget(node, map.markdown);
+    if (!isInline(node) || (contains(extent, hunk) && !isEmptied && !dependsOnText)) return [];
     const [outer, inner] = [getSpan(node), getInnerSpan(node, map.markdown)];
     return [
       { start: outer.start, end: inner.start },
@@ -106,6 +116,9 @@ function replaceWithMarkup(map: SourceMap, quote: Span, suggestion: string): Blo
 export function editBlock(map: SourceMap, quote: Span, suggestion: string, options: EditOptions = {}): BlockEdit {
   const quoted = findQuotedSource(map, quote);
   const hunks = listHunks(map, quote, suggestion);
+  const { maxAddedLength = Infinity } = options;
+  if (hunks.reduce((sum, { added }) => sum + added.length, 0) > maxAddedLength)
+    throw new EditError(`It adds more than ${maxAddedLength} characters. Split it into smaller suggestions.`);
   const lostMarkup = hunks.flatMap((hunk) => listLostMarkup(map, hunk));
   const removals = [
     ...lostMarkup,
@@ -116,12 +129,12 @@ export function editBlock(map: SourceMap, quote: Span, suggestion: string, optio
   const isOneParagraph = map.chars
     .slice(quote.start, quote.end)
     .every((char) => char?.isGap === false && !isInside(char, "code"));
-  const takesMarkup = options.allowsMarkup === true && isOneParagraph;
-  for (const escape of takesMarkup ? [undefined] : escapeAttempts) {
+  const isMarkdown = options.allowsMarkup === true && isOneParagraph;
+  for (const escape of isMarkdown ? [undefined] : escapeAttempts) {
     const insertions = hunks.flatMap((hunk) => (hunk.added === "" ? [] : placeAddedText(map, hunk, escape)));
     const markdown = splice(map.markdown, removals, insertions);
     if (readsBackAs(map, markdown, expected)) return { markdown, quoted, tookMarkup: lostMarkup.length > 0 };
   }
-  if (takesMarkup) return replaceWithMarkup(map, quote, suggestion);
+  if (isMarkdown) return replaceWithMarkup(map, quote, suggestion);
   throw new EditError("The page wouldn't show this change as you typed it, because of the formatting around it.");
 }

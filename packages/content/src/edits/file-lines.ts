@@ -62,8 +62,8 @@ export function restoreLineEndings(original: string, normalized: string): string
 export function applyLineChange(original: string, { context, before, after }: LineChange): string {
   const text = normalizeFile(original);
   const [start, secondStart] = findLines(text, context, before);
-  // A change that only adds lines would still match after it has been made.
-  const isApplied = after.startsWith(before) && findLines(text, context, after).length > 0;
+  // A change that only adds lines above or below would still match after it has been made.
+  const isApplied = `\n${after}`.includes(`\n${before}`) && findLines(text, context, after).length > 0;
   if (start === undefined || secondStart !== undefined || isApplied)
     throw new EditError("The text has changed in Git since this page was published.");
   return restoreLineEndings(original, text.slice(0, start) + after + text.slice(start + before.length));

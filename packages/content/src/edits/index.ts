@@ -7,5 +7,5 @@ export { createGeneratedTextError, EditError, withLocation } from "./edit-error.
 export { findQuotes, requireOneMatch } from "./find-quotes.ts";
 export { applyEdit, draftSuggestion, getEditedFile, planEdit } from "./plan-edit.ts";
 export type { EditTarget, PlannedEdit, SourceEdit } from "./plan-edit.ts";
-export { findSourceDir, publishSources, readPublishedFile } from "./published-sources.ts";
+export { findSourceDir, listPageSources, publishSources, readPublishedFile } from "./published-sources.ts";
 export type { PublishedSources } from "./published-sources.ts";

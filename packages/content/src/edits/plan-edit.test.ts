@@ -15,6 +15,7 @@ import {
 } from "../editions/edition.fixture.ts";
 import { applyEdit, draftSuggestion, getEditedFile, planEdit } from "./plan-edit.ts";
 import type { SourceEdit } from "./plan-edit.ts";
+import { listPageSources } from "./published-sources.ts";
 import { findTargets } from "./suggest.fixture.ts";
 
 useEdition();
@@ -79,6 +80,14 @@ describe("a suggestion for an edition's page", () => {
     ["> [!WARNING]\n> Drain it first.", "Drain it first.", "Drain it last.", "first", "last"],
     [":::danger\nDrain it first.\n:::", "Drain it first.", "Drain it twice first.", "it f", "it twice f"],
     ['<p align="center">Use <b>center</b> now.</p>', "Use center now.", "Use middle now.", ">center<", ">middle<"],
+    ["<details>\n<summary>More</summary>\n\nRun it.\n\n</details>", "Run it.", "Stop it.", "Run", "Stop"],
+    ["| A | B |\n| - | - |\n| x | db1<br>db2 |", "db2", "db3", "db2", "db3"],
+    ["<table><tr><td>Host</td><td>db1</td></tr></table>", "db1", "db2", "db1", "db2"],
+    ["See [https://a.org](https://a.org).", "https://a.org", "https://b.org", /\[.*\)/, "https://b.org"],
+    ["See [it] now.\n\nMore.\n\n[it]: https://a.org", "See it now.", "See that now.", "[it] ", "that "],
+    ["See [it][a] now.\n\nMore.\n\n[a]: https://a.org", "See it now.", "See that now.", "[it]", "[that]"],
+    ["See [it][a] now.\n\nMore.\n\n[a]: https://a.org", "See it now.", "See now.", "[it][a] ", ""],
+    ["See <https://a.org>.", "https://a.org", "https://b.org", "a.org", "b.org"],
     [
       'It took :number[2 hours]{source="treynor-2017"}.',
       "It took 2 hours.",
@@ -104,6 +113,19 @@ describe("a suggestion for an edition's page", () => {
   it("starts from a row with a tab between its cells", () => {
     writeEdition("", { "pages/gateway.md": table });
     expect(draftSuggestion(find("Cap it Platform May 15"))).toBe("Cap it\tPlatform\tMay 15");
+  });
+
+  it("can't change a handbook answer that the page includes", () => {
+    write("answers/how-many.md", "---\ntitle: How many?\ntopic: databases\n---\n\nUse three.\n", paths.book);
+    editBase("operate/series.md", "## Limits", '## In production\n\n::answer{id="how-many"}\n\n## Limits');
+    writeEdition("", { "pages/gateway.md": `${above}::answer{id="how-many"}\n` });
+    const { pages } = assemble();
+    const sources = listPageSources(pages[0]!, pages);
+    expect(pages[0]!.blocks.map(({ id, text }) => [text, sources.has(id)])).toEqual([
+      ["The line above.", true],
+      ["How many?", false],
+      ["Use three.", false],
+    ]);
   });
 
   it("can remove a whole block", () => {
@@ -137,9 +159,13 @@ describe("an edit to a file that has changed since", () => {
     expect(() => apply(edit)).toThrow("has changed in Git");
   });
 
-  it.each(["- Drain.\n", "- Drain."])("doesn't add a line to %j twice", (text) => {
+  it.each([
+    ["- Drain.\n", "Drain.\nCheck."],
+    ["- Drain.", "Drain.\nCheck."],
+    ["- Drain.\n\nDone.\n", "Check.\nDrain."],
+  ])("doesn't add a line to %j twice", (text, suggestion) => {
     writeEdition("", { "pages/gateway.md": text });
-    const edit = plan("Drain.", "Drain.\nCheck.");
+    const edit = plan("Drain.", suggestion);
     apply(edit);
     expect(() => apply(edit)).toThrow("has changed in Git");
   });
@@ -220,6 +246,14 @@ describe("a suggestion for the handbook's text", () => {
       ["old-name", "new-name"],
       ["older-name", "new-name"],
     ]);
+  });
+
+  it(`can only change a "Basis" line in the handbook itself`, () => {
+    editBase("operate/series.md", quote, `${quote}\n\n**Basis:** We ran it.`);
+    writeEdition("");
+    const target = find("We ran it.");
+    expect(() => planEdit(target, "We read it.")).toThrow("an edition can't change it");
+    expect(planEdit(target, "We read it.", { editsHandbook: true }).edit).toMatchObject({ file: "operate/series.md" });
   });
 
   it("can't rename a heading that the build depends on", () => {

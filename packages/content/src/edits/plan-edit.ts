@@ -3,6 +3,7 @@ import type { AnchorBlock } from "../anchors/revision.ts";
 import type { Span } from "../anchors/sentences.ts";
 import { readPageMarkdown } from "../pages/page-markdown.ts";
 import { parseAnswerFile } from "../parse/answer-file.ts";
+import { isBasis } from "../parse/basis.ts";
 import { hashContent } from "../parse/canonical-text.ts";
 import type { BlockSource, LineRange } from "./block-source.ts";
 import { editBlock } from "./edit-block.ts";
@@ -67,6 +68,8 @@ const fixedHeadings = new Set(["in-production", "limits", "try-it-yourself"]);
 function copyHandbookBlock({ block, source, fileText }: EditTarget): Excerpt {
   const wholeText = { line: 1 };
   if (block.kind === "heading" && fixedHeadings.has(block.id)) throw new EditError("Every chapter has this heading.");
+  if (isBasis(block))
+    throw new EditError(`A "Basis" line says what the handbook tested, so an edition can't change it.`);
   if (source.recipeInfo !== undefined) {
     const fence = "`".repeat(Math.max(2, ...(block.text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
     return { markdown: `${fence}${source.recipeInfo}\n${block.text}\n${fence}\n`, range: wholeText };
@@ -104,7 +107,7 @@ function trimQuote({ block, quote: { start, end } }: EditTarget): Span {
  */
 export function draftSuggestion(target: EditTarget): string {
   const { markdown, range } = readExcerpt(target, target.source.edition === undefined);
-  return markCells(mapSource(sliceLines(markdown, range), target.block), target.quote);
+  return markCells(mapSource(sliceLines(markdown, range), target.block, markdown), target.quote);
 }
 
 function createOverride({ chapter, block, source }: EditTarget, text: string): NewOverride {
@@ -151,7 +154,7 @@ export function planEdit(target: EditTarget, suggestion: string, options: PlanOp
     markdown: after,
     quoted,
     tookMarkup,
-  } = editBlock(mapSource(before, target.block), trimQuote(target), suggestion, { allowsMarkup });
+  } = editBlock(mapSource(before, target.block, markdown), trimQuote(target), suggestion, { ...options, allowsMarkup });
   if (after === before) throw new EditError("This only changes spacing that the page doesn't show.");
   const notes = {
     lostMarkup: tookMarkup ? before.slice(quoted.start, quoted.end) : undefined,

@@ -38,13 +38,17 @@ function hasOneReplacement(before: string, after: string, removed: string, added
  * Whether the edit changes the block's text to `expected`, and changes no other text. Some of a block's text comes from
  * outside its lines, such as a glossary term, so this compares the changes instead of the whole texts.
  */
-export function readsBackAs({ markdown, text, kind }: SourceMap, edited: string, expected: string): boolean {
+export function readsBackAs(map: SourceMap, edited: string, expected: string): boolean {
+  const { markdown, definitions, text, kind } = map;
   const toComparable = (value: string): string => normalize(value.normalize("NFC"), kind === "code");
   const [oldText, newText] = [toComparable(text), toComparable(expected)];
   const { head, tail } = measureCommonEnds(oldText.split(""), newText.split(""));
   const getMiddle = (value: string): string => value.slice(head, value.length - tail);
   try {
-    const [before, after] = [toComparable(readText(markdown)), toComparable(readText(edited))];
+    const [before, after] = [
+      toComparable(readText(markdown + definitions)),
+      toComparable(readText(edited + definitions)),
+    ];
     return hasOneReplacement(before, after, getMiddle(oldText), getMiddle(newText));
   } catch (error) {
     // Thousands of ">" characters nest too deeply to read.

@@ -9,7 +9,7 @@ import type { Code, Nodes, Root } from "mdast";
 import type { AnchorBlock } from "../anchors/revision.ts";
 import type { Span } from "../anchors/sentences.ts";
 import { readIndentedMarkdown, readPageMarkdown } from "../pages/page-markdown.ts";
-import { toCanonicalText } from "../parse/canonical-text.ts";
+import { lineTags, toCanonicalText } from "../parse/canonical-text.ts";
 import { createGeneratedTextError, EditError } from "./edit-error.ts";
 
 export type BlockText = Pick<AnchorBlock, "kind" | "text">;
@@ -25,6 +25,8 @@ export interface SourceChar extends Span {
 
 export interface SourceMap extends BlockText {
   readonly markdown: string;
+  /** The file's link definitions. Without them after the Markdown, `[name]` would be parsed as text. */
+  readonly definitions: string;
   readonly root: Root;
   /** By offset in the text. It's `undefined` for text that the build generates. */
   readonly chars: readonly (SourceChar | undefined)[];
@@ -94,14 +96,22 @@ function decodePiece(piece: string, { text }: BlockText): string {
   return piece.startsWith("\\") ? piece.slice(1) : toCanonicalText(readPageMarkdown(piece)) || " ";
 }
 
+/** Whether a piece is a tag such as `<br>` or `</summary>`, which separates the words on each side of it. */
+const endsLine = (piece: string): boolean => lineTags.test(/^<(?:\/|(?=br\b))(\w+)/.exec(piece)?.[1] ?? "");
+
 const leafTypes = new Set(["text", "inlineCode", "code", "html", "image", "break"]);
 const typesBeforeGap = new Set(["paragraph", "heading", "tableCell", "code", "leafDirective"]);
 
 function listVisibleChars(root: Root, block: BlockText, markdown: string): readonly SourceChar[] {
   const chars: SourceChar[] = [];
+  const addGap = (offset: number): void => {
+    if (isBlank(chars.at(-1)?.char ?? "")) chars.pop();
+    chars.push({ char: " ", start: offset, end: offset, ancestors: [], isGap: true });
+  };
   const addLeaf = (node: Nodes, ancestors: readonly Nodes[]): void => {
     const span = getInnerSpan(node, markdown);
     for (const match of markdown.slice(span.start, span.end).matchAll(getPiecePattern(ancestors, block, markdown))) {
+      if (endsLine(match[0])) addGap(span.start + match.index);
       const shown = decodePiece(match[0], block);
       const repeatsSpace = block.kind !== "code" && isBlank(shown) && isBlank(chars.at(-1)?.char ?? "");
       if (repeatsSpace) continue;
@@ -116,10 +126,7 @@ function listVisibleChars(root: Root, block: BlockText, markdown: string): reado
     const ancestors = [...parents, node];
     if (leafTypes.has(node.type)) addLeaf(node, ancestors);
     if ("children" in node) for (const child of node.children) add(child, ancestors);
-    if (!typesBeforeGap.has(node.type)) return;
-    if (isBlank(chars.at(-1)?.char ?? "")) chars.pop();
-    const { end } = getSpan(node);
-    chars.push({ char: " ", start: end, end, ancestors: [], isGap: true });
+    if (typesBeforeGap.has(node.type)) addGap(getSpan(node).end);
   };
   for (const node of root.children) add(node, []);
   return chars;
@@ -156,13 +163,18 @@ function startsWithBlock({ children: [first] }: Root, { kind }: BlockText): bool
   return (["code", "heading"] as const).every((type) => (first.type === type) === (kind === type));
 }
 
+const linkDefinition = /^\[[^\]^\n][^\]\n]*\]: *\S+/gm;
+
 /**
  * @param markdown The block's lines. They can be followed by lines that aren't part of it.
+ * @param file The Markdown that those lines are from.
  * @throws EditError if the Markdown isn't the block's
  */
-export function mapSource(markdown: string, block: BlockText): SourceMap {
-  const root = block.kind === "code" ? readPageMarkdown(markdown) : readIndentedMarkdown(markdown);
+export function mapSource(markdown: string, block: BlockText, file: string): SourceMap {
+  const isCode = block.kind === "code";
+  const definitions = isCode ? "" : ["", ...(file.match(linkDefinition) ?? [])].join("\n\n");
+  const root = isCode ? readPageMarkdown(markdown) : readIndentedMarkdown(markdown + definitions);
   if (!startsWithBlock(root, block)) throw createGeneratedTextError();
   const chars = align(block.text, listVisibleChars(root, block, markdown));
-  return { kind: block.kind, text: block.text, markdown, root, chars, extents: measureExtents(chars) };
+  return { kind: block.kind, text: block.text, markdown, definitions, root, chars, extents: measureExtents(chars) };
 }

@@ -9,7 +9,8 @@ export const untestedBasis = "The handbook's tests don't cover this version.";
 /** Starts a "Basis" paragraph if an edition changed the answer's prose, but not its steps. */
 export const basisQualifier = "(the handbook's text only)";
 
-export const isBasis = ({ kind, text }: Block): boolean => kind === "paragraph" && text.startsWith("Basis:");
+export const isBasis = ({ kind, text }: Pick<Block, "kind" | "text">): boolean =>
+  kind === "paragraph" && text.startsWith("Basis:");
 
 /** Whether a block is the line above a runbook's first step that says that we haven't run it. */
 const isUnrunNotice = ({ text, override }: Block): boolean =>

@@ -4,7 +4,8 @@ import { collectLabels } from "./figure.ts";
 
 const lineKinds: ReadonlySet<string> = new Set(["paragraph", "heading", "listItem", "tableRow", "code"]);
 
-const lineTags = /^(?:br|caption|d[dt]|div|figcaption|li|p|summary|t[dh])$/;
+/** The HTML elements that end a line of text. */
+export const lineTags = /^(?:br|caption|d[dt]|div|figcaption|li|p|summary|t[dh])$/;
 
 /** Any whitespace but a single space. Replacing those too would rebuild every line in the book. */
 const irregularSpace = /\s{2,}|[^\S ]/gu;

@@ -40,7 +40,7 @@ const blockSourceSchema = v.object({
 
 const sourcesSchema = v.object({
   edition: v.string(),
-  blocks: v.record(v.string(), v.record(v.string(), blockSourceSchema)),
+  blocks: v.record(v.string(), blockSourceSchema),
   hashes: v.record(v.string(), v.string()),
 });
 

@@ -13,6 +13,7 @@ import { describeEachStore } from "../data/each-store.fixture.ts";
 import type { Store } from "../data/store.ts";
 import { createDiscussion } from "../discussion.ts";
 import { EditionRepository } from "../edition/edition-repository.fixture.ts";
+import { deletePost } from "../threads/delete-content.ts";
 import { readPosts, readThread } from "../threads/read-threads.ts";
 import { submitThread } from "../threads/submit-thread.ts";
 import { updateThread } from "../threads/update-thread.ts";
@@ -107,8 +108,8 @@ function createClient(store: Store, subjects: Required<Parameters<typeof submitT
     return { kind: "block", block: blocks[index]!.id } as const;
   };
   /** Posts a suggestion for one of the page's blocks, and opens its diff as an editor. */
-  const suggest = async (index: number, text: string) => {
-    const input = { kind: "correction", chapter, selection: select(index), body: toBody(text) } as const;
+  const suggest = async (index: number, text: string, kind: "correction" | "decision" = "correction") => {
+    const input = { kind, chapter, selection: select(index), body: toBody(text) } as const;
     const { threadId, postId } = await submitThread(store, subjects, ben, input);
     const diff = /name="diff" value="(.*?)"/.exec(await view(threadId))?.[1] ?? "";
     const body = new URLSearchParams({ post: postId, diff });
@@ -205,6 +206,22 @@ describeEachStore(
       expect(remote("rev-list", "--count", "main")).toBe("4");
     });
 
+    it.each(["Page the database team.", "Restart the standby first."])(
+      "doesn't offer a suggestion for a copy of its text, or for its replacement %j",
+      async (replacement) => {
+        const text = "# Gateway\n\n## East\n\nRestart the primary first.\n\n## West\n\nRestart the primary first.\n";
+        const { served, suggest, start } = await setUp(await open(), { text });
+        const { threadId } = await suggest(1, "Restart the replica first.");
+        served.write(file, text.replace("Restart the primary first.", replacement));
+        expect(await (await start()).view(threadId)).toContain("The text has changed since this thread was started.");
+      },
+    );
+
+    it("offers a suggestion for a heading whose ID is the name of a built-in property", async () => {
+      const { suggest, view } = await setUp(await open(), { text: "# Gateway\n\n## Constructor\n\nText.\n" });
+      expect(await view((await suggest(0, "Constructors")).threadId)).toContain("+ ## Constructors");
+    });
+
     it("starts over, and never forces, if someone pushes during the build", async () => {
       const { remote, pushAsColleague, hooks, suggest } = await setUp(await open());
       hooks.duringBuild = () => {
@@ -279,6 +296,48 @@ describeEachStore(
       expect(remote("rev-list", "--count", "main")).toBe("1");
     });
 
+    it("drops a waiting edit whose post has been deleted", async () => {
+      const store = await open();
+      const { remote, hooks, suggest, queue } = await setUp(store);
+      const [first, withdrawn] = [await suggest(0, "Wait."), await suggest(2, "Log it.")];
+      hooks.duringBuild = async () => {
+        hooks.duringBuild = () => {};
+        expect(await withdrawn.press(ada)).toBe(303);
+        await deletePost(store, ben, withdrawn.postId, 1);
+      };
+      await first.accept();
+      await queue.run();
+      expect(await withdrawn.readOutcome()).toContain("Its post was deleted");
+      expect(remote("rev-list", "--count", "main")).toBe("2");
+    });
+
+    it("doesn't replace a file named base with an override's snapshot", async () => {
+      const { remote, pushAsColleague, suggest, queue } = await setUp(await open());
+      const { threadId, postId, readOutcome } = await suggest(0, "Wait.");
+      pushAsColleague((dir) => writeFileSync(join(dir, "handbook/base"), "Ours.\n"));
+      const edit = { kind: "override", entry: { hide: "a/b#c" }, snapshot: { file: "base/0.txt", text: "" } } as const;
+      queue.add({ edit, file: "edition.yaml", expected: { chapter, text: "" }, threadId, postId }, ada);
+      await queue.run();
+      expect(await readOutcome()).toContain("would also change handbook/base.");
+      expect(remote("rev-list", "--count", "main")).toBe("2");
+    });
+
+    it("spells out a character that would reorder a command", async () => {
+      const { suggest, view } = await setUp(await open());
+      const { threadId } = await suggest(1, "zctl drain \u202Ella--");
+      expect(await view(threadId)).toContain("+ zctl drain \\u{202e}lla--");
+    });
+
+    it("leaves a decision open when its suggestion is published", async () => {
+      const store = await open();
+      const { served, suggest, start } = await setUp(store);
+      const threads = [await suggest(0, "Wait 5 seconds.", "decision"), await suggest(0, "Wait 5 seconds.")];
+      served.write(file, gateway.replace("3 s", "5 s"));
+      await start();
+      const readState = async ({ threadId }: { threadId: string }) => (await readThread(store.db, threadId)).state;
+      expect(await Promise.all(threads.map(readState))).toEqual(["open", "resolved"]);
+    });
+
     it("tells the form whether a suggestion can be applied", async () => {
       const { request, select } = await setUp(await open(), { text: "| A | B |\n| - | - |\n| c | d |\n" });
       const check = async (suggestion?: string, overrides = {}): Promise<unknown> => {
@@ -291,6 +350,9 @@ describeEachStore(
       expect(await check("A B\nc e d")).toMatchObject({
         verdict: "fails",
         problem: expect.stringContaining("cell") as string,
+      });
+      expect(await check(`A\tB\nc${" e".repeat(600)}\td`)).toMatchObject({
+        problem: expect.stringContaining("more than 1000 characters") as string,
       });
       expect(await check("A B\nc e d", { planner: undefined })).toMatchObject({ verdict: "unknown" });
     });

@@ -3,12 +3,13 @@ import { bookDir } from "@fieldbook/book/folder";
 import type { SuggestionCheck } from "@fieldbook/content/discussion";
 import type * as Edits from "@fieldbook/content/edits";
 import type { PublishedText } from "../anchors/published-text.ts";
+import { VersionedCache } from "../versioned-cache.ts";
 import type { QuoteLocation } from "./quote-location.ts";
 
 export interface ApplicableEdit {
   readonly edit: Edits.SourceEdit;
   /** Whether it removes a link, a citation, or other formatting. */
-  readonly takesMarkup: boolean;
+  readonly removesMarkup: boolean;
   /** The lines that it removes and adds, with the rest of their block. */
   readonly diff: readonly Edits.DiffLine[];
   readonly file: string;
@@ -20,6 +21,20 @@ export type Plan = ApplicableEdit | { readonly problem: string };
 
 /** The Markdown parser takes memory that most servers never need. */
 export const loadEdits = (): Promise<typeof Edits> => import("@fieldbook/content/edits");
+
+/** Parsing can be quadratic, and it blocks every other request. A line of 3,000 dashes and spaces takes about 20 s. */
+const maxAddedLength = 1_000;
+
+const maxCachedLength = 2_000_000;
+
+function planTarget(edits: typeof Edits, target: Edits.EditTarget, suggestion: string): ApplicableEdit {
+  const { edit, lostMarkup } = edits.planEdit(target, suggestion, { maxAddedLength });
+  const { chapter, block, quote } = target;
+  const text = block.text.slice(0, quote.start) + suggestion + block.text.slice(quote.end);
+  const diff = edits.listDiffLines(edit);
+  const file = edits.getEditedFile(edit);
+  return { edit, removesMarkup: lostMarkup !== undefined, diff, file, expected: { chapter, text } };
+}
 
 /** Returns an action's result, or the reason that the suggestion can't be applied. */
 async function attempt<Result>(
@@ -37,6 +52,8 @@ async function attempt<Result>(
 export class EditPlanner {
   readonly #sources: Edits.PublishedSources;
   readonly #editionDir: string;
+  /** Every view of a thread needs its plans. They don't change, because a planner only reads the published files. */
+  readonly #plans = new VersionedCache<Plan>(maxCachedLength);
 
   constructor(sources: NonNullable<PublishedText["sources"]>, editionDir: string) {
     this.#sources = sources;
@@ -44,16 +61,13 @@ export class EditPlanner {
   }
 
   /** @param location `undefined` if the page no longer has the quote. */
-  plan(location: QuoteLocation | undefined, suggestion: string): Promise<Plan> {
-    return attempt((edits): ApplicableEdit => {
-      const target = this.#findTarget(edits, location);
-      const { edit, lostMarkup } = edits.planEdit(target, suggestion);
-      const { chapter, block, quote } = target;
-      const text = block.text.slice(0, quote.start) + suggestion + block.text.slice(quote.end);
-      const diff = edits.listDiffLines(edit);
-      const file = edits.getEditedFile(edit);
-      return { edit, takesMarkup: lostMarkup !== undefined, diff, file, expected: { chapter, text } };
-    });
+  async plan(location: QuoteLocation | undefined, suggestion: string): Promise<Plan> {
+    const target = await attempt((edits) => this.#findTarget(edits, location));
+    if ("problem" in target) return target;
+    const key = JSON.stringify([target.chapter, target.block.id, target.quote, suggestion]);
+    const plan = this.#plans.get(key, 0) ?? (await attempt((edits) => planTarget(edits, target, suggestion)));
+    this.#plans.set(key, 0, plan, key.length + JSON.stringify(plan).length);
+    return plan;
   }
 
   /** Without a suggestion, this only checks that the quote's block can be changed. */
@@ -69,7 +83,7 @@ export class EditPlanner {
 
   #findTarget(edits: typeof Edits, location: QuoteLocation | undefined): Edits.EditTarget {
     if (location === undefined) throw new edits.EditError("The text has changed since this thread was started.");
-    const source = this.#sources.blocks[location.chapter]?.[location.block.id];
+    const source = this.#sources.blocks[`${location.chapter}#${location.block.id}`];
     if (source === undefined) throw edits.createGeneratedTextError();
     if (source.edition !== undefined && source.edition !== this.#sources.edition)
       throw new edits.EditError(

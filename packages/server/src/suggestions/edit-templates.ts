@@ -12,7 +12,7 @@ import type { CachedThread } from "../threads/thread-cache.ts";
 import type { ApplicableEdit } from "./edit-planner.ts";
 import { findSuggestion, hashDiff, planPost } from "./thread-edits.ts";
 
-/** Each one is parsed on every view, so a long thread only offers its latest. */
+/** Each suggestion's block has to be parsed, so a long thread only offers the latest ones. */
 const maxSuggestions = 5;
 
 /** Control and formatting characters can hide or reorder part of a command, so the diff spells them out. */
@@ -26,14 +26,14 @@ function renderDiffLine({ kind, text }: DiffLine): Html {
 }
 
 function renderAcceptForm(thread: Thread, post: Post, plan: ApplicableEdit): Html {
-  const { edit, file, diff, takesMarkup } = plan;
+  const { edit, file, diff, removesMarkup } = plan;
   const override =
     edit.kind === "override" &&
     markup`<p>This is the handbook's text, so the edit overrides it. That adds its current text as <code>${edit.snapshot.file}</code>, to track later changes.</p>`;
   return markup`<form class="threads-form" method="post" action="/threads/${thread.id}/accept">
     <p>The suggestion by <bdi>${post.author.name}</bdi> changes <code>${file}</code>:</p>
     <pre class="threads-source" dir="ltr">${diff.map(renderDiffLine)}</pre>
-    ${override}${takesMarkup && markup`<p>It removes a link, a citation, or other formatting.</p>`}
+    ${override}${removesMarkup && markup`<p>It removes a link, a citation, or other formatting.</p>`}
     <input type="hidden" name="post" value="${post.id}" />
     <input type="hidden" name="diff" value="${hashDiff(plan)}" />
     <button>Accept</button>

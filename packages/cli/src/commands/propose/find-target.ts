@@ -1,7 +1,7 @@
 /** Finds the block that a thread quotes, and the file that it's in. */
 import { anchorChapter } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { findQuotes, listBlockSources } from "@fieldbook/content/edits";
+import { findQuotes, listPageSources } from "@fieldbook/content/edits";
 import type { EditTarget } from "@fieldbook/content/edits";
 
 /** What a thread's anchor says about its text. Only the quote is required. */
@@ -19,8 +19,12 @@ export interface Match extends Omit<EditTarget, "fileText"> {
 }
 
 /** Returns the thread's own block if it still has the quote. Otherwise, it returns every block in the page that does. */
-export function findMatches(page: Chapter, { quote, block: blockId, offset }: QuotedText): readonly Match[] {
-  const sources = listBlockSources(page);
+export function findMatches(
+  page: Chapter,
+  { quote, block: blockId, offset }: QuotedText,
+  ordinaryPages: readonly Chapter[] = [],
+): readonly Match[] {
+  const sources = listPageSources(page, ordinaryPages);
   const matches = anchorChapter(page).blocks.flatMap((block) => {
     const source = sources.get(block.id);
     if (source === undefined) return [];

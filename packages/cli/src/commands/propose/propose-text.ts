@@ -34,6 +34,7 @@ interface TextOptions {
 
 /** Unlike `readTextFile`, this keeps a byte order mark, which a patch has to match. */
 function readExactly(path: string): string {
+  // This reports a file that's missing or unreadable.
   readTextFile(path);
   return readFileSync(path, "utf8");
 }
@@ -41,7 +42,7 @@ function readExactly(path: string): string {
 async function findTarget(proposal: Proposal, edition: EditionBook | undefined, options: TextOptions): Promise<Match> {
   const { chapter, quote } = proposal;
   const page = edition && findPage(edition, chapter);
-  const matches = page === undefined ? [] : findMatches(page, proposal);
+  const matches = page === undefined ? [] : findMatches(page, proposal, edition?.pages);
   if (matches.length > 0 || page?.isEditionPage === true || options.override === true)
     return requireOneMatch(matches, quote, page?.path ?? `book/${chapter}.md`);
   // The handbook's text can still be corrected after an edition has replaced it.

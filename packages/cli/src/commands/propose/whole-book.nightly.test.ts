@@ -42,7 +42,7 @@ it("turns a one-word suggestion for a sample of the handbook's blocks into an ov
         expected.push({ chapter: chapter.id, text });
       } catch (error) {
         if (!(error instanceof EditError)) throw error;
-        if (!/^Every chapter|fixed form/.test(error.message))
+        if (!/^Every chapter|^A "Basis"|fixed form/.test(error.message))
           problems.push(`${source.file}:${source.line}: ${word[0]}: ${error.message}`);
       }
     }
