@@ -35,8 +35,8 @@ function findOrigin({ override, file }: Block, chapter: Chapter): Origin {
   return { edition: isHandbookText ? undefined : dir, file: rest.join("/"), entry: override?.entry?.[1] };
 }
 
-/** Whether someone wrote a block. The build adds some itself, such as the title above a passage that lost its answer. */
-function isWritten(block: Block): boolean {
+/** The build generates some blocks, such as a title for an edition's passage whose answer has been removed. */
+function isInSourceFile(block: Block): boolean {
   if (block.kind === "claim") return false;
   if (block.kind === "lens") return true;
   if (block.kind === "heading") return block.content.some(({ position }) => position !== undefined);
@@ -63,7 +63,7 @@ export function listBlockSources(chapter: Chapter): ReadonlyMap<string, BlockSou
   for (const blocks of byOrigin.values()) {
     const origin = findOrigin(blocks[0]!, chapter);
     const firstLines = listFirstLines(blocks);
-    for (const block of blocks.filter(isWritten)) {
+    for (const block of blocks.filter(isInSourceFile)) {
       const range = findRange(block, firstLines);
       if (block.kind !== "lens") {
         sources.set(block.id, { ...origin, ...range, recipeInfo: findRecipeInfo(block) });

@@ -37,7 +37,7 @@ const escapeAttempts = [/[[{]|<(?=\S)/g, /[\\`*_[\]{<&~|]/g, /[!-/:-@[-`{-~]/g];
 const isQuotedNumber = (node: Nodes): boolean =>
   node.type === "textDirective" && (node.name === "number" || node.name === "result");
 
-/** Whether a link's label is its target too, as in `[name]` or `[URL](URL)`. With a new label, it would break or mislead. */
+/** Whether a link's label is its target too, as in `[name]` or `[URL](URL)`, so that a new label can't keep it. */
 function isLabeledWithTarget(node: Nodes, markdown: string): boolean {
   if (node.type === "linkReference") return node.referenceType !== "full";
   return node.type === "link" && markdown[getSpan(node).start] === "[" && toCanonicalText(node) === node.url;
@@ -57,6 +57,7 @@ function listLostMarkup(map: SourceMap, hunk: Hunk): readonly Span[] {
   });
 }
 
+/** The nodes whose source lines are removed along with their text. */
 const lineTypes = new Set(["listItem", "tableRow", "code"]);
 
 /** Returns the lines of the items, rows, and blocks that a deletion empties, and the citations among its words. */

@@ -7,7 +7,7 @@ import { EditError } from "./edit-error.ts";
 export interface LineChange {
   /** The 1-based line that `before` starts on. */
   readonly line: number;
-  /** Just enough of the text above `before` to tell it from any copies. "\0" marks the start of the file. */
+  /** The shortest text above `before` that distinguishes it from any copies. "\0" marks the start of the file. */
   readonly context: string;
   readonly before: string;
   readonly after: string;

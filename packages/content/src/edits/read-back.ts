@@ -1,4 +1,4 @@
-/** Checks an edit by reading the new Markdown as a build would. Any new text that's taken as syntax goes missing. */
+/** Checks an edit by reading the new Markdown as a build would. New text that becomes syntax won't be in the result. */
 import { measureCommonEnds } from "../anchors/word-diff.ts";
 import { translateDialects } from "../pages/dialects.ts";
 import { sanitizeHtml } from "../pages/embedded-html.ts";
@@ -8,7 +8,7 @@ import { toCanonicalText } from "../parse/canonical-text.ts";
 import type { SourceMap } from "./source-map.ts";
 
 function readText(markdown: string): string {
-  // The build reports the page's warnings.
+  // This discards the warnings, because the build reports them.
   const source = new PageSource("", "", []);
   const root = readPageMarkdown(translateDialects(markdown, source).text);
   sanitizeHtml(root, source);

@@ -80,7 +80,7 @@ export class AcceptQueue {
   }
 
   getState(postId: string): AcceptState | undefined {
-    return (["pending", "pushed"] as const).find((state) => existsSync(this.#locate(state, postId)));
+    return (["pending", "pushed"] as const).find((state) => existsSync(this.#getStateFile(state, postId)));
   }
 
   /** Does nothing if the post has already been accepted. */
@@ -89,17 +89,17 @@ export class AcceptQueue {
     const pending: PendingEdit = { ...accepted, id: randomUUID(), editorId: editor.id, acceptedAt: this.#store.now() };
     const temporary = join(this.#settings.workDir, "incoming");
     writeFileSync(temporary, JSON.stringify(pending), { flush: true });
-    renameSync(temporary, this.#locate("pending", accepted.postId));
+    renameSync(temporary, this.#getStateFile("pending", accepted.postId));
     void this.run();
   }
 
-  #locate(state: AcceptState, postId: string): string {
+  #getStateFile(state: AcceptState, postId: string): string {
     return join(this.#settings.workDir, state, postId);
   }
 
   async #pushAll(): Promise<void> {
     const waiting = readdirSync(join(this.#settings.workDir, "pending"))
-      .map((postId) => JSON.parse(readFileSync(this.#locate("pending", postId), "utf8")) as PendingEdit)
+      .map((postId) => JSON.parse(readFileSync(this.#getStateFile("pending", postId), "utf8")) as PendingEdit)
       .toSorted((a, b) => a.acceptedAt - b.acceptedAt);
     for (const pending of waiting) {
       try {
@@ -109,7 +109,7 @@ export class AcceptQueue {
         // A thread that has been deleted needs neither the edit nor its outcome.
         if (!isNotFound(error)) throw error;
       }
-      rmSync(this.#locate("pending", pending.postId));
+      rmSync(this.#getStateFile("pending", pending.postId));
     }
   }
 
@@ -117,7 +117,7 @@ export class AcceptQueue {
     const user = await findActor(getAccountDatabase(this.#store), pending.editorId);
     const editor = isAtLeast(user, "editor") ? user : undefined;
     const outcome = await this.#push(pending, editor);
-    if (outcome.state === "pushed") writeFileSync(this.#locate("pushed", pending.postId), "");
+    if (outcome.state === "pushed") writeFileSync(this.#getStateFile("pushed", pending.postId), "");
     const body = describeOutcome(outcome, this.#settings.branch.endsWith("/"));
     await reply(
       this.#store,

@@ -22,7 +22,7 @@ const checkResponse = v.strictObject({
   problem: v.nullable(v.string()),
 });
 
-const withoutSource = (quote: string): SuggestionCheck => ({ draft: quote, verdict: "unknown", problem: null });
+const createUnknownVerdict = (quote: string): SuggestionCheck => ({ draft: quote, verdict: "unknown", problem: null });
 
 export const checkSuggestionRoute = ({ resolver, planner }: Subjects): Route =>
   route({
@@ -48,6 +48,9 @@ export const checkSuggestionRoute = ({ resolver, planner }: Subjects): Route =>
         return { quote: quoteOf(anchor)?.exact, location: locateAnchor(resolver.text, anchor) };
       };
       const { quote = "", location } = await findSubject();
-      return { status: 200, body: (await planner?.check(location, quote, suggestion?.trim())) ?? withoutSource(quote) };
+      return {
+        status: 200,
+        body: (await planner?.check(location, quote, suggestion?.trim())) ?? createUnknownVerdict(quote),
+      };
     },
   });

@@ -10,14 +10,14 @@ import { ThreadError } from "../threads/thread-error.ts";
 import { updateThread } from "../threads/update-thread.ts";
 import { isPublished } from "./is-published.ts";
 
-/** Lists the posts that may have a suggestion, except in a thread that someone has reopened since this closed it. */
+/** Lists the posts that may have a suggestion. If a thread was closed here and reopened, only newer posts count. */
 const listCandidates = ({ db }: Store) =>
   db
     .selectFrom("post")
     .innerJoin("thread", "thread.id", "post.thread_id")
     .select(["post.thread_id as threadId", "post.body"])
     .where("thread.state", "=", "open")
-    // Only a person settles these.
+    // Only an editor can resolve these kinds.
     .where("thread.kind", "not in", ["decision", "counterexample"])
     .where("thread.anchor", "is not", null)
     .where("post.body", "like", "%```suggestion%")

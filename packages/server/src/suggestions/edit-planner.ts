@@ -13,7 +13,7 @@ export interface ApplicableEdit {
   /** The lines that it removes and adds, with the rest of their block. */
   readonly diff: readonly Edits.DiffLine[];
   readonly file: string;
-  /** What the page has to say afterward, in place of the block's text. */
+  /** The block's text after the edit. The built page has to contain it. */
   readonly expected: { readonly chapter: string; readonly text: string };
 }
 
@@ -37,7 +37,7 @@ function planTarget(edits: typeof Edits, target: Edits.EditTarget, suggestion: s
 }
 
 /** Returns an action's result, or the reason that the suggestion can't be applied. */
-async function attempt<Result>(
+async function catchEditError<Result>(
   action: (edits: typeof Edits) => Result,
 ): Promise<Result | { readonly problem: string }> {
   const edits = await loadEdits();
@@ -62,17 +62,19 @@ export class EditPlanner {
 
   /** @param location `undefined` if the page no longer has the quote. */
   async plan(location: QuoteLocation | undefined, suggestion: string): Promise<Plan> {
-    const target = await attempt((edits) => this.#findTarget(edits, location));
+    const target = await catchEditError((edits) => this.#findTarget(edits, location));
     if ("problem" in target) return target;
     const key = JSON.stringify([target.chapter, target.block.id, target.quote, suggestion]);
-    const plan = this.#plans.get(key, 0) ?? (await attempt((edits) => planTarget(edits, target, suggestion)));
+    const plan = this.#plans.get(key, 0) ?? (await catchEditError((edits) => planTarget(edits, target, suggestion)));
     this.#plans.set(key, 0, plan, key.length + JSON.stringify(plan).length);
     return plan;
   }
 
   /** Without a suggestion, this only checks that the quote's block can be changed. */
   async check(location: QuoteLocation | undefined, quote: string, suggestion?: string): Promise<SuggestionCheck> {
-    const drafted = await attempt((edits) => ({ draft: edits.draftSuggestion(this.#findTarget(edits, location)) }));
+    const drafted = await catchEditError((edits) => ({
+      draft: edits.draftSuggestion(this.#findTarget(edits, location)),
+    }));
     if ("problem" in drafted) return { draft: quote, verdict: "fails", ...drafted };
     if (suggestion === undefined) return { ...drafted, verdict: "unknown", problem: null };
     const plan = await this.plan(location, suggestion);

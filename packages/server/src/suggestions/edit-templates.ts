@@ -1,4 +1,4 @@
-/** The part of a thread that says what can be done with each suggestion. */
+/** The section below a thread's posts, with each suggestion's Accept form or status. */
 import type { Post, Thread } from "@fieldbook/content/discussion";
 import type { DiffLine } from "@fieldbook/content/edits";
 import type { Actor } from "../accounts/actor.ts";

@@ -5,7 +5,7 @@ import { basename, join, resolve } from "node:path";
 import { GitError, runGit } from "./git.ts";
 import type { GitOptions } from "./git.ts";
 
-/** What the served checkout says about its repository. */
+/** The served checkout's location in its repository, and its remote. */
 interface Checkout {
   /** The name of the repository's directory. If the edition is at its root, that's the edition's name too. */
   readonly name: string;
@@ -98,7 +98,7 @@ export class EditionClone {
 
   /** Returns a file as Git stores it. It's `undefined` if it's missing, isn't UTF-8, or is behind a symlink. */
   async readFile(commit: string, file: string): Promise<string | undefined> {
-    const blob = regularFile.exec(await this.#describe(commit, file))?.[2];
+    const blob = regularFile.exec(await this.#readTreeEntry(commit, file))?.[2];
     if (blob === undefined) return undefined;
     const bytes = await runGit(this.#root, ["cat-file", "blob", blob], { signal: this.#signal });
     return isUtf8(bytes) ? String(bytes) : undefined;
@@ -111,7 +111,7 @@ export class EditionClone {
   async commit({ parent, files, message, author, committer, email }: NewCommit): Promise<string> {
     await this.#git(["read-tree", parent]);
     for (const [file, input] of files) {
-      const existing = await this.#describe(parent, file);
+      const existing = await this.#readTreeEntry(parent, file);
       const mode = existing === "" ? "100644" : regularFile.exec(existing)?.[1];
       if (mode === undefined) throw new GitError(`${file} isn't a regular file.`);
       const blob = await this.#git(["hash-object", "-w", "--no-filters", "--stdin"], { input });
@@ -145,7 +145,7 @@ export class EditionClone {
     if (other !== undefined) throw new GitError(`The commit would also change ${other}.`);
   }
 
-  #describe(commit: string, file: string): Promise<string> {
+  #readTreeEntry(commit: string, file: string): Promise<string> {
     return this.#git(["ls-tree", commit, "--", this.#checkout.prefix + file]);
   }
 

@@ -4,7 +4,7 @@ import type { Chapter } from "@fieldbook/content";
 import { findQuotes, listPageSources } from "@fieldbook/content/edits";
 import type { EditTarget } from "@fieldbook/content/edits";
 
-/** What a thread's anchor says about its text. Only the quote is required. */
+/** A thread's quote, and its position if the anchor has one. */
 export interface QuotedText {
   readonly quote: string;
   readonly block?: string | undefined;

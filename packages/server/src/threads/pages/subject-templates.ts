@@ -32,7 +32,7 @@ const changeMessages: Readonly<Record<ThreadLocation["changes"][number], string>
   negation: "The statement may have been reversed.",
 };
 
-/** Nobody needs to say where a resolved thread belongs, least of all after its own suggestion changed the text. */
+/** Asks where a thread belongs now. A resolved thread doesn't ask, since its own suggestion may have changed the text. */
 const confirmForm = (thread: Thread, confirmLabel: string): Html | false =>
   thread.state === "open" &&
   markup`<form class="threads-row" method="post" action="/threads/${thread.id}/place">

@@ -13,7 +13,7 @@ export interface ThreadFragment {
   /** The thread's location in the current text. */
   readonly note: Html;
   readonly posts: Uint8Array;
-  /** What can be done with its suggestions. */
+  /** Each suggestion's Accept form or status. */
   readonly edits: Html;
   readonly actor: Actor | undefined;
 }

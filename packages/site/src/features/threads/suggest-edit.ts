@@ -10,8 +10,8 @@ export interface SuggestEdit {
   /** Removes a prefilled suggestion, unless it has been edited. */
   readonly discard: () => void;
   /**
-   * Call this before sending a post. A suggestion that can't be applied is still worth discussing, so each one is only
-   * stopped once.
+   * Call this before sending a post. It throws the first time that it sees a suggestion that can't be applied. The
+   * second attempt goes through, because the suggestion is still worth discussing.
    *
    * @throws ApiError with the reason
    */
@@ -38,13 +38,13 @@ function renderPreview(quote: string, suggestion: string): readonly HTMLElement[
 }
 
 function createConfirmation(subject: SuggestionSubject): SuggestEdit["confirm"] {
-  let stopped: string | undefined;
+  let lastRejected: string | undefined;
   return async (body) => {
     const suggestion = extractSuggestion(body);
-    if (suggestion === undefined || suggestion === stopped) return;
+    if (suggestion === undefined || suggestion === lastRejected) return;
     const { draft, problem } = await checkSuggestion(subject, suggestion);
     if (problem === null || suggestion === draft.trim()) return;
-    stopped = suggestion;
+    lastRejected = suggestion;
     throw new ApiError(`${describeProblem(problem)} To post it anyway, send it again.`);
   };
 }
