@@ -60,13 +60,33 @@ function listLostMarkup(map: SourceMap, hunk: Hunk): readonly Span[] {
 /** The nodes whose source lines are removed along with their text. */
 const lineTypes = new Set(["listItem", "tableRow", "code"]);
 
+/** A list is numbered from its first item, so when that's removed, its number has to pass to the next one that stays. */
+function findLeadingItemSpan(map: SourceMap, hunk: Hunk, item: Nodes): Span | undefined {
+  const [list, extent] =
+    listTouchedNodes(map, hunk).find(
+      ([node]) => node.type === "list" && node.ordered === true && node.children.some((child) => child === item),
+    ) ?? [];
+  if (list?.type !== "list" || extent === undefined || extent.start < hunk.start || extent.end <= hunk.end)
+    return undefined;
+  const next = list.children[list.children.findIndex((child) => child === item) + 1];
+  const skipNumber = (node: Nodes): number =>
+    getSpan(node).start + map.markdown.slice(getSpan(node).start).search(/\s/);
+  return next && { start: skipNumber(item), end: skipNumber(next) };
+}
+
 /** Returns the lines of the items, rows, and blocks that a deletion empties, and the citations among its words. */
 function listEmptiedSource(map: SourceMap, hunk: Hunk): readonly Span[] {
   const { markdown, root, chars } = map;
   const isTopLevel = (node: Nodes): boolean => root.children.some((child) => child === node && child.type !== "html");
   const lines = listTouchedNodes(map, hunk)
     .filter(([node, extent]) => contains(hunk, extent) && (lineTypes.has(node.type) || isTopLevel(node)))
-    .map(([node]) => ({ start: findLineStart(markdown, getSpan(node).start), end: getSpan(node).end + 1 }));
+    .map(
+      ([node]) =>
+        findLeadingItemSpan(map, hunk, node) ?? {
+          start: findLineStart(markdown, getSpan(node).start),
+          end: getSpan(node).end + 1,
+        },
+    );
   const deleted = { start: chars[hunk.start]?.start ?? Infinity, end: chars[hunk.end - 1]?.end ?? 0 };
   const citations = flattenNodes([root]).filter((node) => node.type === "textDirective");
   return [...lines, ...citations.map(getSpan).filter((span) => contains(deleted, span))];

@@ -57,6 +57,8 @@ describe("a suggestion for an edition's page", () => {
     ["## Restart it {#go}", "Restart it", "Reboot it", "Restart", "Reboot"],
     ["- Drain.\n- Stop.\n- Wait.", "Stop.", "Halt.", "Stop", "Halt"],
     ["- Drain.\n- Stop.\n- Wait.", "Stop.", "", "- Stop.\n", ""],
+    ["1. Drain.\n2. Stop.\n3. Wait.", "Drain.\nStop.", "", "Drain.\n2. Stop.\n3. ", ""],
+    ["1. Drain.\n2. Stop.\n3. Wait.", "Stop.", "", "2. Stop.\n", ""],
     ["- [x] Drain.\n- [x] Stop.", "Drain.", "Drain.\nCheck.", "Drain.", "Drain.\n- [ ] Check."],
     ["1. Drain.\n   - Fully.\n2. Stop.", "Fully.", "Slowly.\nFully.", "- Fully", "- Slowly.\n   - Fully"],
     [steps, "zctl stop", "zctl stop *\nzctl wait", "zctl stop", "zctl stop *\n   zctl wait"],
