@@ -494,7 +494,7 @@ shortBook:
         caption: Every check has a second source.
         alt: >-
           The same company, with a border around its cloud. Di, a deployment job, and an agent enter through one gate. A
-          second build checks the first, Ann's row stays in the Frankfurt cell, and the erasure log and audit hashes are
+          second build checks the first, Eva's row stays in the Frankfurt cell, and the erasure log and audit hashes are
           kept outside.
       text: >-
         Until now, you've met problems one at a time, with a title at the top to tell you which one it was. No real

@@ -58,7 +58,7 @@ const fastErrorsAttractTraffic = claim({
   experiment: blackHole,
   parameters: { balance: "least-requests" },
   expect: differs("failed", { ...roundRobinErrorRate, by: 40 }),
-  label: "Least requests",
+  label: "Least connections",
   control: {
     label: "Round robin",
     says: "The broken server gets a tenth of the requests and fails only those.",

@@ -56,7 +56,7 @@ export const brokenServerScene: ClaimScene<BalancerPicture> = {
     text: "Every dot is a request, and it stays in its server's row for about 100 ms. Watch how even the rows stay.",
   },
   why: {
-    label: "Least requests",
+    label: "Least connections",
     title: "Its row empties at once, so it keeps winning.",
     text: "An error takes {answers} ms and a real response takes 100, so the broken server nearly always has the fewest requests in flight.",
   },
