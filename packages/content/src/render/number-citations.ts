@@ -1,5 +1,4 @@
 import type { Element, ElementContent, Parent } from "hast";
-import { formatReading } from "../assemble/sources.ts";
 import type { Source } from "../assemble/sources.ts";
 import { element, text } from "./elements.ts";
 
@@ -52,7 +51,7 @@ export class CitationNumbers {
     // The children are "(", the name, the locator if there is one, and ")".
     const locator = children.slice(2, -1);
     if (!isNew && locator.length === 0) return [link];
-    const name = outsideText(`${number} ${source.citedAs}${isNew ? `, ${source.title}${formatReading(source)}` : ""}`);
+    const name = outsideText(`${number} ${source.citedAs}${isNew ? `, ${source.title}` : ""}`);
     return [link, element("small", { className: ["margin-note"] }, [name, ...locator])];
   }
 }
