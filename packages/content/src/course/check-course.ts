@@ -1,5 +1,6 @@
 import { suggestNames } from "@fieldbook/schema";
 import { ContentError } from "../content-error.ts";
+import type { SourceLocation } from "../content-error.ts";
 import { listLessonIds, toStepKey } from "./course-file.ts";
 import type { CoursePlan, PlannedStep, PlannedUnit, StepKind, Tracks } from "./course-file.ts";
 import type { PlannedBridge, PlannedPart } from "./short-book-plan.ts";
@@ -42,6 +43,13 @@ export function checkCourse({ path, units, appendix, tracks, shortBook }: Course
   assertTracks(tracks, catalog);
   assertParts(shortBook?.parts ?? [], units);
   assertBridges(shortBook?.bridges ?? [], listLessonIds(units));
+  for (const { chapter, location } of [...(shortBook?.rules ?? []), ...(shortBook?.monday ?? [])])
+    assertLesson(chapter, listLessonIds(units), location);
+}
+
+function assertLesson(id: string, lessons: readonly string[], location: SourceLocation): void {
+  if (!lessons.includes(id))
+    throw new ContentError(location, `"${id}" isn't a core chapter.`, suggestNames(id, lessons));
 }
 
 /** Checks that each `under` names a lesson, and that prerequisites still come first once steps move under theirs. */
@@ -51,9 +59,7 @@ function assertPlacement(steps: readonly PlannedStep[], lessons: readonly string
     if (isCore === true) {
       throw new ContentError(location, `"${id}" is in the core, so it can't be under a lesson.`, 'Remove "under".');
     }
-    if (!lessons.includes(under)) {
-      throw new ContentError(location, `"${under}" isn't a core chapter.`, suggestNames(under, lessons));
-    }
+    assertLesson(under, lessons, location);
   }
   const listUnder = ({ kind, id }: PlannedStep) => steps.filter(({ under }) => kind === "chapter" && under === id);
   assertPrerequisites(steps.flatMap((step) => (step.under === undefined ? [step, ...listUnder(step)] : [])));
@@ -71,10 +77,7 @@ function assertParts(parts: readonly PlannedPart[], units: readonly PlannedUnit[
 function assertBridges(bridges: readonly PlannedBridge[], lessons: readonly string[]): void {
   const seen = new Set<string>();
   for (const { from, to, location } of bridges) {
-    const unknown = [from, to].find((id) => !lessons.includes(id));
-    if (unknown !== undefined) {
-      throw new ContentError(location, `"${unknown}" isn't a core chapter.`, suggestNames(unknown, lessons));
-    }
+    for (const id of [from, to]) assertLesson(id, lessons, location);
     if (lessons[lessons.indexOf(from) + 1] !== to) {
       const hint = "Rewrite the bridge for the lesson that does, or remove it.";
       throw new ContentError(location, `The lesson "${to}" doesn't come right after "${from}".`, hint);

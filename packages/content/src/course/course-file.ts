@@ -243,6 +243,8 @@ export function parseCourse(text: string, path: string): CoursePlan {
         ...bridge,
         location: locate("shortBook", "bridges", index),
       })),
+      rules: shortBook.rules.map((rule, index) => ({ ...rule, location: locate("shortBook", "rules", index) })),
+      monday: shortBook.monday.map((task, index) => ({ ...task, location: locate("shortBook", "monday", index) })),
     },
     appendix: planSteps(appendix, locate, "appendix"),
     meeting: meeting.map((question, index) => ({ ...question, location: locate("meeting", index) })),

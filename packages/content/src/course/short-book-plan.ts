@@ -1,4 +1,4 @@
-/** The `shortBook` setting, which groups the core into parts and links each lesson to the next. */
+/** The `shortBook` setting, which groups the core into parts, links each lesson to the next, and ends the book. */
 import { textSchema } from "@fieldbook/schema";
 import * as v from "valibot";
 import type { SourceLocation } from "../content-error.ts";
@@ -24,9 +24,17 @@ const bridgeSchema = v.strictObject({
   text: textSchema,
 });
 
+const takeawaySchema = v.strictObject({
+  chapter: textSchema,
+  sections: v.pipe(v.array(textSchema, "expected a list of heading IDs"), v.minLength(1, "expected a heading ID")),
+  text: textSchema,
+});
+
 export const shortBookSchema = v.strictObject({
   parts: v.optional(v.array(partSchema, "expected a list of parts"), []),
   bridges: v.optional(v.array(bridgeSchema, "expected a list of bridges"), []),
+  rules: v.optional(v.array(takeawaySchema, "expected a list of rules"), []),
+  monday: v.optional(v.array(takeawaySchema, "expected a list of tasks"), []),
 });
 
 export type PlannedPart = v.InferOutput<typeof partSchema> & {
@@ -38,7 +46,13 @@ export type PlannedPart = v.InferOutput<typeof partSchema> & {
 /** A paragraph that ends one lesson and leads into another. */
 export type PlannedBridge = v.InferOutput<typeof bridgeSchema> & { readonly location: SourceLocation };
 
+/** A line on the book's last page, and the sections that it comes from. */
+export type PlannedTakeaway = v.InferOutput<typeof takeawaySchema> & { readonly location: SourceLocation };
+
 export interface ShortBookPlan {
   readonly parts: readonly PlannedPart[];
   readonly bridges: readonly PlannedBridge[];
+  /** Each one's `text` is the start of a line in its lesson's summary. */
+  readonly rules: readonly PlannedTakeaway[];
+  readonly monday: readonly PlannedTakeaway[];
 }

@@ -108,6 +108,8 @@ export interface FrontMatter {
   readonly errors?: readonly string[];
   /** Set when an edition is applied. It isn't written in the page. */
   readonly baseAnswers?: readonly BaseAnswer[];
+  /** The IDs of the headings under which an edition hides or replaces something. It isn't written in the page either. */
+  readonly changedSections?: readonly string[];
   readonly reviewEveryDays: number;
   /** "assess" until the ledger says otherwise. */
   readonly ring: Ring;

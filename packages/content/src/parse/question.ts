@@ -45,8 +45,8 @@ function takeId(id: string, takenIds: Set<string>, location: SourceLocation): vo
 
 function readQuestion(node: ContainerDirective, path: string, { claims }: Vocabulary, takenIds: Set<string>): Question {
   const location = locateNode(node, path);
-  const optional = ["id", "claim", "goal", "formerly", "accept", "max", "unit"] as const;
-  const { id, claim: name, goal, formerly, ...bar } = parseAttributes(node, [], location, optional);
+  const optional = ["id", "claim", "goal", "section", "formerly", "accept", "max", "unit"] as const;
+  const { id, claim: name, goal, section, formerly, ...bar } = parseAttributes(node, [], location, optional);
   if (id !== undefined) takeId(id, takenIds, location);
   const claim = name === undefined ? undefined : resolveClaimId(claims, name, location);
   const { children, position } = node;
@@ -66,7 +66,8 @@ function readQuestion(node: ContainerDirective, path: string, { claims }: Vocabu
     choice.checked = null;
     delete choice.data?.hProperties;
   }
-  return { type: "question", claim, goal, grading, formerly: formerly?.trim().split(/\s+/), children, position };
+  const [sections, formerIds] = [section, formerly].map((ids) => ids?.trim().split(/\s+/));
+  return { type: "question", claim, goal, grading, sections, formerly: formerIds, children, position };
 }
 
 /**
