@@ -501,6 +501,82 @@ shortBook:
         outage is so considerate. For the finale, we've put a few of our old mistakes back, and added some that take a
         fleet of devices to make. It's Monday morning, all 300,000 access points are connected, and the dashboard is
         green.
+  # The last page. A rule is the line of its lesson's summary that starts with `text`.
+  rules:
+    - chapter: physics/why-more-than-one-machine
+      sections: [a-standby]
+      text: From outside
+    - chapter: physics/partial-failure
+      sections: [a-timeout-means-unknown, requests-that-time-out]
+      text: A remote call
+    - chapter: robust/timeouts-retries-idempotency
+      sections: [idempotency-keys, payments-at-another-company]
+      text: Send the same key
+    - chapter: robust/metastable-failure
+      sections: [send-less-a-retry-budget, exponential-backoff]
+      text: Backoff and
+    - chapter: operate/queues
+      sections: [utilization-and-wait-time, draining-a-backlog]
+      text: Waits and backlogs
+    - chapter: robust/failure-domains
+      sections: [a-limit-every-server-shares, why-recovery-took-17-hours]
+      text: Redundancy
+    - chapter: operate/ducks-in-a-row
+      sections: [time-left-and-time-to-fix, limits-you-haven-t-heard-of]
+      text: For everything
+    - chapter: operate/error-budgets
+      sections: [alerting-on-the-burn-rate]
+      text: Page on
+    - chapter: operate/finding-the-cause
+      sections: [compare-slow-with-normal]
+      text: Compare bad
+    - chapter: operate/on-call-incidents
+      sections: [the-first-step-in-an-outage, mitigation, when-the-rollback-doesn-t-help]
+      text: Mitigate first
+    - chapter: operate/delivery
+      sections: [making-deployments-cheap]
+      text: Make deployments
+    - chapter: operate/progressive-delivery
+      sections: [sizing-a-canary, reliable-services-need-bigger-samples]
+      text: Size a canary
+    - chapter: physics/replication
+      sections: [what-a-failover-loses, replication-lag]
+      text: A replica is
+    - chapter: physics/cap-and-pacelc
+      sections: [the-cap-theorem]
+      text: During a partition
+    - chapter: physics/consensus
+      sections: [the-replicated-log, three-servers-or-five]
+      text: Any two majorities
+    - chapter: physics/transactions-and-sagas
+      sections: [write-skew, how-a-database-detects-the-conflict]
+      text: A snapshot
+    - chapter: secure/how-a-breach-spreads
+      sections: [assume-that-one-machine-falls, keys-that-visit, things-that-a-machine-makes]
+      text: A machine gives
+    - chapter: secure/people-and-agents
+      sections: [cloud-roles, temporary-access, emergency-access]
+      text: Keep everyday
+    - chapter: secure/tenants-personal-data-audit
+      sections: [where-the-tenant-id-comes-from]
+      text: A tenant ID
+    - chapter: operate/fleet
+      sections: [counting-people-instead-of-devices, a-green-dashboard]
+      text: Count users
+  monday:
+    - chapter: operate/ducks-in-a-row
+      sections: [restore-a-backup]
+      text: Restore a backup to an isolated server, and time it.
+    - chapter: operate/finding-the-cause
+      sections: [group-by-a-field]
+      text: >-
+        Take your last incident, and name the field that separated the bad requests from the good ones. If you can't
+        group by it today, add it to your events.
+    - chapter: secure/how-a-breach-spreads
+      sections: [assume-that-one-machine-falls]
+      text: >-
+        Draw the arrows from your build server, including everyone who logged in last month and everything that runs
+        what it builds. Count the steps to your customers' data.
 
 # The questions on /summary/. Editions replace them by ID: see docs/reference/leaders.md.
 meeting:
