@@ -8,7 +8,7 @@ const chapter = "/physics/partial-failure/";
 describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
   it("grades a choice, remembers it, and allows another try", async () => {
     await site.visit(`${chapter}#practice`, {}, async (page) => {
-      const question = page.locator(".question").first();
+      const question = page.locator("#practice .question").first();
       const check = question.getByRole("button", { name: "Check" });
       await check.click();
       await question.getByText("Choose an answer first.").waitFor();
@@ -20,13 +20,13 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
       await page.keyboard.press("ArrowUp");
       await check.press("Enter");
       expect(await question.getAttribute("data-verdict")).toBe("right");
-      expect(await page.locator(".question[data-verdict]").count()).toBe(1);
+      expect(await page.locator("#practice .question[data-verdict]").count()).toBe(1);
     });
   });
 
   it("accepts only a bar's declared range", async () => {
     await site.visit(`${chapter}#practice`, {}, async (page) => {
-      const question = page.locator(".question").nth(1);
+      const question = page.locator("#practice .question").nth(1);
       for (const [value, verdict] of Object.entries({ 5: "wrong", 6: "right", 15: "right", 16: "wrong" })) {
         await question.getByLabel("Your prediction").fill(value);
         await question.getByRole("button", { name: "Check" }).click();
@@ -38,7 +38,7 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
 
   it("takes a tap on the bar's handle as a prediction of zero", async () => {
     await site.visit(`${chapter}#practice`, {}, async (page) => {
-      const question = page.locator(".question").nth(1);
+      const question = page.locator("#practice .question").nth(1);
       await question.getByLabel("Your prediction").dispatchEvent("click");
       await question.getByRole("button", { name: "Check" }).click();
       expect(await question.getAttribute("data-verdict")).toBe("wrong");
@@ -47,7 +47,7 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
 
   it("keeps a choice that's still unchecked when other progress arrives", async () => {
     await site.visit(`${chapter}#practice`, {}, async (page) => {
-      const choice = page.locator(".question").first().getByLabel("Nearly all");
+      const choice = page.locator("#practice .question").first().getByLabel("Nearly all");
       await choice.check();
       await page.evaluate('dispatchEvent(new StorageEvent("storage"))');
       expect(await choice.isChecked()).toBe(true);
@@ -56,7 +56,7 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
 
   it("runs the answer's numbers in place, once it's open", async () => {
     await site.visit("/secure/how-a-breach-spreads/#practice", {}, async (page) => {
-      const question = page.locator(".question").nth(1);
+      const question = page.locator("#practice .question").nth(1);
       expect(await question.locator(".question-results").count()).toBe(0);
       await question.locator("summary").click();
       await question.locator('.question-results[data-state="done"]').waitFor();
@@ -71,7 +71,7 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
 
   it("follows a released link to its question", async () => {
     await site.visit("/operate/ducks-in-a-row/#try-b-698b61446b64", {}, async (page) => {
-      await page.locator(".question:target", { hasText: "a login provider" }).waitFor();
+      await page.locator("#practice .question:target", { hasText: "a login provider" }).waitFor();
       await page.evaluate('location.hash = "try-b-000000000000"');
       await page.waitForURL(/#practice$/);
     });

@@ -24,8 +24,8 @@ describe.skipIf(whyNoChromium !== undefined)("the short book", () => {
           expect(await page.locator(".lesson-place").textContent()).toBe(`Lesson ${number} of 20`);
           link = page.locator('#lesson > .bridge:visible + .step-end [rel="next"]');
         }
-        expect(await page.locator('[rel="next"]').count()).toBe(0);
-        await page.locator('#lesson .book-end [href="/short-book/"]').click();
+        await page.locator('#lesson [rel="next"][href="/short-book/one-page/"]').click();
+        await page.locator('.takeaways ~ .step-end [href="/short-book/"]').click();
         await page
           .locator(".resume")
           .getByText(`${javaScriptEnabled ? 20 : 0} of 20 read`)
@@ -75,7 +75,7 @@ describe.skipIf(whyNoChromium !== undefined)("the short book", () => {
 
   it.each([
     ["0.6.0", "14 of 20 read", "/operate/finding-the-cause/"],
-    ["0.7.0", "20 of 20 read", "/operate/tail-latency/"],
+    ["0.7.0", "20 of 20 read", "/practice/rehearse-blocked-table/"],
   ])("keeps the progress of a reader who finished the core in %s", async (release, count, next) => {
     const stored = finishedCore[release]!;
     await site.visit("/short-book/", {}, async (page) => {

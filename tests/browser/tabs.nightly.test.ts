@@ -51,10 +51,10 @@ describe.skipIf(whyNoChromium !== undefined)("a chapter", () => {
 
   it("leads from the lesson to practice, its answers, and Next without JavaScript", async () => {
     await site.visit("/physics/partial-failure/", { javaScriptEnabled: false }, async (page) => {
-      await page.locator('#lesson .step-end [href="#practice"]').click();
-      const answer = page.locator(".question details p").first();
+      await page.locator('.chapter-tabs [href="#practice"]').click();
+      const answer = page.locator("#practice .question details p").first();
       expect(await answer.isVisible()).toBe(false);
-      await page.locator(".question summary").first().press("Enter");
+      await page.locator("#practice .question summary").first().press("Enter");
       expect(await answer.isVisible()).toBe(true);
       await page.locator('#practice [rel="next"]').click();
       await page.waitForURL(/timeouts-retries-idempotency/);

@@ -86,7 +86,7 @@ describe.skipIf(whyNoChromium !== undefined)("the review of an edition's own uni
 
   it("scores the first try at a chapter's question", async () => {
     await visit("/physics/partial-failure/#practice", {}, async (page) => {
-      const question = page.locator(".question").first();
+      const question = page.locator("#practice .question").first();
       await question.getByLabel("About half", { exact: true }).check();
       await question.getByRole("button", { name: "Check" }).click();
       await question.getByRole("button", { name: "Try again" }).click();

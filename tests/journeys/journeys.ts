@@ -174,12 +174,12 @@ async function solvePuzzle(page: Page): Promise<string> {
 
 async function answerQuestions(page: Page): Promise<string> {
   await page.open("/physics/partial-failure/#practice");
-  await page.click(".question-options label", "Nearly all");
-  await page.click(".question button", "Check");
-  await page.read('.question[data-verdict="right"] .question-results[data-state="done"]', /100%/);
-  await page.click(".predict-track input", "", 0.7);
-  await page.click(".question button", "Check");
-  await page.read('.question[data-verdict="wrong"] .question-results[data-state="done"]', /10%/);
+  await page.click("#practice .question-options label", "Nearly all");
+  await page.click("#practice .question button", "Check");
+  await page.read('#practice .question[data-verdict="right"] .question-results[data-state="done"]', /100%/);
+  await page.click("#practice .predict-track input", "", 0.7);
+  await page.click("#practice .question button", "Check");
+  await page.read('#practice .question[data-verdict="wrong"] .question-results[data-state="done"]', /10%/);
   await page.open("/robust/timeouts-retries-idempotency/#guess-key-ttl");
   await page.click("#guess-key-ttl .guess-check");
   await page.read("#guess-key-ttl .guess-status", /You guessed/);

@@ -305,3 +305,34 @@ ${brief("What do our racks cost?").replaceAll(/^/gm, "      ")}`;
   const problems = warnings.map(({ problem }) => problem).filter((problem) => !problem.includes("isn't pinned"));
   expect(problems).toEqual(['"radios#history" has no check.']);
 });
+
+it("keeps 0.8.0's overrides in the rearranged lessons, and drops our questions about what they replace", async () => {
+  const { chapters: released } = readRecording("0.8.0.json.br");
+  const targets = [
+    ["operate/fleet", "someone tightens a firewall rule"],
+    ["operate/fleet", "Here comes the thundering herd"],
+    ["operate/delivery", "Many companies take all this as proof"],
+    ["secure/tenants-personal-data-audit", "Every table has a tenant_id column"],
+  ].map(([page, words]) => ({
+    page: page!,
+    ...released.find(({ id }) => id === page)!.blocks.find(({ text }) => text.includes(words!))!,
+  }));
+  const { book, html, pages } = await build(
+    {
+      blocks: targets.map(({ page, id, hash }) => ({
+        replace: `${page}#${id}`,
+        pin: hash,
+        why,
+        text: `Ours ${hash}.`,
+      })),
+    },
+    targets.map(({ hash, text }) => [`base/${hash}.txt`, text]),
+  );
+  expect(book.edition!.overrides.map(({ state }) => state)).toEqual(["base gone", "base changed", "fits", "fits"]);
+  for (const { hash } of targets) expect(html).toContain(`Ours ${hash}.`);
+  expect(pages.get("operate/fleet")!.match(/(?<=;)monday-[a-z-]+/g)).toEqual([
+    "monday-locked-out",
+    "monday-deadline",
+    "monday-missed-change",
+  ]);
+}, 300_000);

@@ -10,6 +10,9 @@ export { groupChaptersByPart, listChaptersInOrder, listStepsInOrder, outlineCont
 export { outlineShortBook } from "./data/short-book.ts";
 export type { Lesson } from "./data/short-book.ts";
 export { renderBridge } from "./sections/bridge.ts";
+export { findRecall, planRecall } from "./data/recall.ts";
+export { renderPrintedRecall } from "./sections/recall-section.ts";
+export { renderTakeaways } from "./sections/takeaways.ts";
 export { drawTimeline } from "./sections/rehearsal-timeline.ts";
 export { readDebriefStyles } from "./debrief-styles.ts";
 export { Markup, markup } from "../drawing/dashboard/markup.ts";

@@ -48,6 +48,15 @@ export function deleteItem(key: string): void {
 export const listKeys = (storage: Storage): readonly string[] =>
   Array.from({ length: storage.length }, (_, index) => storage.key(index)!);
 
+/** Lists the browser's keys, or none if storage is blocked. */
+export function listStoredKeys(): readonly string[] {
+  try {
+    return listKeys(localStorage);
+  } catch {
+    return [];
+  }
+}
+
 /** A form's values, by field name. */
 export type Fields = Readonly<Record<string, unknown>>;
 

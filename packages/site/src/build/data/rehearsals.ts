@@ -4,6 +4,9 @@ import { chapterUrl, listAnswerPages } from "@fieldbook/content";
 import type { Book, Chapter } from "@fieldbook/content";
 import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
 import type { Rehearsal, RehearsalCard } from "@fieldbook/content/internal/rehearsals";
+import type { ResumeStep } from "../../features/course/resume-data.ts";
+import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
+import { rehearsalText } from "../../shared/i18n/rehearsal-text.ts";
 
 export interface RehearsalOffer {
   readonly name: string;
@@ -61,4 +64,12 @@ export function listAllRehearsalOffers(book: Book): readonly RehearsalOffer[] {
   return offers
     .filter((offer) => offer === offers.find(({ name }) => name === offer.name))
     .toSorted((a, b) => a.card.order - b.card.order);
+}
+
+/** Returns what to do after the last lesson: the easiest rehearsal, unless an edition has removed them all. */
+export function findStepAfterBook(book: Book): Pick<ResumeStep, "url" | "title" | "meta"> {
+  const [offer] = listAllRehearsalOffers(book);
+  return offer === undefined
+    ? { url: "/practice/", title: "Pick something to practice", meta: labels.practice }
+    : { url: offer.url, title: offer.title, meta: rehearsalText.kind };
 }

@@ -3,11 +3,15 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { buildRefresherPage } from "../pages/recall-pages.ts";
 import { renderLessonEnd, renderStepEnd } from "../sections/step-end.ts";
+import { renderTakeaways } from "../sections/takeaways.ts";
 import { findEntry, outlineContents } from "./contents.ts";
 import { findStep } from "./course.ts";
 import { repositoryRoot } from "./manuals.ts";
+import { planRecall } from "./recall.ts";
 import { outlineShortBook } from "./short-book.ts";
+import { book as handbook } from "./site-book.fixture.ts";
 import { readSiteBook } from "./site-book.ts";
 import type { SiteBook } from "./site-book.ts";
 
@@ -47,7 +51,7 @@ it("follows the example edition's own unit, including its drill", async () => {
     "operate/two-regions": "/operate/on-call-incidents/",
     "operate/on-call-incidents": "/on-call/access-points-are-offline/",
     "operate/finding-the-cause": "/operate/delivery/",
-    "secure/tenants-personal-data-audit": undefined,
+    "secure/tenants-personal-data-audit": "/short-book/one-page/",
   });
   expect(renderStepEnd(book.course, "drill", "access-points-are-offline")).toContain("Next · Lesson 4 of 21");
   expect(listParts(book).slice(0, 2)).toEqual(["Part 1: Your first week", "Part 2: Robust: staying up"]);
@@ -65,7 +69,7 @@ it("drops the bridges around a hidden or replaced lesson", async () => {
     "robust/metastable-failure": "/robust/failure-domains/",
     "operate/on-call-incidents": "/operate/delivery/",
     "operate/delivery": "/operate/progressive-delivery/",
-    "operate/fleet": undefined,
+    "operate/fleet": "/short-book/one-page/",
   });
 });
 
@@ -78,7 +82,7 @@ it("drops a bridge when a start track or a required drill comes first", async ()
     "robust/failure-domains": "/physics/consensus/",
     "physics/cap-and-pacelc": "/physics/transactions-and-sagas/",
     "physics/consensus": "/physics/why-more-than-one-machine/",
-    "operate/fleet": undefined,
+    "operate/fleet": "/short-book/one-page/",
   });
   expect(renderLessonEnd(book, outlineShortBook(book).lessons[5]!.chapter)).toContain('"/operate/ducks-in-a-row/"');
 });
@@ -135,4 +139,65 @@ it("shows a renamed unit with all its steps, and doesn't number one without less
     [undefined, "Our data", 3],
   ]);
   expect(readNext(renderStepEnd(book.course, "chapter", "physics/object-storage"))).toBe("/robust/silent-corruption/");
+});
+
+/** Returns the ID of the first paragraph in one of the handbook's sections, as an edition names it. */
+function findParagraph(chapter: string, section: string): string {
+  const { blocks } = handbook.parts.flatMap(({ chapters }) => chapters).find(({ id }) => id === chapter)!;
+  return `${chapter}#${blocks.find((block) => block.kind === "paragraph" && block.section === section)!.id}`;
+}
+
+const listQuestionIds = (book: SiteBook): readonly string[] =>
+  outlineShortBook(book).lessons.flatMap(({ chapter }) =>
+    chapter.blocks.flatMap((block) =>
+      block.kind === "quote" && block.content.type === "question" ? (block.content.grading?.id ?? []) : [],
+    ),
+  );
+
+it("drops the questions and rules about a section that an edition hides or replaces, but not one that it adds to", async () => {
+  const blocks = [
+    { replace: findParagraph("operate/error-budgets", "alerting-on-the-burn-rate"), why, text: "We page on errors." },
+    { hide: findParagraph("operate/fleet", "cached-logins"), why },
+    { hide: findParagraph("operate/ducks-in-a-row", "restore-a-backup"), why },
+    { after: findParagraph("physics/transactions-and-sagas", "write-skew"), why, text: "We saw this in May." },
+  ];
+  const book = await readEdition({ blocks });
+  const kept = listQuestionIds(book);
+  const dropped = listQuestionIds(handbook).filter((id) => !kept.includes(id));
+  expect(dropped).toEqual(["3cbce3674e78", "1a48b2a72078", "monday-locked-out", "a86ebd4aa7ec"]);
+  const pages = planRecall(book).lessons.map(({ lesson }) => renderLessonEnd(book, lesson.chapter));
+  expect([...pages, buildRefresherPage(book).html].join("")).not.toMatch(new RegExp(dropped.join("|")));
+  expect(pages[7]).toContain("asked-fbfdbf7c719e");
+  const takeaways = renderTakeaways(book);
+  expect(takeaways.match(/<li value=/g)).toHaveLength(19);
+  expect(takeaways).not.toMatch(/budget is burning|Restore a backup/);
+  expect(takeaways).toContain("A snapshot checks");
+});
+
+it("asks nothing about a hidden or replaced lesson, and looks to the one before it instead", async () => {
+  const pages = [
+    { hide: "operate/queues", why },
+    { replace: "operate/delivery", why },
+  ];
+  const book = await readEdition({ pages }, ["operate/delivery"]);
+  expect(buildRefresherPage(book).html + renderTakeaways(book)).not.toMatch(/operate\/(?:queues|delivery)\/#/);
+  const { lessons } = planRecall(book);
+  const copy = lessons.findIndex(({ lesson }) => lesson.chapter.id === "operate/delivery");
+  expect(lessons[copy + 3]!.earlier!.lesson.chapter.id).toBe("operate/on-call-incidents");
+  expect(renderLessonEnd(book, lessons[copy]!.lesson.chapter)).toContain('"#practice"');
+});
+
+it("only asks about lessons that come earlier in an edition's own order", async () => {
+  const steps = ["physics/consensus", "operate/queues"].map((chapter) => ({ chapter }));
+  const units = [{ id: "production", before: "change" }];
+  const book = await readEdition({ course: { why, units, tracks: { start: { title: "Day one", steps } } } });
+  const { lessons } = planRecall(book);
+  const urls = lessons.map(({ lesson }) => lesson.step.url);
+  expect(lessons.map(({ lesson }) => readNext(renderLessonEnd(book, lesson.chapter)))).toEqual([
+    ...urls.slice(1),
+    "/short-book/one-page/",
+  ]);
+  expect(lessons[0]!.earlier).toBeUndefined();
+  for (const [index, { earlier, ifMissed }] of lessons.slice(1).entries())
+    for (const { lesson } of [earlier!, ...ifMissed]) expect(urls.slice(0, index + 1)).toContain(lesson.step.url);
 });

@@ -25,23 +25,24 @@ it("has four parts and a finale", () => {
   expect(parts.flatMap((part) => part.lessons)).toEqual(lessons);
 });
 
-it("puts a bridge above each Next, the company at the end of each part, and a closing after the last lesson", () => {
-  expect(listLessonsWith(/^<div class="bridge">.*<p>.* rel="next"/s)).toHaveLength(19);
+it("puts a bridge above each Next, the company at the end of each part, and the last page after the last lesson", () => {
+  expect(listLessonsWith(/<div class="bridge">.*<p>.* rel="next"/s)).toHaveLength(19);
   expect(listLessonsWith(/<svg.*<\/figcaption><\/figure><p>/s)).toEqual([6, 12, 16, 19]);
-  expect(listLessonsWith(/class="book-end"/)).toEqual([20]);
+  expect(listLessonsWith(/one-page\/" rel="next"/)).toEqual([20]);
   expect(ends[14]).toContain("<em>Buy</em>");
 });
 
-it("offers the questions, the rehearsal, the drill, and deeper chapters below Next", () => {
+it("offers the rehearsal, the drill, and deeper chapters below Next", () => {
   const below = ends[12]!.split('rel="next"')[1]!;
-  for (const link of [
-    "#practice",
-    "/practice/rehearse-failover/",
-    "cannot-reach-its-database/",
-    "partitioning-and-rebalancing/",
-  ]) {
+  for (const link of ["/practice/rehearse-failover/", "cannot-reach-its-database/", "partitioning-and-rebalancing/"]) {
     expect(below).toContain(`${link}"`);
   }
+});
+
+it("only links to the Practice tab's questions from a chapter that asks none above Next", () => {
+  const chapter = book.parts.flatMap(({ chapters }) => chapters).find(({ id }) => id === "robust/overload")!;
+  expect(renderLessonEnd(book, chapter)).toContain('"#practice"');
+  expect(listLessonsWith(/"#practice"/)).toEqual([]);
 });
 
 it("gives a lesson the same number everywhere, and other chapters none", () => {

@@ -30,8 +30,9 @@ function findBridge({ shortBook }: Course, from: Chapter, to: Chapter | undefine
 /** Returns the short book in this edition's order. */
 export function outlineShortBook(book: Pick<SiteBook, "parts" | "course">): ShortBook {
   const chapters = listCoreChapters(book);
-  const lessons = listCoreChapterSteps(book.course).map((step, index): Lesson => {
-    const chapter = chapters[index]!;
+  const steps = listCoreChapterSteps(book.course);
+  const lessons = chapters.map((chapter, index): Lesson => {
+    const step = steps.find(({ id }) => id === chapter.id)!;
     return { number: index + 1, chapter, step, bridge: findBridge(book.course, chapter, chapters[index + 1]) };
   });
   const parts = outlineContents(book.course)

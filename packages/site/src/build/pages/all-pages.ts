@@ -28,6 +28,7 @@ import type { Page, PageGroup } from "./page.ts";
 import { buildPlaygroundPage } from "./playground-page.ts";
 import { buildPracticePage } from "./practice-page.ts";
 import { buildRadarPage } from "./radar-page.ts";
+import { buildRefresherPage, buildTakeawaysPage } from "./recall-pages.ts";
 import { buildRecipesPage } from "./recipes-page.ts";
 import { buildGlossaryPage, buildSourcesPage, notFoundPage } from "./reference-pages.ts";
 import { buildRehearsalPages } from "./rehearsal-pages.ts";
@@ -68,6 +69,7 @@ export const listPageGroups = (book: SiteBook, getManuals: () => readonly Manual
   { ids: ["check"], render: () => buildCheckPage() },
   { ids: ["playground"], render: () => reuseRendered(["playground"], buildPlaygroundPage) },
   { ids: ["short-book"], render: () => buildShortBookPage(book) },
+  { ids: ["short-book/*"], render: () => [buildTakeawaysPage(book), buildRefresherPage(book)] },
   { ids: ["course"], render: () => buildCoursePage(book) },
   { ids: ["course/*"], render: () => buildUnitPages(book) },
   { ids: ["practice"], render: () => buildPracticePage(book) },

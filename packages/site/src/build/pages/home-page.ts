@@ -96,7 +96,7 @@ export function buildHomePage(book: SiteBook): Page {
     html: `<div class="front landing not-content">${renderAnchors(["probe"])}
 <div class="front-hero"><div><h1 id="_top">Break it <br>here first.</h1>
 <p class="front-lead">A hands-on guide to <b>building and running distributed systems.</b></p>${renderEditionLine(book)}
-${renderResumePanel(course, "front")}
+${renderResumePanel(book, "front")}
 ${shortcuts}</div>
 ${renderFrontStage(book)}</div>
 <div class="front-doors">${doors.map(renderDoor).join("\n")}</div>

@@ -1,5 +1,6 @@
 import { chapterUrl, getChapterSubject, stepKinds } from "@fieldbook/content";
 import { pluralize } from "@fieldbook/kernel/internal";
+import { refresherUrl, takeawaysUrl } from "../../features/course/resume-data.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import {
   findAppendix,
@@ -81,7 +82,8 @@ function describeContents(book: SiteBook): string {
 }
 
 /** The small print below the contents. The IDs in it keep links from earlier releases working. */
-const footnotes = `<p class="course-note" id="leaders">For leaders: <a id="executives" href="/summary/">one page of questions</a> and <a id="managers" href="/summary/#checklist">every brief and checklist</a>.</p>
+const footnotes = `<p class="course-note">To review: <a href="${takeawaysUrl}">the book on one page</a> and <a href="${refresherUrl}">questions from what you’ve read</a>.</p>
+<p class="course-note" id="leaders">For leaders: <a id="executives" href="/summary/">one page of questions</a> and <a id="managers" href="/summary/#checklist">every brief and checklist</a>.</p>
 <p class="course-note">Times are estimates: ${pace.wordsPerMinute} words per minute, ${pluralize(pace.minutesPerClaim, "minute")} per figure, and ${pace.minutesPerLab} minutes per lab. You get a check mark when you solve an exercise, finish a drill, reach a chapter’s summary, or follow Next from a chapter or lab.</p>
 <p class="course-note">To make a PDF, run <code>npx fieldbook publish pdf --core -o short-book.pdf</code>. The <a href="/docs/guides/publish/#other-formats">publishing guide</a> lists what it needs, and the other formats.</p>`;
 
@@ -95,7 +97,7 @@ export function buildShortBookPage(book: SiteBook): Page {
     title: "The short book",
     description: "The lessons in reading order, with the optional chapters and practice under each.",
     html: `<div class="short-book"><div id="start"><h1 id="_top">The short book</h1>
-<div class="landing not-content">${renderResumePanel(course, "short-book")}
+<div class="landing not-content">${renderResumePanel(book, "short-book")}
 <p class="opening-link">New here? Read <a href="#opening">${escapeHtml(opening.title)}</a>.</p></div></div>
 <div class="book-contents landing not-content"><div data-search-ignore>${renderStartTrack(course)}</div>
 <h2 id="chapters">${labels.contents}</h2>${describeContents(book)}

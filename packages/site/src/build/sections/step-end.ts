@@ -1,6 +1,7 @@
-/** The end of a page in the course: a lesson's bridge, Next, and the optional links below it. */
+/** The end of a page in the course: a lesson's questions and bridge, Next, and the optional links below it. */
 import { chapterUrl, getChapterSubject, toStepKey } from "@fieldbook/content";
 import type { Chapter, StepKind } from "@fieldbook/content";
+import { takeawaysUrl } from "../../features/course/resume-data.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { rehearsalText } from "../../shared/i18n/rehearsal-text.ts";
 import { getContentsUrl, listChaptersInOrder } from "../data/contents.ts";
@@ -13,10 +14,12 @@ import {
   findStepInCourseOrder,
   listSkippedSteps,
 } from "../data/reading-order.ts";
+import { findRecall } from "../data/recall.ts";
 import { outlineShortBook } from "../data/short-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderBridge } from "./bridge.ts";
+import { renderRecall } from "./recall-section.ts";
 import { listRehearsalOffers } from "../data/rehearsals.ts";
 import { formatStepPlace, renderCard, renderStepAttributes } from "./step-html.ts";
 import type { Destination } from "./step-html.ts";
@@ -89,15 +92,13 @@ export function renderTrackEnd(course: Course, page: string): string {
   return `<div class="step-end not-content" ${renderStepAttributes(step)}>${renderCard(next, ' rel="next" data-completes')}${back}</div>`;
 }
 
-const closing = `<div class="book-end"><b>${labels.theEnd}</b><p>${labels.closing}</p>
-<a href="/summary/" data-completes>${labels.askYourTeam}</a> <a href="/tools/" data-completes>${labels.tryTheTools}</a> <a href="/short-book/" data-completes>${labels.backToCourse}</a></div>`;
+const lastPage: Destination = { url: takeawaysUrl, lead: `${labels.next} · ${labels.theEnd}`, title: labels.takeaways };
 
 function renderNext(course: Course, step: Step): string {
-  const next = findDestination(course, step);
-  if (next === undefined && isLesson(step)) return closing;
+  const next = findDestination(course, step) ?? (isLesson(step) ? lastPage : allChapters);
   // Exercises and drills only count once they're solved or played.
   const completes = step.kind === "chapter" || step.kind === "lab" ? " data-completes" : "";
-  return renderCard(next ?? allChapters, ` rel="next"${completes}`);
+  return renderCard(next, ` rel="next"${completes}`);
 }
 
 /** @param links Trusted HTML, for the line below Next. */
@@ -131,12 +132,15 @@ function renderBridgeToNext(book: SiteBook, step: Step): string {
 export function renderLessonEnd(book: SiteBook, chapter: Chapter): string {
   const step = findStep(book.course, toStepKey("chapter", chapter.id));
   if (step === undefined) return "";
-  const hasQuestions = chapter.blocks.some(({ id }) => id === "try-it-yourself");
+  const recall = findRecall(book, chapter.id);
+  const isAskedHere = recall !== undefined && recall.questions.length > 0;
+  const linksToQuestions = !isAskedHere && chapter.blocks.some(({ id }) => id === "try-it-yourself");
   const practice = [
-    ...(hasQuestions ? [{ url: "#practice", title: labels.checkYourself, lead: "" }] : []),
+    ...(linksToQuestions ? [{ url: "#practice", title: labels.checkYourself, lead: "" }] : []),
     ...listRehearsalOffers(chapter, book).map(({ url, title }) => ({ url, title, lead: rehearsalText.kind })),
   ];
   return (
+    (recall === undefined ? "" : renderRecall(recall, book)) +
     renderBridgeToNext(book, step) +
     renderEnd(book.course, step, renderChapterLinks(chapter, book.course, step), practice)
   );

@@ -75,6 +75,15 @@ describe.each(["older", "newer"])("if the %s edit is saved first", (order) => {
     for (const { storage } of [a, b]) expect([...readItems(storage).values()]).toEqual([later]);
   });
 
+  it("keeps a question's first answer when another browser asks it again", async () => {
+    const key = "fieldbook-question:a";
+    const { a, b, sync } = await openTwoBrowsers();
+    a.edit(key, "0 0");
+    b.edit(key, "1 1");
+    await sync();
+    for (const { storage } of [a, b]) expect(storage.getItem(key)).toBe("0 1");
+  });
+
   it("keeps a number that was swapped into another version, which is then deleted", async () => {
     const key = "fieldbook-numbers:other-version:1";
     const { account, a, b, sync } = await openTwoBrowsers({ [key]: "old" });

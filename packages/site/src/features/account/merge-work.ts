@@ -3,6 +3,7 @@ import type { SavedWork, WorkItem } from "@fieldbook/content/internal";
 import { parseFields } from "../../shared/storage.ts";
 import { getMarkKey } from "../course/progress.ts";
 import { getDraftKey, getOtherVersionPrefix } from "../exercise/exercise-data.ts";
+import { getQuestionKey, mergeAnswers } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
 import { isOtherVersion, keepConflict } from "./conflicts.ts";
 import { descendsFrom } from "./lineage.ts";
@@ -56,6 +57,7 @@ function resolve(storage: Storage, state: SyncState, local: string | null, remot
   if (isSuccessor && !isUnsaved(state, key, local)) return value;
   const base = isSuccessor ? (known?.base ?? null) : null;
   const [older, newer] = isRemoteNewer(state, base, local, remote) ? [local, value] : [value, local];
+  if (key.startsWith(getQuestionKey(""))) return mergeAnswers(older, newer);
   const sides = [parseFields(base), parseFields(older), parseFields(newer)] as const;
   const result = isDecision(key) ? mergeDecision(...sides) : hasFields(key) ? mergeFields(...sides) : undefined;
   if (result === undefined) {

@@ -4,6 +4,7 @@
  */
 import { listKeys } from "../../shared/storage.ts";
 import { getParkedKey } from "../../shared/parked-work.ts";
+import { lastVisitKey } from "../course/last-visit.ts";
 import { createState, listUnsaved, loadState, storeState } from "./sync-state.ts";
 import type { SyncState } from "./sync-state.ts";
 import { isWork, toStorageKey, writeItem } from "./work-items.ts";
@@ -19,7 +20,7 @@ function park(storage: Storage, state: SyncState, owner: string): void {
   const known = Object.fromEntries(Object.entries(state.known).filter(([key]) => unsaved.has(key)));
   const dated = new Set(items.flatMap(([key]) => [key, toStorageKey(key)]));
   const editedAt = Object.fromEntries(Object.entries(state.editedAt).filter(([key]) => dated.has(key)));
-  for (const key of listKeys(storage).filter(isWork)) storage.removeItem(key);
+  for (const key of [...listKeys(storage).filter(isWork), lastVisitKey]) storage.removeItem(key);
   if (items.length > 0)
     storage.setItem(
       getParkedKey(owner),

@@ -1,28 +1,45 @@
 /** Updates the Continue panel, and handles export, import, and reset. */
+import { make } from "../../shared/dom.ts";
 import { hasAccount, storedEvent } from "../../shared/storage.ts";
+import { isBackAfterWeek, recordVisit } from "./last-visit.ts";
 import { exportProgress, importProgress, maxFileBytes, resetProgress } from "./progress-file.ts";
 import { isDone, findNextStep, watchProgress } from "./progress.ts";
-import { buildMeter } from "./resume-data.ts";
+import { buildMeter, refresherSize, refresherUrl, takeawaysUrl } from "./resume-data.ts";
 import type { ResumeStep } from "./resume-data.ts";
 
 const panel = document.querySelector<HTMLElement>(".resume")!;
 const steps = JSON.parse(panel.dataset["resume"]!) as readonly ResumeStep[];
 /** An edition's start track, which comes before the course. */
 const track = JSON.parse(panel.dataset["track"] ?? "[]") as readonly ResumeStep[];
+const afterBook = JSON.parse(panel.dataset["after"]!) as Pick<ResumeStep, "url" | "title" | "meta">;
+const moreLinks = panel.querySelector(".resume-more");
+/** Read once, so that the offer stays for as long as the page is open. */
+const isBack = isBackAfterWeek();
 const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
 const getField = (name: string): HTMLElement => panel.querySelector(`[data-field="${name}"]`)!;
+
+function makeRefresherLink(): readonly HTMLElement[] {
+  const available = steps.reduce((sum, { key, questions = 0 }) => sum + (isDone(key) ? questions : 0), 0);
+  const count = Math.min(refresherSize, available);
+  if (!isBack || count === 0) return [];
+  const questions = count === 1 ? "a question" : `${count} questions`;
+  return [make("a", { href: refresherUrl }, `Warm up with ${questions} from what you’ve read`)];
+}
 
 function render(): void {
   const isNew = ![...track, ...steps].some(({ key }) => isDone(key));
   const next = track.find(({ key }) => !isDone(key)) ?? findNextStep(steps);
-  const unread = steps.find(({ key }) => key.startsWith("chapter:") && !isDone(key));
-  const shown = next ?? unread;
-  const finished = unread === undefined ? "Book finished" : "Book finished. Optional reading";
-  getField("lead").textContent = next === undefined ? finished : isNew ? "Start here" : "Continue where you left off";
-  getField("title").textContent = shown?.title ?? "You’ve read every chapter";
-  getField("meta").textContent = shown?.meta ?? "";
-  getField("verb").textContent = shown === undefined ? "Try the tools" : isNew ? "Start" : "Continue";
-  getField("link").setAttribute("href", shown?.url ?? "/tools/");
+  const shown = next ?? afterBook;
+  getField("lead").textContent =
+    next === undefined ? "Book finished. Up next" : isNew ? "Start here" : "Continue where you left off";
+  getField("title").textContent = shown.title;
+  getField("meta").textContent = shown.meta;
+  getField("verb").textContent = isNew ? "Start" : "Continue";
+  getField("link").setAttribute("href", shown.url);
+  moreLinks?.replaceChildren(
+    ...makeRefresherLink(),
+    ...(next === undefined ? [make("a", { href: takeawaysUrl }, "The book on one page")] : []),
+  );
   const meter = buildMeter(steps, isDone);
   getField("count").textContent = meter.count;
   panel.querySelector(".resume-bars")!.innerHTML = meter.bars;
@@ -78,6 +95,11 @@ function enableActions(picker: HTMLInputElement): void {
 }
 
 watchProgress(render);
+// A returning reader who follows any link from here has either taken the questions or passed them up.
+addEventListener("click", ({ target }) => {
+  if (isBack && target instanceof Element && target.closest("a[href]:not([download], .skip-link)") !== null)
+    recordVisit();
+});
 const picker = panel.querySelector("input");
 if (picker !== null) enableActions(picker);
 

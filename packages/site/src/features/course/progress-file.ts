@@ -6,6 +6,7 @@ import { getDraftKey, otherVersionsPrefix } from "../exercise/exercise-data.ts";
 import { getGuessKey } from "../guess/guess-key.ts";
 import { getQuestionKey } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
+import { lastVisitKey } from "./last-visit.ts";
 import { answerPrefixes, lastChapterKey, getMarkKey, recordPrefixes } from "./progress.ts";
 
 const format = "fieldbook-progress";
@@ -102,5 +103,5 @@ export function importProgress(storage: Storage, text: string): readonly string[
 }
 
 export function resetProgress(storage: Storage): void {
-  for (const key of listKeys(storage).filter(isProgress)) storage.removeItem(key);
+  for (const key of [...listKeys(storage).filter(isProgress), lastVisitKey]) storage.removeItem(key);
 }

@@ -2,7 +2,7 @@
 import { getPlayedKey } from "../drill/drill-data.ts";
 import { getSolvedKey } from "../exercise/exercise-data.ts";
 import { getCardSolvedKey } from "../stage/card-link.ts";
-import { deleteItem, storeItem, loadItem, storedEvent } from "../../shared/storage.ts";
+import { deleteItem, listStoredKeys, storeItem, loadItem, storedEvent } from "../../shared/storage.ts";
 import type { ResumeStep } from "./resume-data.ts";
 
 /** Holds "done" or "open". It overrides what the step's own records imply. */
@@ -28,6 +28,9 @@ export function isDone(step: string): boolean {
     ([kind, prefix]) => step.startsWith(kind) && loadItem(prefix + step.slice(kind.length)) !== undefined,
   );
 }
+
+export const hasReadChapter = (): boolean =>
+  listStoredKeys().some((key) => key.startsWith(getMarkKey("chapter:")) && loadItem(key) === "done");
 
 export function setDone(step: string, done: boolean): void {
   storeItem(getMarkKey(step), done ? "done" : "open");

@@ -1,3 +1,9 @@
+export const refresherUrl = "/short-book/questions/";
+export const takeawaysUrl = "/short-book/one-page/";
+
+/** The number of questions that a returning reader is offered. */
+export const refresherSize = 5;
+
 /** A step, as the Continue panel shows it. */
 export interface ResumeStep {
   readonly key: string;
@@ -7,6 +13,8 @@ export interface ResumeStep {
   /** Such as "Lesson 3 of 20 · 15 min". */
   readonly meta: string;
   readonly minutes: number;
+  /** The number of a lesson's questions that can be asked again. */
+  readonly questions?: number | undefined;
 }
 
 /** Formats an estimate: "45 min", "1¼ hours", "31 hours". */

@@ -1,6 +1,14 @@
 /** Runs on every page: shows the reader's progress, and where they are in the page. */
 import { hasAccount } from "../../shared/storage.ts";
-import { isDone, markDoneIfAnswered, markDoneIfRead, setDone, watchProgress } from "../course/progress.ts";
+import {
+  hasReadChapter,
+  isDone,
+  markDoneIfAnswered,
+  markDoneIfRead,
+  setDone,
+  watchProgress,
+} from "../course/progress.ts";
+import { recordVisitUnlessBack } from "../course/last-visit.ts";
 
 if (hasAccount()) void import("../account/client.ts");
 
@@ -18,6 +26,7 @@ for (const checkbox of checkboxes)
   checkbox.addEventListener("change", () => setDone(getStepKey(checkbox), checkbox.checked));
 for (const link of queryAll("a[data-completes]")) link.addEventListener("click", () => setDone(getStepKey(link), true));
 watchProgress(renderProgress);
+watchProgress(() => recordVisitUnlessBack(hasReadChapter()));
 
 const lesson = document.getElementById("lesson");
 const lessonEnd = lesson?.querySelector(".step-end");
@@ -25,7 +34,7 @@ if (lesson && lessonEnd) {
   const observer = new IntersectionObserver((entries) => {
     if (entries.some(({ isIntersecting }) => isIntersecting)) markDoneIfRead(getStepKey(lessonEnd));
   });
-  // A reader can jump past the summary, and the last lesson has no Next to mark it as read.
+  // A reader can jump past the summary, and leave without following Next.
   for (const target of lesson.querySelectorAll("#summary, .step-end")) observer.observe(target);
 }
 

@@ -7,9 +7,19 @@ export const getQuestionKey = (id: string): string => `fieldbook-question:${id}`
 export const isAccepted = ({ accept: [low, high] }: QuestionGrading, answer: number): boolean =>
   low <= answer && answer <= high;
 
-export function loadAnswers({ id }: QuestionGrading): { readonly first: number; readonly latest: number } | undefined {
-  const saved = /^(\d+) (\d+)$/.exec(loadItem(getQuestionKey(id)) ?? "");
+function parseAnswers(
+  text: string | null | undefined,
+): { readonly first: number; readonly latest: number } | undefined {
+  const saved = /^(\d+) (\d+)$/.exec(text ?? "");
   return saved === null ? undefined : { first: Number(saved[1]), latest: Number(saved[2]) };
+}
+
+export const loadAnswers = ({ id }: QuestionGrading) => parseAnswers(loadItem(getQuestionKey(id)));
+
+/** Merges two browsers' answers to a question, so that being asked again in one doesn't change the first answer. */
+export function mergeAnswers(older: string | null, newer: string | null): string | null {
+  const [before, after] = [parseAnswers(older), parseAnswers(newer)];
+  return before === undefined || after === undefined ? newer : `${before.first} ${after.latest}`;
 }
 
 export const saveAnswer = (grading: QuestionGrading, answer: number): void =>

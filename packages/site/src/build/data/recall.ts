@@ -1,0 +1,96 @@
+/** Which questions a reader is asked above each Next. */
+import { hasOriginalSections } from "@fieldbook/content";
+import type { HeadingBlock, TextBlock } from "@fieldbook/content";
+import type { QuestionGrading } from "@fieldbook/content/internal";
+import { isUnchanged } from "../sections/cues.ts";
+import { outlineShortBook } from "./short-book.ts";
+import type { Lesson } from "./short-book.ts";
+import type { SiteBook } from "./site-book.ts";
+
+export interface LessonQuestion {
+  readonly lesson: Lesson;
+  readonly block: TextBlock;
+  readonly grading: QuestionGrading;
+  /** The section that explains it. */
+  readonly section: HeadingBlock;
+}
+
+export interface LessonRecall {
+  readonly lesson: Lesson;
+  /** The lesson's questions that can be asked. The first is asked at its end. */
+  readonly questions: readonly LessonQuestion[];
+  /** The question from an earlier lesson. */
+  readonly earlier: LessonQuestion | undefined;
+  /** The questions that take its place if the reader missed one. */
+  readonly ifMissed: readonly LessonQuestion[];
+}
+
+export interface RecallPlan {
+  /** In the order that Next follows. */
+  readonly lessons: readonly LessonRecall[];
+  /** The questions on the book's last page, from the lessons that are too late to come back in another lesson. */
+  readonly ending: readonly LessonQuestion[];
+}
+
+const lessonsBack = 3;
+
+/** Lists the handbook's practice questions that name their section. Those in the lesson's text need the text around them. */
+function listQuestions(lesson: Lesson, book: SiteBook): readonly LessonQuestion[] {
+  const { chapter } = lesson;
+  return chapter.blocks.flatMap((block) => {
+    if (block.kind !== "quote" || block.content.type !== "question" || block.override !== undefined) return [];
+    const { grading, claim, sections = [] } = block.content;
+    const section = chapter.blocks.find(({ id }) => id === sections[0]);
+    if (grading === undefined || section?.kind !== "heading" || sections.includes(block.section ?? "")) return [];
+    const fits = hasOriginalSections(chapter, sections) && (claim === undefined || isUnchanged(claim, book));
+    return fits ? { lesson, block, grading, section } : [];
+  });
+}
+
+/** An edition's start track comes before the other lessons. */
+function listLessonsInReadingOrder(book: SiteBook): readonly Lesson[] {
+  const { lessons } = outlineShortBook(book);
+  const track = book.course.start.steps.flatMap((step) => lessons.find((lesson) => lesson.step === step) ?? []);
+  return [...new Set([...track, ...lessons])];
+}
+
+/** Looks three lessons back, or halfway back near the start. So lessons 2 to 8 ask about 1, 1, 2, 2, 3, 4, and 5. */
+const getSourceIndex = (index: number): number => Math.max(Math.floor((index - 1) / 2), index - lessonsBack);
+
+function buildPlan(book: SiteBook): RecallPlan {
+  const order = listLessonsInReadingOrder(book);
+  const byLesson = order.map((lesson) => listQuestions(lesson, book));
+  const asked = byLesson.flatMap(([own]) => own ?? []);
+  const countAsked = (question: LessonQuestion): number => asked.filter((other) => other === question).length;
+
+  /** Takes the source lesson's least asked question. An edition may leave it with none, and then a nearby one fills in. */
+  function takeEarlier(index: number): LessonQuestion | undefined {
+    const split = getSourceIndex(index) + 1;
+    const nearestFirst = [...byLesson.slice(0, split).toReversed(), ...byLesson.slice(split, index)];
+    const [question] =
+      nearestFirst.find(({ length }) => length > 0)?.toSorted((a, b) => countAsked(a) - countAsked(b)) ?? [];
+    if (question !== undefined) asked.push(question);
+    return question;
+  }
+
+  const earlier = Array.from({ length: order.length + lessonsBack - 1 }, (_, index) => takeEarlier(index));
+  const lessons = order.map((lesson, index): LessonRecall => {
+    const source = getSourceIndex(index);
+    // Only the last lesson to look back at a source repeats its misses, so that one is never asked twice in a row.
+    const repeatsMisses = source >= 0 && source !== getSourceIndex(index + 1);
+    const ifMissed = repeatsMisses ? [...byLesson[source]!, earlier[source]].flatMap((question) => question ?? []) : [];
+    return { lesson, questions: byLesson[index]!, earlier: earlier[index], ifMissed };
+  });
+  return { lessons, ending: [...new Set(earlier.slice(order.length))].flatMap((question) => question ?? []) };
+}
+
+const plans = new WeakMap<SiteBook, RecallPlan>();
+
+export function planRecall(book: SiteBook): RecallPlan {
+  const plan = plans.get(book) ?? buildPlan(book);
+  plans.set(book, plan);
+  return plan;
+}
+
+export const findRecall = (book: SiteBook, chapter: string): LessonRecall | undefined =>
+  planRecall(book).lessons.find(({ lesson }) => lesson.chapter.id === chapter);

@@ -1,0 +1,14 @@
+import type { QuestionGrading } from "@fieldbook/content/internal";
+
+/** What a page needs to know to choose a question, without its text. */
+export interface Candidate extends QuestionGrading {
+  /** The key of its lesson's step. */
+  readonly step: string;
+}
+
+/** The questions that can take the place of a lesson's earlier question, best first. */
+export interface Substitutes {
+  readonly ifMissed: readonly Candidate[];
+  /** For a reader who started in the middle, and hasn't read that question's lesson. */
+  readonly ifUnread: readonly Candidate[];
+}

@@ -1,0 +1,114 @@
+import type { Page } from "playwright-core";
+import { describe, expect, it } from "vitest";
+import { findProblemsInAllLayouts } from "./axe.ts";
+import { whyNoChromium } from "./chromium.ts";
+import { narrow, useSite } from "./site-visits.ts";
+
+const site = useSite();
+const burnRateKey = "fieldbook-question:3cbce3674e78";
+
+const markRead = (...chapters: readonly string[]): Record<string, string> =>
+  Object.fromEntries(chapters.map((id) => [`fieldbook-step:chapter:${id}`, "done"]));
+
+async function store(page: Page, items: Readonly<Record<string, string>>): Promise<void> {
+  await page.evaluate(`void Object.assign(localStorage, ${JSON.stringify(items)})`);
+}
+
+const load = (page: Page, key: string): Promise<string | null> => page.evaluate(`localStorage.getItem("${key}")`);
+
+const listShown = (page: Page): Promise<string[]> =>
+  page.evaluate('[...document.querySelectorAll(".recall .question")].map(({ id }) => id)');
+
+describe.skipIf(whyNoChromium !== undefined)("the questions outside the Practice tab", () => {
+  it("are answered by keyboard, link to their section, and share the Practice tab's answer", async () => {
+    await site.visit("/operate/error-budgets/", { viewport: narrow }, async (page) => {
+      const question = page.locator("#asked-3cbce3674e78");
+      await question.getByRole("radio").first().focus();
+      for (const key of ["Space", "Tab", "Enter"]) await page.keyboard.press(key);
+      await question.getByText("Not quite. The answer: Only the burn rate rule").waitFor();
+      expect(await page.locator("#practice .question").first().getAttribute("data-verdict")).toBe("wrong");
+      expect(await findProblemsInAllLayouts(page, ".recall")).toEqual([]);
+      await question.getByRole("link", { name: "Reread" }).press("Enter");
+      await page.waitForURL(/#alerting-on-the-burn-rate$/);
+    });
+  });
+
+  it("bring back a missed question unanswered, and keep its first answer", async () => {
+    await site.visit("/about/", { viewport: narrow }, async (page) => {
+      await store(page, { ...markRead("operate/error-budgets"), [burnRateKey]: "0 0" });
+      await page.goto(`${site.url}/operate/delivery/`);
+      const question = page.locator("#asked-3cbce3674e78");
+      await question.getByLabel("Only the burn rate rule").check();
+      await question.getByRole("button", { name: "Check" }).click();
+      expect(await question.getAttribute("data-verdict")).toBe("right");
+      expect(await load(page, burnRateKey)).toBe("0 1");
+      expect(await listShown(page)).toHaveLength(2);
+    });
+  });
+
+  it("keep the page's own choice if the missed one can't be loaded", async () => {
+    await site.visit("/about/", {}, async (page) => {
+      await store(page, { [burnRateKey]: "0 0" });
+      await page.route("**/short-book/questions/", (route) => route.fulfill({ body: "Sign in" }));
+      await page.goto(`${site.url}/operate/delivery/`, { waitUntil: "networkidle" });
+      expect(await listShown(page)).toEqual(["asked-0520b1168aae", "asked-1a48b2a72078"]);
+    });
+  });
+
+  it("are offered after a week, through a lesson and a reload, until the reader has seen them", async () => {
+    await site.visit("/", { viewport: narrow }, async (page) => {
+      const offer = page.getByRole("link", { name: "5 questions from what you’ve read" });
+      expect(await page.locator(".resume a").count()).toBe(1);
+      const read = markRead("operate/queues", "operate/error-budgets");
+      await store(page, { ...read, [burnRateKey]: "0 0", "fieldbook-last-visit": "2020-01-01" });
+      await page.goto(`${site.url}/operate/delivery/`);
+      await page.goto(`${site.url}/`);
+      await page.reload();
+      await offer.press("Enter");
+      await page.locator(".refresher[data-ready]").waitFor();
+      const shown = await listShown(page);
+      expect(shown).toHaveLength(5);
+      expect(shown).toContain("asked-3cbce3674e78");
+      expect(await findProblemsInAllLayouts(page, "main")).toEqual([]);
+      await page.reload();
+      expect(await listShown(page)).toEqual(shown);
+      await page.goto(`${site.url}/`);
+      await page.getByRole("link", { name: "Continue" }).waitFor();
+      expect(await offer.count()).toBe(0);
+    });
+  });
+
+  it("aren't offered again to a reader who chose Continue", async () => {
+    await site.visit("/about/", {}, async (page) => {
+      await store(page, { ...markRead("operate/queues"), "fieldbook-last-visit": "2020-01-01" });
+      await page.goto(`${site.url}/`);
+      await page.getByRole("link", { name: "3 questions" }).waitFor();
+      await page.getByRole("link", { name: "Continue" }).click();
+      await page.locator("#lesson").waitFor();
+      expect(await load(page, "fieldbook-last-visit")).not.toBe("2020-01-01");
+    });
+  });
+
+  it.each([true, false])(
+    "keep their answers folded, on screen and in print (JavaScript: %s)",
+    async (javaScriptEnabled) => {
+      await site.visit("/operate/fleet/", { javaScriptEnabled }, async (page) => {
+        for (const media of ["screen", "print"] as const) {
+          await page.emulateMedia({ media });
+          expect(await page.locator("#lesson .question:visible").count()).toBe(7);
+          expect(await page.locator("#lesson .question details p:visible").count()).toBe(0);
+        }
+      });
+    },
+  );
+
+  it("leave the last page on one sheet of paper", async () => {
+    await site.visit("/short-book/one-page/", {}, async (page) => {
+      expect(await findProblemsInAllLayouts(page, "main")).toEqual([]);
+      for (const format of ["A4", "Letter"]) {
+        const pdf = await page.pdf({ format, margin: { top: "1cm", right: "1cm", bottom: "1cm", left: "1cm" } });
+        expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
+      }
+    });
+  });
+});
