@@ -1,6 +1,6 @@
 import { renderSourceList } from "@fieldbook/content";
 import { escapeHtml } from "@fieldbook/kernel/internal";
-import { groupAnswers, renderAnswerLead } from "@fieldbook/site/internal";
+import { groupAnswers, renderAnswerLead, renderTakeaways } from "@fieldbook/site/internal";
 import { renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element, ElementContent } from "hast";
@@ -46,6 +46,13 @@ export const buildProofsSection = ({ content, isPrinted }: Proofs): Section => (
   kind: "proofs",
   content: isPrinted ? renderProofs(content) : renderProofsPointer(),
 });
+
+/** Builds the book's last page, unless an edition has left nothing on it. */
+export function buildTakeawaysSection(book: SiteBook, rules: LinkRules): readonly Section[] {
+  // Each rule already has its lesson's number.
+  const content = getChildren(toStaticTree(renderTakeaways(book), { ...rules, chapterNumberOf: () => undefined }));
+  return content.length === 0 ? [] : [{ name: "one-page", title: "The book on one page", kind: "takeaways", content }];
+}
 
 /** Builds the list of questions and defaults, if the lens shows any. The chapters have the whole answers. */
 export function buildAnswersSection(book: SiteBook, rules: LinkRules): readonly Section[] {

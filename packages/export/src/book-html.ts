@@ -4,11 +4,11 @@ import type { Element } from "hast";
 import { toHtml } from "hast-util-to-html";
 import { bookStyles } from "./book-styles.ts";
 import { getChapterNumber, renderHeading } from "./section.ts";
-import type { Section } from "./section.ts";
+import type { LayoutOptions, Section } from "./section.ts";
 import { buildPrintStylesheet, embedFonts } from "./styles.ts";
 import { element } from "./tree.ts";
 import { listSections, renderTitlePage, assembleWholeBook } from "./whole-book.ts";
-import type { LayoutOptions, WholeBook } from "./whole-book.ts";
+import type { WholeBook } from "./whole-book.ts";
 
 /** Page numbers by section name. */
 export type PageNumbers = ReadonlyMap<string, number>;

@@ -20,7 +20,7 @@ export const bookStyles = `
 .prose.piece { --measure: none; font-size: 1.125rem; line-height: 1.48; }
 .piece a, .piece a.term { text-decoration: none; }
 .piece a[data-chapter]::after { content: " (ch.\\A0" attr(data-chapter) ")"; color: var(--ink-muted); }
-.piece:has(> .lesson-notes) a[data-chapter]::after { content: " (lesson\\A0" attr(data-chapter) ")"; }
+body:has(.lesson-notes) .piece a[data-chapter]::after { content: " (lesson\\A0" attr(data-chapter) ")"; }
 .piece > :is(p, ul, ol) { margin-top: 0.7em; }
 .piece li + li { margin-top: 0.3em; }
 .piece > .section-label { margin: 0; color: var(--ink-muted); font: 600 1rem var(--font-interface); letter-spacing: 0.09em; text-transform: uppercase; }
@@ -35,6 +35,18 @@ export const bookStyles = `
 .piece .part-chapters p { margin-top: 0.2rem; }
 .piece > .chapter-facts { break-before: avoid; }
 .piece > .bridge { margin-top: 1.6rem; break-inside: avoid; }
+.piece .question { margin-top: 0.9rem; break-inside: avoid; }
+.piece .question-choices { margin-top: 0.3rem; }
+.piece .question-choices > li { margin-top: 0; }
+.piece > .question { padding-left: 0.9rem; border-left: 2px solid var(--line); }
+.question-number { margin-right: 0.3em; font-family: var(--font-interface); font-weight: 640; }
+.piece .recall-source { margin: 0.9rem 0 -0.8rem; color: var(--ink-muted); font: 0.95rem var(--font-interface); break-after: avoid; }
+.piece .key-entry { margin-top: 0.8rem; break-inside: avoid; }
+.piece .key-entry > p { margin-top: 0.15rem; }
+.piece > .takeaways { font-size: 0.95rem; line-height: 1.3; }
+.piece .takeaways > ol { padding-left: 2em; }
+.piece .takeaways > [data-depth] { margin-block: 0.9em 0.3em; font-size: 1.25rem; }
+.piece .takeaways a { color: var(--ink-muted); font: 0.85em var(--font-interface); }
 .piece > .lesson-notes { margin-block: 2rem 0; border: 0; border-top: 1px solid var(--line-strong); break-after: avoid; }
 .piece > .lesson-notes ~ :is(p:not(.chapter-facts), ul, ol) { font-size: 1rem; line-height: 1.4; }
 .piece > .lesson-notes ~ [data-depth], .piece > .lesson-notes ~ .sources > [data-depth] { margin-top: 1em; font-size: 1.125rem; font-weight: 640; }

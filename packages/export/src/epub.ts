@@ -9,12 +9,12 @@ import { toXml } from "xast-util-to-xml";
 import { computeIdentifier, formatModifiedTime } from "./epub-release.ts";
 import { bookStyles } from "./book-styles.ts";
 import { formatEntry, renderHeading } from "./section.ts";
-import type { Section } from "./section.ts";
+import type { LayoutOptions, Section } from "./section.ts";
 import { assembleShortBook } from "./short-book.ts";
 import { buildFontFaces, buildPrintStylesheet, readFonts } from "./styles.ts";
 import { element } from "./tree.ts";
 import { listSections, renderTitlePage, assembleWholeBook } from "./whole-book.ts";
-import type { LayoutOptions, WholeBook } from "./whole-book.ts";
+import type { WholeBook } from "./whole-book.ts";
 
 /* Writes EPUB 3.3 (W3C Recommendation) from the content model, with one XHTML document per section. */
 
@@ -46,6 +46,8 @@ const epubTypes: Readonly<Record<Section["kind"], string>> = {
   part: "bodymatter part",
   chapter: "bodymatter chapter",
   drill: "bodymatter chapter",
+  takeaways: "backmatter conclusion",
+  "answer-key": "backmatter appendix",
   recipes: "backmatter appendix",
   proofs: "backmatter appendix",
   answers: "backmatter appendix",

@@ -8,7 +8,18 @@ export interface Section {
   readonly title: string;
   /** For example, "Chapter 3" or "Appendix A". */
   readonly label?: string | undefined;
-  readonly kind: "opening" | "part" | "chapter" | "drill" | "proofs" | "recipes" | "answers" | "glossary" | "sources";
+  readonly kind:
+    | "opening"
+    | "part"
+    | "chapter"
+    | "drill"
+    | "takeaways"
+    | "answer-key"
+    | "proofs"
+    | "recipes"
+    | "answers"
+    | "glossary"
+    | "sources";
   /** Only set for a chapter. */
   readonly isLesson?: boolean;
   /** A second anchor, such as "unit-load", that earlier releases had at this place. */
@@ -23,6 +34,15 @@ export interface NumberedChapter {
   readonly isLesson: boolean;
   /** Whether some of its sections are left out. An excerpt has no appendices to refer to. */
   readonly isExcerpt?: boolean;
+}
+
+/** How sections are laid out and linked in the output. */
+export interface LayoutOptions {
+  readonly headingOffset: number;
+  /** Whether the appendix has each claim's evidence, or only says where to find it. Default: true. */
+  readonly hasProofs?: boolean;
+  readonly prefixOf: (name: string) => string;
+  readonly urlOf: (name: string, fragment: string | undefined) => string;
 }
 
 export const toSectionName = (id: string): string => id.replaceAll("/", "-");

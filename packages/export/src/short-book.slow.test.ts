@@ -24,6 +24,8 @@ it("prints the opening, and then only each part's lessons and limits", () => {
       `part-${index + 1}`,
       ...names.slice(start, starts[index + 1]),
     ]),
+    "one-page",
+    "answer-key",
   ]);
   expect(findAll(html, /class="section-label">Lesson (\d+)/g).map(Number)).toEqual(names.map((_, index) => index + 1));
   expect(
@@ -54,6 +56,16 @@ it("prints a bridge between each lesson's summary and its limits, and draws the 
   const bridges = findAll(html, /<div class="bridge">(.*?)<\/div>/gs);
   expect(bridges[0]).toContain("What should we tell them?");
   expect(bridges.flatMap((bridge, index) => (bridge.includes("<svg") ? [index + 1] : []))).toEqual([6, 12, 16, 19]);
+});
+
+it("prints each lesson's questions with their answers at the back", () => {
+  const [lessons, key] = html.split('data-piece="answer-key">') as [string, string];
+  const links = findAll(lessons, /class="question-number" href="#([^"]+)"/g);
+  // There are two per lesson but the first, five in the last lesson's text, and two from the last page.
+  expect(links).toHaveLength(39 + 5 + 2);
+  expect(findAll(key, /id="(answer-key--[^"]+)"/g)).toEqual(links);
+  expect(lessons).not.toMatch(/ is right\.<|Reread/);
+  expect(key).toContain('href="#physics-transactions-and-sagas--write-skew"');
 });
 
 it("has one link to each lesson's evidence, instead of a note under every claim", () => {

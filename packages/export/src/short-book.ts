@@ -1,17 +1,26 @@
-/** The short book: the opening, and each part's lessons, bridges, and limits. Everything else is a link to the site. */
+/** The short book: the opening, and each part's lessons, questions, bridges, and limits. Everything else is a link to the site. */
 import { chapterUrl, selectLessonAndLimits } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { outlineShortBook, renderBridge, renderOpening } from "@fieldbook/site/internal";
+import {
+  findRecall,
+  outlineShortBook,
+  planRecall,
+  renderBridge,
+  renderOpening,
+  renderPrintedRecall,
+} from "@fieldbook/site/internal";
 import type { Lesson } from "@fieldbook/site/internal";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element, ElementContent } from "hast";
+import { extractAnswerKey } from "./answer-key.ts";
+import { buildTakeawaysSection } from "./back-matter.ts";
 import { buildChapterSection } from "./chapter-section.ts";
 import { renderPartIntro, toSectionName } from "./section.ts";
-import type { Section } from "./section.ts";
+import type { LayoutOptions, Section } from "./section.ts";
 import { element, getChildren, hasClass, toStaticTree } from "./tree.ts";
 import type { LinkRules } from "./tree.ts";
 import { collectTitleFacts } from "./whole-book.ts";
-import type { LayoutOptions, WholeBook } from "./whole-book.ts";
+import type { WholeBook } from "./whole-book.ts";
 
 /** Where `fieldbook open` serves the site. */
 const localSiteUrl = "http://127.0.0.1:4321";
@@ -42,7 +51,13 @@ export function assembleShortBook(book: SiteBook, layout: LayoutOptions, siteUrl
     subtitle: "Distributed Systems: A Practitioner’s Guide, the\u00A0short\u00A0book",
     front: [buildOpeningSection(book, { ...buildLinkRules("short-book"), headingOffset: 0 }, siteUrl)],
     parts,
-    back: [],
+    back: [
+      ...buildTakeawaysSection(book, buildLinkRules("one-page")),
+      ...extractAnswerKey(
+        parts.flatMap((part) => part.chapters),
+        layout,
+      ),
+    ],
   };
 }
 
@@ -61,14 +76,18 @@ const isNote = (block: ElementContent, { prefix }: LinkRules): boolean =>
   block.type === "element" &&
   (block.properties["id"] === `${prefix}limits` || hasClass(block, "sources") || hasClass(block, "chapter-facts"));
 
-/** Builds a lesson in the site's order: its text, the bridge to the next lesson, and then its notes. */
+/** Builds a lesson in the site's order: its text, its questions, the bridge to the next lesson, and then its notes. */
 function buildLessonSection(lesson: Lesson, book: SiteBook, rules: LinkRules, siteUrl: string): Section {
   const { chapter, number, bridge } = lesson;
   const excerpt = { chapter: selectLessonAndLimits(chapter), number: String(number), isLesson: true, isExcerpt: true };
   const section = buildChapterSection(excerpt, book, rules);
   const notesStart = section.content.findIndex((block) => isNote(block, rules));
+  // The last page has no room for its questions, so they follow the last lesson's.
+  const isLast = number === outlineShortBook(book).lessons.length;
+  const questions = renderPrintedRecall(findRecall(book, chapter.id)!, book, isLast ? planRecall(book).ending : []);
   const content = [
     ...section.content.slice(0, notesStart),
+    ...getChildren(toStaticTree(questions, rules)),
     ...(bridge === undefined ? [] : getChildren(toStaticTree(renderBridge(bridge), rules))),
     element("hr", { className: ["lesson-notes"] }, []),
     ...section.content.slice(notesStart),

@@ -4,12 +4,19 @@ import { groupChaptersByPart, listStepsInOrder, outlineContents } from "@fieldbo
 import { getBookTitle, readDrills, renderDrillText } from "@fieldbook/site/static";
 import type { ChapterGroup, SiteBook } from "@fieldbook/site/static";
 import type { Element } from "hast";
-import { buildAnswersSection, buildGlossarySection, buildProofsSection, buildSourcesSection } from "./back-matter.ts";
+import { extractAnswerKey } from "./answer-key.ts";
+import {
+  buildAnswersSection,
+  buildGlossarySection,
+  buildProofsSection,
+  buildSourcesSection,
+  buildTakeawaysSection,
+} from "./back-matter.ts";
 import { buildChapterSection } from "./chapter-section.ts";
 import { Proofs } from "./proofs.ts";
 import { buildRecipesSection } from "./recipes.ts";
 import { renderPartIntro, toSectionName } from "./section.ts";
-import type { NumberedChapter, Section } from "./section.ts";
+import type { LayoutOptions, NumberedChapter, Section } from "./section.ts";
 import { getChildren, element, toStaticTree } from "./tree.ts";
 import type { LinkRules } from "./tree.ts";
 
@@ -32,15 +39,6 @@ export const listSections = ({ front = [], parts, back }: WholeBook): readonly S
   ...parts.flatMap(({ piece, chapters }) => [piece, ...chapters]),
   ...back,
 ];
-
-/** How sections are laid out and linked in the output. */
-export interface LayoutOptions {
-  readonly headingOffset: number;
-  /** Whether the appendix has each claim's evidence, or only says where to find it. Default: true. */
-  readonly hasProofs?: boolean;
-  readonly prefixOf: (name: string) => string;
-  readonly urlOf: (name: string, fragment: string | undefined) => string;
-}
 
 const audiences: Readonly<Record<Lens, string>> = {
   engineer: "engineers",
@@ -122,8 +120,13 @@ export function assembleWholeBook(fullBook: SiteBook, layout: LayoutOptions, len
     subtitle: `Distributed Systems: A Practitioner’s Guide${lens === "engineer" ? "" : `, for ${audiences[lens]}`}`,
     parts: parts.filter((part) => part.chapters.length > 0),
     back: [
+      ...(lens === "engineer" ? buildTakeawaysSection(book, buildLinkRules("one-page")) : []),
       buildProofsSection(proofs),
       ...buildRecipesSection(numbered),
+      ...extractAnswerKey(
+        parts.flatMap((part) => part.chapters),
+        layout,
+      ),
       ...buildAnswersSection(book, buildLinkRules("answers")),
       buildGlossarySection(book, numbered, buildLinkRules("glossary")),
       buildSourcesSection(book, buildLinkRules("sources")),
