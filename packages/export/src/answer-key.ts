@@ -41,7 +41,7 @@ function takeAnswers(section: Section, layout: LayoutOptions): readonly Element[
   return answers;
 }
 
-/** Moves the answers out of these chapters, into a section of their own. There's none if there are no questions. */
+/** Moves the answers out of these chapters, into a separate section. There's none if there are no questions. */
 export function extractAnswerKey(sections: readonly Section[], layout: LayoutOptions): readonly Section[] {
   const answers = sections.filter(({ kind }) => kind === "chapter").flatMap((section) => takeAnswers(section, layout));
   if (answers.length === 0) return [];

@@ -1,6 +1,6 @@
 import type { QuestionGrading } from "@fieldbook/content/internal";
 
-/** What a page needs to know to choose a question, without its text. */
+/** A question without its text, which is enough to choose one. */
 export interface Candidate extends QuestionGrading {
   /** The key of its lesson's step. */
   readonly step: string;
