@@ -11,15 +11,17 @@ const aliases = new Map([
   ["danger", "caution"],
   ["error", "caution"],
   ["failure", "caution"],
+  ["bug", "caution"],
 ]);
 
-const toKind = (name: string): string => calloutKinds.find((kind) => kind === name) ?? aliases.get(name) ?? "note";
+export const toCalloutKind = (name: string): string =>
+  calloutKinds.find((kind) => kind === name.toLowerCase()) ?? aliases.get(name.toLowerCase()) ?? "note";
 
 const capitalize = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
 /** Returns the blocks that open a callout, whose title is Markdown. `</blockquote>` closes it. */
 export const openCallout = (name: string, title = ""): string =>
-  `<blockquote data-callout="${toKind(name)}">\n\n<strong>${title.trim() || capitalize(name)}</strong>`;
+  `<blockquote data-callout="${toCalloutKind(name)}">\n\n<strong>${title.trim() || capitalize(name)}</strong>`;
 
 /** Turns a quote that starts with `[!NOTE]` or another alert into a callout, in place. */
 export function readAlert(quote: Blockquote): void {
@@ -35,5 +37,5 @@ export function readAlert(quote: Blockquote): void {
     type: "paragraph",
     children: [{ type: "strong", children: [{ type: "text", value: capitalize(name) }] }],
   });
-  quote.data = { ...quote.data, hProperties: { dataCallout: toKind(name) } };
+  quote.data = { ...quote.data, hProperties: { dataCallout: toCalloutKind(name) } };
 }

@@ -1,6 +1,6 @@
 /** Rewrites the block syntax of GitBook, MkDocs, and Docusaurus as HTML, which the Markdown parser understands. */
 import { escapeHtml } from "@fieldbook/kernel/internal";
-import { openCallout } from "./callouts.ts";
+import { openCallout, toCalloutKind } from "./callouts.ts";
 import { startsDirective } from "./page-markdown.ts";
 import type { PageSource } from "./page-source.ts";
 
@@ -10,8 +10,14 @@ export interface Translation {
   readonly lines: readonly number[];
 }
 
-const openDetails = (title: string, isOpen = true): string =>
-  `<details${isOpen ? " open" : ""}><summary>${/[`[*]/.test(title) ? `\n\n<span>${title}</span>\n\n` : escapeHtml(title)}</summary>`;
+const openDetails = (title: string, attributes = " open"): string =>
+  `<details${attributes}><summary>${/[`[*]/.test(title) ? `\n\n<span>${title}</span>\n\n` : escapeHtml(title)}</summary>`;
+
+/** Opens an MkDocs admonition. `???` folds it, and `???+` makes it start open. */
+function openAdmonition(marker: string, name: string, title: string | undefined): string {
+  if (marker === "!!!") return openCallout(name, title);
+  return openDetails(title ?? name, `${marker === "???+" ? " open" : ""} data-callout="${toCalloutKind(name)}"`);
+}
 
 const linkTo = (url: string): string => `<p><a href="${escapeHtml(url)}">${escapeHtml(url)}</a></p>`;
 
@@ -105,9 +111,8 @@ class Translator {
     const text = line.trim();
     const [, marker, name = "", title, tab] = admonitionLine.exec(text) ?? [];
     if (marker !== undefined || tab !== undefined) {
-      const isCallout = marker === "!!!";
-      this.#write(toBlock(isCallout ? openCallout(name, title) : openDetails(tab ?? title ?? name, marker !== "???")));
-      this.#indented.push({ indent, close: toBlock(isCallout ? "</blockquote>" : "</details>") });
+      this.#write(toBlock(marker === undefined ? openDetails(tab!) : openAdmonition(marker, name, title)));
+      this.#indented.push({ indent, close: toBlock(marker === "!!!" ? "</blockquote>" : "</details>") });
       return;
     }
     const html = this.#readContainer(text);

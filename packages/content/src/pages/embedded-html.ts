@@ -25,7 +25,7 @@ const schema: Schema = {
     a: ["href", "name"],
     blockquote: [["dataCallout", ...calloutKinds]],
     code: [["className", /^(?:language|lang)-[\w+-]+$/]],
-    details: ["open"],
+    details: ["open", ["dataCallout", ...calloutKinds]],
     img: ["src", "alt", "width", "height"],
     li: ["value"],
     ol: ["start", "type", "reversed"],

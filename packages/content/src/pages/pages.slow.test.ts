@@ -35,7 +35,14 @@ describe("a page renders", () => {
       "At 09:12, redis:6379 and a:b[link](https://a.example).",
       'At 09:12, redis:6379 and a:b<a href="https://a.example">link</a>.',
     ],
-    ["a closed MkDocs section", '??? note "More"\n    One.', '<details class="print-expanded"><summary>More'],
+    [
+      "a closed MkDocs section",
+      '??? note "More"\n    One.',
+      '<details data-callout="note" class="print-expanded"><summary>More',
+    ],
+    ["an open MkDocs warning", '???+ warning "Production"\n    One.', '<details open data-callout="warning"'],
+    ["a capitalized kind", '!!! Danger "Production"\n    One.', '<blockquote data-callout="caution"'],
+    ["an MkDocs tab", '=== "Go"\n    One.', '<details open class="print-expanded"><summary>Go'],
     ["an unknown directive", "::before", "<p>::before</p>"],
     ["a reference link", "[this][a]\n\n[a]: https://a.example", '<a href="https://a.example">this</a>'],
     ["a footnote", "Text.[^n]\n\n[^n]: Note.", '<li id="footnote-1">Note. <a href="#footnote-ref-1"'],
@@ -82,6 +89,21 @@ describe("a page renders", () => {
     expect(html).toContain(expected);
     expect(warnings).toEqual([]);
   });
+});
+
+it.each([
+  ["a numbered heading", "## foo\n## foo\n## foo 1\n[x](#foo-1)", "#foo-2", 1],
+  ["that heading itself", "## foo\n## foo\n## foo 1\n[x](#foo-1-1)", "#foo-1", 0],
+  ["a third repeat", "## foo\n## foo\n## foo\n[x](a.md#foo-2)", "#foo-3", 1],
+  ["a repeat of the title", "# foo\n## foo\n[x](#foo-1)", "#foo", 0],
+  ["a title that's only in the front matter", "---\ntitle: foo\n---\n## foo\n## foo\n[x](#foo-1)", "#foo-2", 0],
+  ["a repeat of a nested heading", "> ## foo\n\n## foo\n## foo\n[x](#foo-1)", "#foo", 0],
+  ["a URL that was copied from the site", "## foo\n## foo\n## foo\n[x](/pages/a/#foo-2)", "#foo-2", 0],
+])("finds the heading that a link means, with %s", (_, markdown, fragment, noticeCount) => {
+  const { book, html, warnings } = publish(markdown);
+  expect(html).toContain(`${fragment}">x`);
+  expect(warnings).toEqual([]);
+  expect(book.notices?.filter((notice) => notice.includes("matches two headings"))).toHaveLength(noticeCount);
 });
 
 it("takes the title from the first heading, and ignores other tools' front matter", () => {
