@@ -4,7 +4,6 @@ for (const button of document.querySelectorAll<HTMLButtonElement>(".code-copy"))
   button.hidden = false;
   button.addEventListener("click", () => {
     const block = document.getElementById(button.dataset["copies"] ?? "");
-    // A block with comments also contains their button.
     const code = block?.querySelector<HTMLElement>(":scope > code") ?? block;
     const status = button.nextElementSibling;
     if (code === null || status === null) return;

@@ -20,6 +20,9 @@ export function findBlock(node: Node): HTMLElement | undefined {
 
 /** Inserts a discussion element after a block, or inline at the end of a paragraph or heading. */
 export function insertAfter(block: HTMLElement, part: HTMLElement): void {
-  if (/^(?:P|H[2-4]|PRE)$/.test(block.tagName)) block.append(part);
+  const next = block.nextElementSibling;
+  if (/^(?:P|H[2-4])$/.test(block.tagName)) block.append(part);
+  // A code block's note has to stay right after it.
+  else if (next?.matches(".code-note") === true) next.append(part);
   else block.after(part);
 }
