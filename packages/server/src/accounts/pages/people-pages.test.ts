@@ -67,6 +67,16 @@ describe("the people pages", { timeout: 60_000 }, () => {
     expect(new Set(invited)).toEqual(new Set(["one", "two", "three", "four"].map((name) => `${name}@example.org`)));
   });
 
+  it("preselect a role that can discuss", async () => {
+    const form = { role: "boss" };
+    for (const response of [
+      await send("/people/", { who: "owner" }),
+      await send("/people/invitations", { who: "owner", form }),
+    ]) {
+      expect(await response.text()).toMatch(/name="role">.*<option selected>contributor/);
+    }
+  });
+
   it("name an invalid address and keep the list and the role", async () => {
     const email = "one@example.org\n<two\nthree@example.org";
     const response = await send("/people/invitations", { who: "owner", form: { role: "editor", email } });

@@ -18,7 +18,7 @@ import {
   withActor,
 } from "./page-helpers.ts";
 import type { AccountPageOptions, Handler } from "./page-helpers.ts";
-import { usersPerPage, renderPeoplePage, renderUserPage } from "./people-templates.ts";
+import { usersPerPage, renderPeoplePage, renderUserPage, suggestedRole } from "./people-templates.ts";
 import type { PeopleView } from "./people-templates.ts";
 import { foldAddress } from "../email-address.ts";
 
@@ -112,7 +112,7 @@ function checkAddresses(emails: readonly string[]): string | undefined {
 async function invite(options: AccountPageOptions, context: Context, actor: Actor): Promise<Response> {
   const parsed = await readForm(context, inviteForm);
   if (!parsed.success) {
-    const submitted = { role: "reader", email: (await readSubmittedFields(context)).email ?? "" };
+    const submitted = { role: suggestedRole, email: (await readSubmittedFields(context)).email ?? "" };
     return showList(options, context, actor, { submitted }, "Choose a role.");
   }
   const submitted = parsed.output;

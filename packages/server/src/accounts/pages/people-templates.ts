@@ -9,6 +9,9 @@ import { formatDay, renderErrorNotice } from "./account-templates.ts";
 
 const roles = ["reader", "contributor", "editor", "owner"] as const;
 
+/** The invitation form's preselected role: the lowest one that can discuss. */
+export const suggestedRole = "contributor";
+
 export interface PeopleView {
   /** The users on the current page. */
   readonly people: readonly TeamUser[];
@@ -123,7 +126,8 @@ export const renderPeoplePage = (view: PeopleView): Html => {
     ${renderNewLinkSection(view)}${renderBulkResults(view.invited)}
     <h2>Invite</h2>
     <form class="threads-form" method="post" action="/people/invitations">
-      <label>Role <select name="role">${roles.map((role) => markup`<option${role === submitted?.role && markup` selected`}>${role}</option>`)}</select></label>
+      <label>Role <select name="role">${roles.map((role) => markup`<option${role === (submitted?.role ?? suggestedRole) && markup` selected`}>${role}</option>`)}</select></label>
+      <p class="threads-muted">Readers can't post. Contributors can discuss and suggest edits, editors also moderate, and owners also manage people.</p>
       <label>${sendsMail ? "Email addresses to send links to (optional)" : "Email addresses, for your reference (optional)"}, one per line
         <textarea name="email" rows="2" autocomplete="off">${submitted?.email}</textarea></label>
       <button>Create invitation</button>
