@@ -6,7 +6,7 @@ import { repoPath } from "../../tools/shared/paths.mjs";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { startPreview } from "./start-preview.ts";
 
-it.skipIf(whyNoChromium !== undefined)("previews an edit, an error, and its fix", { timeout: 480_000 }, async () => {
+it.skipIf(whyNoChromium !== undefined)("previews, discusses, and prints edits", { timeout: 480_000 }, async () => {
   const dir = mkdtempSync(join(tmpdir(), "fieldbook-preview-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const edition = join(dir, "ours");
@@ -34,4 +34,31 @@ it.skipIf(whyNoChromium !== undefined)("previews an edit, an error, and its fix"
   expect(await page.locator("main [role=alert]", { hasText: "titel" }).textContent()).toContain("edition.yaml:1");
   writeFileSync(config, valid);
   await saveAndWait("The error is fixed.");
+
+  const discuss = async (text: string): Promise<void> => {
+    await page.locator(".threads-footer").waitFor();
+    const paragraph = page.locator("main p", { hasText: text });
+    await paragraph.selectText();
+    await page.locator(".threads-select").click();
+    await page.locator(".threads-panel textarea").fill("Is it?");
+    await page.getByRole("button", { name: "Start thread" }).click();
+    await paragraph.locator(".threads-mark").waitFor();
+    await paragraph.selectText();
+    expect(await page.evaluate("getSelection().toString().trim()")).toBe(text);
+  };
+  await discuss("The error is fixed.");
+  const command = `newman run ${"a-long-path/".repeat(12)}collection.json`;
+  const table = `| Flag |\n| - |\n| \`${"--flag".repeat(40)}\` |`;
+  writeFileSync(join(edition, "pages", "new.md"), `# New\n\nIt is new.\n\n1. Run:\n\n       ${command}\n\n${table}\n`);
+  await expect.poll(async () => (await fetch(`${url}/pages/new/`)).status, { timeout: 120_000 }).toBe(200);
+  await page.goto(`${url}/pages/new/`);
+  await discuss("It is new.");
+
+  const countClipped = () =>
+    page
+      .locator("main :is(pre, .table-frame)")
+      .evaluateAll((all) => all.filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth).length);
+  expect(await countClipped()).toBe(2);
+  await page.emulateMedia({ media: "print" });
+  expect(await countClipped()).toBe(0);
 });

@@ -20,7 +20,10 @@ export async function startPreview(edition = "", onEnd: OnEnd = onTestFinished):
   let output = "";
   for (const stream of [server.stdout, server.stderr]) stream.on("data", (data) => (output += String(data)));
   await vi.waitFor(() => expect(output).toContain("Fieldbook is open"), { timeout: 180_000 });
-  return `http://127.0.0.1:${port}`;
+  const url = `http://127.0.0.1:${port}`;
+  // Until the book has been read, a browser may get a progress page instead.
+  await (await fetch(`${url}/favicon.svg`)).arrayBuffer();
+  return url;
 }
 
 /** Previews an edition that makes the first two units its own, so that they have reviews. */

@@ -65,7 +65,8 @@ function testReading(project: Project, node: string): void {
   it("previews it in another language, and reloads when a page is saved", async () => {
     const file = join(project.edition, "pages", "notes.md");
     fs.writeFileSync(file, "# Notes\n\nFirst draft.\n\n```mermaid\ngraph LR\n  shop --> bank\n```\n");
-    const { url } = await project.start(node, ["open", "ours"], { FIELDBOOK_LANGUAGE: "de" });
+    const { url, waitFor } = await project.start(node, ["open", "ours"], { FIELDBOOK_LANGUAGE: "de" });
+    await waitFor(/Reading the pages.*The pages are ready/s);
     const page = await project.openPage();
     const response = (await page.goto(`${url}/pages/notes/`))!;
     expect(response.status(), await response.text()).toBe(200);

@@ -2,6 +2,7 @@ import { Hono } from "hono";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
 import { securityHeaders } from "../security-headers.ts";
 import type { PendingSite } from "./pending-site.ts";
@@ -27,8 +28,13 @@ async function serveSite(overrides: Partial<PendingSite> = {}) {
     site: { buildFile, close: async () => {}, ...overrides },
     async openDiscussion(listen) {
       events.push("discussion");
-      const discussion = new Hono().post("/api/v1/threads", (context) => context.text("posted"));
-      return { server: await listen({ folder, discussion }), stop: async () => {} };
+      const respondWith = (text: string) => ({
+        folder,
+        discussion: new Hono().post("/api/v1/threads", (context) => context.text(text)),
+      });
+      const reopenSite = async () => respondWith(`posted after ${events.push("reopened")} events`);
+      const publishing = { reopenSite, reportBuild: async () => {} };
+      return { server: await listen(respondWith("posted")), publishing, stop: async () => {} };
     },
     onError: (error) => events.push(String(error)),
   });
@@ -53,9 +59,34 @@ it("opens the discussion once, after the files that it reads", async () => {
   expect(events).toEqual(["published/text.json", "sources/index.html", "discussion"]);
 });
 
-it("tells a browser that a slow page is being built", async () => {
+it("gives a preview's discussion the new text once after each edit, unless the edit is broken", async () => {
+  let editedAt = performance.now();
+  let isBroken = false;
+  const { events, request } = await serveSite({
+    buildFile: async (path) => (isBroken ? { error: "a.md:3" } : { exists: events.push(path) > 0 }),
+    getMsSinceEdit: () => performance.now() - editedAt,
+  });
+  const post = async () => (await request("/api/v1/threads", { method: "POST" })).text();
+  expect([await post(), await post()]).toEqual(["posted", "posted"]);
+  [editedAt, isBroken] = [performance.now(), true];
+  expect(await post()).toBe("posted");
+  [editedAt, isBroken] = [performance.now(), false];
+  expect(await Promise.all([post(), post()])).toEqual(["posted after 6 events", "posted after 6 events"]);
+  expect(events.slice(3)).toEqual(["published/text.json", "sources/index.html", "reopened"]);
+});
+
+it("keeps a preview's page in the browser during a slow reload", async () => {
+  const { request } = await serveSite({ buildFile: () => sleep(20, { exists: false }), getMsSinceEdit: () => 7 });
+  await request("/lab/");
+  expect((await request("/lab/", { headers: { "Sec-Fetch-Dest": "document" } })).status).toBe(404);
+});
+
+it.each([
+  ["a site", {}],
+  ["a preview", { getMsSinceEdit: () => 7 }],
+])("tells a browser that the first page of %s is being built", async (_, overrides) => {
   const built = Promise.withResolvers<{ exists: boolean }>();
-  const { request } = await serveSite({ buildFile: () => built.promise });
+  const { request } = await serveSite({ buildFile: () => built.promise, ...overrides });
   const response = await request("/lab/", { headers: { "Sec-Fetch-Dest": "document" } });
   built.resolve({ exists: false });
   expect([response.status, response.headers.get("Refresh")]).toEqual([503, "1"]);

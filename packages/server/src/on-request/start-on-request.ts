@@ -2,7 +2,7 @@ import { UserError } from "@fieldbook/kernel";
 import { createServeApp, listenWith } from "../serve.ts";
 import type { FetchHandler, RunningServer, ServeOptions } from "../serve.ts";
 import { SiteFiles } from "../site-files.ts";
-import type { StartedServer } from "../start.ts";
+import type { Publishing, StartedServer } from "../start.ts";
 import type { PendingSite } from "./pending-site.ts";
 import { respondStillBuilding, respondToPreview, respondWithBuildError } from "./status-pages.ts";
 
@@ -34,6 +34,35 @@ async function buildFirst(site: PendingSite, paths: readonly string[]): Promise<
   return false;
 }
 
+async function buildDiscussionFiles(site: PendingSite): Promise<void> {
+  for (const path of discussionFiles) await buildFirst(site, [path]);
+}
+
+/**
+ * Returns a function that gives the discussion a preview's latest text, so that readers can comment on what they see.
+ *
+ * @param openedAt The discussion has every edit from before this time.
+ */
+function createEditFollower(site: PendingSite, openedAt: number, switchTo: (options: ServeOptions) => void) {
+  let readAt = openedAt;
+  let latest: Promise<void> | undefined;
+  const reopen = async (publishing: Publishing): Promise<void> => {
+    const now = performance.now();
+    if (site.getMsSinceEdit === undefined || now - site.getMsSinceEdit() <= readAt) return;
+    try {
+      await buildDiscussionFiles(site);
+    } catch (error) {
+      // The page shows the error. Until it's fixed, the threads stay on the earlier text.
+      if (error instanceof BuildError) return;
+      throw error;
+    }
+    switchTo(await publishing.reopenSite());
+    readAt = now;
+  };
+  return (publishing: Publishing): Promise<void> =>
+    (latest = Promise.allSettled([latest]).then(() => reopen(publishing)));
+}
+
 /** A page's URL without its trailing slash is redirected, so it needs the page too. */
 const listCandidates = (pathname: string): readonly string[] =>
   pathname.endsWith("/") ? [`${pathname.slice(1)}index.html`] : [pathname.slice(1), `${pathname.slice(1)}/index.html`];
@@ -55,15 +84,22 @@ export async function startOnRequest(options: OnRequestOptions): Promise<Started
   let app = createServeApp(options);
   let opened: Promise<StartedServer> | undefined;
   let isFinished = false;
+  let followEdits: ReturnType<typeof createEditFollower>;
+  let hasResponded = false;
 
   const listen = async (complete: ServeOptions): Promise<RunningServer> => {
     app = createServeApp(complete);
     return { url: server.url, close: async () => {} };
   };
   const open = async (): Promise<void> => {
-    if (opened === undefined && !isFinished) for (const path of discussionFiles) await buildFirst(site, [path]);
-    if (opened === undefined) (opened = openDiscussion(listen)).catch(onError);
-    await opened;
+    const requestedAt = performance.now();
+    if (opened === undefined && !isFinished) await buildDiscussionFiles(site);
+    if (opened === undefined) {
+      (opened = openDiscussion(listen)).catch(onError);
+      followEdits = createEditFollower(site, requestedAt, (next) => (app = createServeApp(next)));
+    }
+    const { publishing } = await opened;
+    if (publishing !== undefined) await followEdits(publishing);
   };
   const prepare = async (method: string, pathname: string): Promise<void> => {
     if ((method !== "GET" && method !== "HEAD") || serverPath.test(pathname)) return open();
@@ -75,13 +111,16 @@ export async function startOnRequest(options: OnRequestOptions): Promise<Started
     const { pathname } = new URL(request.url);
     const own = site.getMsSinceEdit && respondToPreview(pathname, site.getMsSinceEdit());
     if (own !== undefined) return own;
-    const response = prepare(request.method, pathname).then(
+    const prepared = prepare(request.method, pathname).finally(() => (hasResponded = true));
+    const response = prepared.then(
       () => app.fetch(request, environment),
       (error: unknown) => respondWithBuildError(error instanceof Error ? error.message : String(error), isPreview),
     );
     // Refreshing a form's response would lose what was posted.
     const isNavigation = request.method === "GET" && request.headers.get("Sec-Fetch-Dest") === "document";
-    return isNavigation && !isPreview ? withNotice(response, noticeAfterMs) : response;
+    // When a preview reloads, the browser keeps showing the page. A notice would lose the scroll position.
+    const isReload = isPreview && hasResponded;
+    return isNavigation && !isReload ? withNotice(response, noticeAfterMs) : response;
   };
 
   const server = await listenWith(fetch, options);

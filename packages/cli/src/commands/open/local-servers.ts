@@ -51,6 +51,13 @@ function startBuilder(dir: string, edition: string | undefined, env: Environment
   return { buildFile: (path) => builder.buildFile(path), close: () => builder.stop() };
 }
 
+/** Builds the front page without waiting for a request, because the first page has to read all the others. */
+async function reportProgress(site: PendingSite, { terminal, signal }: Context): Promise<void> {
+  terminal.err("Reading the pages. A large edition can take a minute...\n");
+  const result = await site.buildFile("index.html");
+  if (!signal.aborted) terminal.err("error" in result ? `${result.error}\n` : "The pages are ready.\n");
+}
+
 /** Builds pages as they're requested: an edition's preview, or the handbook with the user's build-time settings. */
 export async function openUnbuilt(edition: string | undefined, context: Context): Promise<void> {
   const workDir = mkdtempSync(join(tmpdir(), "fieldbook-open-"));
@@ -67,7 +74,9 @@ export async function openUnbuilt(edition: string | undefined, context: Context)
     const failure = Promise.withResolvers<never>();
     const started = await startPendingServer({ folder, port: context.port }, environment, site, failure.reject);
     try {
-      await Promise.race([announceAndWait(started.server.url, context), failure.promise]);
+      const stopped = announceAndWait(started.server.url, context);
+      reportProgress(site, context).catch(failure.reject);
+      await Promise.race([stopped, failure.promise]);
     } finally {
       await started.stop();
     }
