@@ -1,16 +1,16 @@
-import { parseChapter, renderChapter } from "@fieldbook/content";
+import { findLensBlock, parseChapter, renderChapter } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { calculateDecision, fillPlain, pickAnswer, readInputs } from "../../features/decision/calculate.ts";
-import { renderRollUpRow } from "../../features/decision/decision-view.ts";
+import { renderDecisionForm, renderRollUpRow } from "../../features/decision/decision-view.ts";
 import { applyEdit, formatFragment, mergeEntries, parseFragment, readRecord } from "../../features/decision/entries.ts";
 import type { Entries } from "../../features/decision/entries.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
 import { assertLeadersPagesHonest, listExtraRuns } from "../data/leader-checks.ts";
 import { readStoredRuns } from "../data/leader-runs.ts";
 import { book } from "../data/site-book.fixture.ts";
-import { listDecisions } from "./leaders-section.ts";
+import { formatLeadersNumbers, listDecisions } from "./leaders-section.ts";
 import { renderOptions } from "./render-options.ts";
 
 const chapters = book.parts.flatMap((part) => part.chapters);
@@ -33,7 +33,9 @@ it("gives every chapter one brief or one decision", () => {
 
 describe("the build", () => {
   const manual = readFileSync(new URL("../../../../../docs/reference/leaders.md", import.meta.url), "utf8");
-  const [brief = "", decision = ""] = [...manual.matchAll(/^````markdown\n(.*?)^````/gms)].map(([, text]) => text);
+  const [brief = "", smallest = "", decision = ""] = [...manual.matchAll(/^````markdown\n(.*?)^````/gms)].map(
+    ([, text]) => text,
+  );
 
   function build(block: string): Chapter {
     const claim = /claim: ([\w-]+)/.exec(block)![1]!;
@@ -48,6 +50,34 @@ describe("the build", () => {
     const { html } = renderChapter(build(decision), { ...renderOptions(book), renderClaim: () => "", medium: "paper" });
     expect(html).toMatch(/<table class="decision-table.*short=\w+#[\w-]+">17%</s);
     expect(html).not.toMatch(/<input|<button/);
+  });
+
+  const buildSmallest = (block: string): Chapter =>
+    parseChapter(`---\ntitle: T\nsubtitle: S\nsummary: S\n---\n\n${block}\n## Limits\n\nNone.\n`, {
+      ...book,
+      path: "book/part/page.md",
+    });
+
+  it("needs exactly the keys that the manual marks as required, which are its smallest example's", () => {
+    const table = manual.slice(manual.indexOf("| `applies`"), manual.indexOf("Name the baseline"));
+    const required = [...table.matchAll(/^\| `(\w+)` +\| Required\./gm)].map(([, key]) => key!);
+    expect(smallest.match(/^\w+(?=:)/gm)).toEqual(required);
+    expect(listDecisions([buildSmallest(smallest)], book)).toHaveLength(1);
+    for (const key of required) {
+      const without = smallest.replace(new RegExp(`^${key}:.*\\n(?: .*\\n)*`, "m"), "");
+      expect(() => buildSmallest(without)).toThrow(new RegExp(`"${key}".*missing`));
+    }
+  });
+
+  it("only explains the kinds of numbers that a decision shows", () => {
+    const findLegend = (chapter: Chapter) =>
+      /"decision-legend">(.*?)<\/p>/.exec(renderDecisionForm(listDecisions([chapter], book)[0]!))?.[1];
+    const typed = buildSmallest(smallest);
+    expect(findLegend(typed)).toBeUndefined();
+    expect(formatLeadersNumbers(findLensBlock(typed, "executive")!, typed, book)).not.toContain("†");
+    const computed = smallest.replace("rows:", "let: { days: 3 }\nrows:").replace("Three days", '"{days} days"');
+    expect(findLegend(buildSmallest(computed))).toBe("<mark>Shaded</mark> numbers are arithmetic.");
+    expect(findLegend(build(decision))).toMatch(/Underlined.*simulated.*Shaded.*arithmetic/);
   });
 
   it("rejects a picture that hides a metric, unless it says why", () => {

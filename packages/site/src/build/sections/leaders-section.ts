@@ -146,7 +146,8 @@ export function formatLeadersNumbers(box: LensBlock, chapter: Chapter, source: R
   if (decision !== undefined) {
     const data = buildDecisionData(box, decision, chapter, source);
     const options = formatOptions(data, {});
-    return `${options}\n\n† Simulated. Who decides: ${escapeMarkdown(decision.by)}.`;
+    const legend = decision.simulated.length === 0 ? "" : "† Simulated. ";
+    return `${options}\n\n${legend}Who decides: ${escapeMarkdown(decision.by)}.`;
   }
   if (comparison === undefined) return "";
   const rows = measureRuns(comparison, source).map(({ name, results }) => [name, ...results.map(({ text }) => text)]);

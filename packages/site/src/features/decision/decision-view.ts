@@ -1,6 +1,6 @@
 /** A decision's HTML. The build renders it with no entries, and the browser renders the parts that change. */
 import type { DecisionInput, DecisionOption } from "@fieldbook/content/internal";
-import { evaluate } from "@fieldbook/content/sums";
+import { evaluate, placeholderPattern } from "@fieldbook/content/sums";
 import type { Values } from "@fieldbook/content/sums";
 import { escapeHtml } from "@fieldbook/kernel/internal";
 import { calculateDecision, fillPlain, fillText, pickAnswer } from "./calculate.ts";
@@ -119,7 +119,19 @@ function renderRecordForm({ id }: DecisionData): string {
 export const wrapDecisions = (decisions: readonly DecisionData[], html: string): string =>
   `<fieldbook-decisions class="not-content" data-decisions="${escapeHtml(JSON.stringify(decisions))}">${html}</fieldbook-decisions>`;
 
-const legend = "<u>Underlined</u> numbers are simulated. <mark>Shaded</mark> ones are arithmetic.";
+/** Explains the kinds of numbers that the decision's text can show. A number that the author typed has no mark. */
+function renderLegend({ answers, options, simulated }: DecisionData): string {
+  const names = [...answers, ...options.flatMap(({ cells }) => Object.values(cells).flat())]
+    .flatMap(({ say, note = "" }) => [...`${say} ${note}`.matchAll(placeholderPattern)])
+    .map(([, name = ""]) => name);
+  const hasSimulated = names.some((name) => Object.hasOwn(simulated, name));
+  const hasArithmetic = names.some((name) => !Object.hasOwn(simulated, name));
+  const sentences = [
+    ...(hasSimulated ? ["<u>Underlined</u> numbers are simulated."] : []),
+    ...(hasArithmetic ? [`<mark>Shaded</mark> ${hasSimulated ? "ones" : "numbers"} are arithmetic.`] : []),
+  ];
+  return sentences.length === 0 ? "" : `<p class="decision-legend">${sentences.join(" ")}</p>`;
+}
 
 export function renderDecisionForm(decision: DecisionData): string {
   const values = calculateDecision(decision, {});
@@ -132,7 +144,7 @@ export function renderDecisionForm(decision: DecisionData): string {
     `${linkNotice}${renderAppliesQuestion(decision)}<p class="decision-conclusion" role="status">${renderConclusion(decision, {})}</p>
 <div class="decision-options" role="group" aria-label="Options" style="${grid}"><div class="decision-labels" aria-hidden="true"><span></span>${labels.join("")}<span>Risk we accept</span></div>
 ${decision.options.map((option) => renderOption(decision, option, values)).join("\n")}</div>
-<p class="decision-legend">${legend}</p>
+${renderLegend(decision)}
 ${renderNumbers(decision)}<div class="decision-recommendation needs-script" data-search-ignore></div>${renderRecordForm(decision)}`,
   );
 }
