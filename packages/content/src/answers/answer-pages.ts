@@ -84,24 +84,30 @@ function buildPages(chapters: readonly Chapter[]): readonly AnswerPage[] {
   });
 }
 
-const pagesByBook = new WeakMap<Chapters["parts"], readonly AnswerPage[]>();
+/** Caches a result that covers every chapter, because a build needs it for each page or link. */
+function oncePerBook<Result extends object>(compute: (book: Chapters) => Result): (book: Chapters) => Result {
+  const results = new WeakMap<Chapters["parts"], Result>();
+  return (book) => {
+    if (!results.has(book.parts)) results.set(book.parts, compute(book));
+    return results.get(book.parts)!;
+  };
+}
 
 /** Returns a page for every answer and runbook, in the book's order. */
-export function listAnswerPages(book: Chapters): readonly AnswerPage[] {
-  const pages = pagesByBook.get(book.parts) ?? buildPages(listChapters(book));
-  pagesByBook.set(book.parts, pages);
-  return pages;
-}
+export const listAnswerPages = oncePerBook((book) => buildPages(listChapters(book)));
+
+const indexAnswerUrls = oncePerBook((book): ReadonlyMap<string, string> => {
+  const pages = listAnswerPages(book);
+  const current = pages.flatMap(({ chapter, anchors }) =>
+    [...anchors].map(([anchor, url]) => [`${chapter.id}#${anchor}`, url] as const),
+  );
+  const former = pages.flatMap(({ merged = [], url }) => merged.map((from) => [toKey(from), url] as const));
+  // The first entry for a key counts.
+  return new Map([...current, ...former].toReversed());
+});
 
 /** Returns the URL that shows `CHAPTER#ANCHOR`, or `undefined` if that isn't on an answer's page. */
-export function findAnswerUrl(book: Chapters, key: string): string | undefined {
-  const [chapterId, anchor = ""] = key.split("#");
-  const pages = listAnswerPages(book);
-  return (
-    pages.find(({ chapter, anchors }) => chapter.id === chapterId && anchors.has(anchor))?.anchors.get(anchor) ??
-    pages.find(({ merged }) => merged?.some((from) => toKey(from) === key))?.url
-  );
-}
+export const findAnswerUrl = (book: Chapters, key: string): string | undefined => indexAnswerUrls(book).get(key);
 
 const listMergedIds = ({ merged = [] }: Pick<AnswerPage, "merged">): readonly string[] =>
   merged.map(({ fragment }) => toPageId(fragment));
@@ -116,7 +122,7 @@ export function indexAnswerPages(book: Chapters): ReadonlyMap<string, AnswerPage
 }
 
 /** Maps the ID of each page that was merged, or that an edition removed, to the closest `CHAPTER#ANCHOR`. */
-export function listRemovedAnswerPages(book: Chapters): ReadonlyMap<string, string> {
+export const listRemovedAnswerPages = oncePerBook((book): ReadonlyMap<string, string> => {
   const chapters = listChapters(book);
   const taken = new Set([...chapters, ...listAnswerPages(book)].map(({ id }) => id));
   const removed = chapters.flatMap((chapter) =>
@@ -130,4 +136,4 @@ export function listRemovedAnswerPages(book: Chapters): ReadonlyMap<string, stri
     listMergedIds(page).map((id) => [id, `${page.chapter.id}#${page.heading.id}`] as const),
   );
   return new Map([...removed, ...absorbed].filter(([id]) => !taken.has(id)));
-}
+});

@@ -17,11 +17,10 @@ const escapeText = (text: string): string =>
 
 /** Folds a line at 75 octets without splitting a character (RFC 5545, section 3.1). */
 function fold(line: string): string {
-  const encoder = new TextEncoder();
   let folded = "";
   let octets = 0;
   for (const character of line) {
-    const size = encoder.encode(character).length;
+    const size = Buffer.byteLength(character);
     if (octets + size > octetsPerLine) {
       folded += "\r\n ";
       octets = 1;

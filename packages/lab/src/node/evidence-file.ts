@@ -50,13 +50,25 @@ const computeHash = (sealed: object): string => createHash("sha256").update(JSON
  *
  * @throws EvidenceError if the file was edited by hand
  */
-export function readEvidence(dir: string, claimId: string): StoredEvidence | undefined {
+export const readEvidence = (dir: string, claimId: string): StoredEvidence | undefined => openEvidence(dir)(claimId);
+
+/** Like `readEvidence`, for many claims. It only reads the directory's proofs once. */
+export function openEvidence(dir: string): (claimId: string) => StoredEvidence | undefined {
+  let proofs: ReturnType<typeof readProofs> | undefined;
+  return (claimId) => readWithProofs(dir, claimId, () => (proofs ??= readProofs(dir)));
+}
+
+function readWithProofs(
+  dir: string,
+  claimId: string,
+  getProofs: () => ReturnType<typeof readProofs>,
+): StoredEvidence | undefined {
   const path = join(dir, `${claimId}.json`);
   const hint = `Recreate it: npx fieldbook verify ${claimId} --write`;
   const data = readJson(path, hint);
   if (data === undefined) return undefined;
   if (!isStoredResult(data)) throw new EvidenceError(`${path} is incomplete. ${hint}`);
-  const parts = splitLegacyEvidence(data) ?? { result: data, proof: readProofs(dir)[claimId], sealed: data };
+  const parts = splitLegacyEvidence(data) ?? { result: data, proof: getProofs()[claimId], sealed: data };
   if (parts.proof === undefined) throw new EvidenceError(`${path} has no line in ${proofsFile}. ${hint}`);
   const { version, digest, date, figure: key, seal } = parts.proof;
   if (!computeHash(parts.sealed).startsWith(seal)) {

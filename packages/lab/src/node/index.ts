@@ -7,7 +7,7 @@ export { CampaignPool } from "./campaign-pool.ts";
 export type { CampaignRequest, SystemCampaignRequest } from "./campaign-pool.ts";
 export { codeOf, computeModuleDigest } from "./code-digest.ts";
 export { engineIdentity, experimentIdentities } from "./engine-identity.ts";
-export { listProvedClaims, EvidenceError, readEvidence, writeEvidence } from "./evidence-file.ts";
+export { listProvedClaims, EvidenceError, openEvidence, readEvidence, writeEvidence } from "./evidence-file.ts";
 export type { StoredEvidence } from "./evidence-file.ts";
 /** @deprecated Use `StoredEvidence`. */
 export type { StoredEvidence as KeptEvidence } from "./evidence-file.ts";

@@ -26,7 +26,7 @@ import { reuse } from "@fieldbook/content/internal";
 import type { ClaimView } from "@fieldbook/content/internal";
 import { isCurrent, isProved } from "@fieldbook/lab";
 import type { Claim, EngineIdentity, Evidence } from "@fieldbook/lab";
-import { engineIdentity, experimentIdentities, readEvidence } from "@fieldbook/lab/node";
+import { engineIdentity, experimentIdentities, openEvidence } from "@fieldbook/lab/node";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FigureData } from "../../features/claim/run-spec.ts";
@@ -119,10 +119,11 @@ export async function readSiteBook(
   const evidence = new Map<string, Evidence>();
   const staleFigures = new Map<string, FigureData>();
   for (const [id, result] of editionClaims) if (result.standing === "holds") evidence.set(id, result.evidence);
+  const readEvidence = openEvidence(evidenceDir);
   for (const claim of claims) {
     if (editionClaims.has(claim.id)) continue;
     const identity = getIdentity(claim.experiment.id);
-    const stored = readEvidence(evidenceDir, claim.id);
+    const stored = readEvidence(claim.id);
     if (stored === undefined) continue;
     if (!isCurrent(stored, claim, identity)) {
       const figure = findStaleFigure(claim, stored);
