@@ -1,6 +1,6 @@
-import { describeReview, renderLensBox } from "@fieldbook/content";
+import { describeReview, findLensBlock, renderLensBox } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { groupChaptersByPart, listChaptersInOrder } from "@fieldbook/site/internal";
+import { groupChaptersByPart, splitByAuthor } from "@fieldbook/site/internal";
 import { getBookTitle, listDecisions, renderDecisionTable, renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element } from "hast";
@@ -30,10 +30,11 @@ ul { margin-block: 1mm; padding-left: 4mm; }
 mark { background: none; color: inherit; }
 .chapter-facts { font-size: 7pt; }
 .decision-table :is(th, td) { padding-block: 0.8mm; }
-.entry { break-inside: avoid; }`;
+.entry { break-inside: avoid; }
+.stock-note { margin-top: 6mm; padding-top: 2mm; border-top: 1px solid; break-after: avoid; }`;
 
-function renderDecisions(book: SiteBook): Element[] {
-  return listDecisions(listChaptersInOrder(book), book).map((decision) =>
+function renderDecisions(chapters: readonly Chapter[], book: SiteBook): Element[] {
+  return listDecisions(chapters, book).map((decision) =>
     element("section", { className: ["entry"] }, [
       element("h2", {}, [decision.question]),
       element("p", {}, [`Who decides: ${decision.by}. ${decision.intro}`]),
@@ -46,9 +47,27 @@ function renderDecisions(book: SiteBook): Element[] {
 const hasDecision = ({ blocks }: Chapter): boolean =>
   blocks.some((block) => block.kind === "lens" && block.decision !== undefined);
 
-/** Renders the executive summary: the decisions, then every other chapter's brief. */
+const stockNote =
+  "Numbers come from the handbook’s simulations, not from your system. The website prices each decision with your own numbers.";
+
+/** Renders the decisions with an edition's own first. The note about simulations isn't true of those. */
+function renderAllDecisions(book: SiteBook): Element[] {
+  const { own, stock } = splitByAuthor(book);
+  const [ours, theirs] = [renderDecisions(own, book), renderDecisions(stock, book)];
+  const then = "then a question for your teams from every other chapter.";
+  if (ours.length === 0) return [element("p", {}, [`The decisions come first, ${then} ${stockNote}`]), ...theirs];
+  return [
+    element("p", {}, [`Our own decisions come first, then the handbook’s, and ${then}`]),
+    ...ours,
+    element("p", { className: ["stock-note"] }, [`The remaining decisions are the handbook’s. ${stockNote}`]),
+    ...theirs,
+  ];
+}
+
+/** Renders the executive summary: the decisions, then every other page's brief. */
 export function renderSummaryHtml(book: SiteBook): string {
-  const parts = groupChaptersByPart(book)
+  const ownPages = book.pages.filter((page) => findLensBlock(page, "executive") !== undefined);
+  const parts = [{ title: "Our pages", chapters: ownPages }, ...groupChaptersByPart(book)]
     .map(({ title, chapters }) => ({ title, chapters: chapters.filter((chapter) => !hasDecision(chapter)) }))
     .filter(({ chapters }) => chapters.length > 0)
     .flatMap(({ title, chapters }) => [
@@ -62,10 +81,7 @@ export function renderSummaryHtml(book: SiteBook): string {
   ]);
   const body = element("body", {}, [
     element("h1", {}, [`${getBookTitle(book)}: executive summary`]),
-    element("p", {}, [
-      "The decisions come first, then a question for your teams from every other chapter. Numbers come from the handbook’s simulations, not from your system. The website prices each decision with your own numbers.",
-    ]),
-    ...renderDecisions(book),
+    ...renderAllDecisions(book),
     element("main", {}, parts),
   ]);
   return `<!doctype html>\n${toHtml(element("html", { lang: "en" }, [head, body]))}\n`;

@@ -17,7 +17,7 @@ const loadExport = () => import("@fieldbook/export");
 const kinds = {
   site: "Build a static site for any file server, at the URL in FIELDBOOK_URL",
   pdf: "Build the book as a PDF with bookmarks and a table of contents",
-  summary: "Build a PDF of every chapter's executive summary",
+  summary: "Build a PDF of the decisions and briefs",
   epub: "Build the book as an EPUB 3 file",
   html: "Build the book as one self-contained HTML file",
   zip: "Archive the site. Open it from disk, or serve it to run experiments too",

@@ -1,9 +1,10 @@
 import { chapterUrl, findLensBlock } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import { sharedInputs } from "@fieldbook/content/internal";
-import { groupChaptersByPart, listChaptersInOrder } from "../data/contents.ts";
+import { groupChaptersByPart } from "../data/contents.ts";
 import { groupChaptersByUnit, renderPartAnchor } from "../data/course.ts";
 import { readMeeting } from "../data/meeting.ts";
+import { splitByAuthor } from "../data/own-blocks.ts";
 import { renderMeeting } from "../sections/meeting-section.ts";
 import { renderTopFive } from "../sections/top-five.ts";
 import { listDecisionsWithFollowUps } from "../sections/leaders-section.ts";
@@ -22,8 +23,10 @@ import { escapeHtml } from "../html.ts";
 import type { Page } from "./page.ts";
 import type { SiteBook } from "../data/site-book.ts";
 
-const listAllDecisions = (book: SiteBook) =>
-  listDecisionsWithFollowUps([...book.pages, ...listChaptersInOrder(book)], book);
+function listAllDecisions(book: SiteBook) {
+  const { own, stock } = splitByAuthor(book);
+  return listDecisionsWithFollowUps([...own, ...stock], book);
+}
 
 /** Links to every brief and decision, by part. Released links use these IDs. */
 function renderBriefIndex(book: SiteBook): string {
