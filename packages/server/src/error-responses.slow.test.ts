@@ -121,7 +121,9 @@ describe("a team server", { timeout: 60_000 }, () => {
       const page = await send(path);
       expect([page.status, page.headers.get("Retry-After")], path).toEqual([503, "30"]);
       expect(page.headers.get("Cache-Control"), path).toBe("no-store");
-      expect(await page.text(), path).toMatch(/<h1>The database isn&#39;t responding<\/h1>[\s\S]*no restart is needed/);
+      const text = await page.text();
+      expect(text, path).toMatch(/<h1>The database isn&#39;t responding<\/h1>.*ZIP archive.*no restart is needed/s);
+      expect(text, path).not.toContain("a chapter");
     }
     const problem = await send("/api/v1/threads");
     expect([problem.status, problem.headers.get("Retry-After")]).toEqual([503, "30"]);
