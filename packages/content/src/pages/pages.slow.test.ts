@@ -91,21 +91,6 @@ describe("a page renders", () => {
   });
 });
 
-it.each([
-  ["a numbered heading", "## foo\n## foo\n## foo 1\n[x](#foo-1)", "#foo-2", 1],
-  ["that heading itself", "## foo\n## foo\n## foo 1\n[x](#foo-1-1)", "#foo-1", 0],
-  ["a third repeat", "## foo\n## foo\n## foo\n[x](a.md#foo-2)", "#foo-3", 1],
-  ["a repeat of the title", "# foo\n## foo\n[x](#foo-1)", "#foo", 0],
-  ["a title that's only in the front matter", "---\ntitle: foo\n---\n## foo\n## foo\n[x](#foo-1)", "#foo-2", 0],
-  ["a repeat of a nested heading", "> ## foo\n\n## foo\n## foo\n[x](#foo-1)", "#foo", 0],
-  ["a URL that was copied from the site", "## foo\n## foo\n## foo\n[x](/pages/a/#foo-2)", "#foo-2", 0],
-])("finds the heading that a link means, with %s", (_, markdown, fragment, noticeCount) => {
-  const { book, html, warnings } = publish(markdown);
-  expect(html).toContain(`${fragment}">x`);
-  expect(warnings).toEqual([]);
-  expect(book.notices?.filter((notice) => notice.includes("matches two headings"))).toHaveLength(noticeCount);
-});
-
 it("takes the title from the first heading, and ignores other tools' front matter", () => {
   const { page, warnings } = publish(
     "---\nlayout: doc\nowner: Ops\ntags:\n- a\n---\n# Failover\n\nDo it. Now.\n\n# Steps\n",

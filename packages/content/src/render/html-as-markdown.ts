@@ -1,5 +1,6 @@
 /** Turns the HTML on an edition's pages into the closest Markdown, keeping its text, links, and code. */
 import type { BlockContent, ListItem, Nodes, PhrasingContent, TableCell, TableRow } from "mdast";
+import { toCalloutKind } from "../pages/callouts.ts";
 import type { HtmlElement } from "../parse/markdown.ts";
 
 const phrasingTypes = new Set(["text", "emphasis", "strong", "delete", "inlineCode", "link", "image", "break"]);
@@ -106,12 +107,23 @@ function toPreformatted(node: Nodes): string {
   return node.type === "paragraph" || isElement(node, /^(?:br|div|p)$/) ? `${content}\n` : content;
 }
 
+/** Adds the severity that the page shows as an icon, unless the callout's title already starts with it. */
+function labelCallout(kind: unknown, children: Nodes[]): Nodes[] {
+  if (kind !== "warning" && kind !== "caution") return children;
+  const [title, ...rest] = toBlocks(children);
+  const [bold] = title?.type === "paragraph" ? title.children : [];
+  if (title?.type !== "paragraph" || bold?.type !== "strong") return children;
+  if (toCalloutKind(toPreformatted(bold).split(/\W/)[0]!) === kind) return children;
+  const labeled = { ...bold, children: [text(kind === "warning" ? "Warning: " : "Caution: "), ...bold.children] };
+  return [{ ...title, children: [labeled, ...title.children.slice(1)] }, ...rest];
+}
+
 /** @param convert Converts one of the element's descendants. */
 export function convertHtmlElement(element: HtmlElement, convert: Convert): Nodes[] {
   const { tagName, properties } = element;
   if (tagName === "table") return convertTable(element, convert);
   if (tagName === "pre") return [{ type: "code", value: toPreformatted(element).trimEnd() }];
-  const children = element.children.flatMap(convert);
+  const children = labelCallout(properties["dataCallout"], element.children.flatMap(convert));
   const wrap = (type: "strong" | "emphasis" | "delete"): Nodes[] =>
     children.every(isBlank) ? children : [{ type, children: toInline(children) }];
   switch (tagName) {
