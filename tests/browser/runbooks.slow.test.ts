@@ -63,7 +63,7 @@ describe.skipIf(whyNoChromium !== undefined)("a runbook", () => {
       await page.locator(".threads-select").click();
       await page.locator(".threads-panel textarea").fill("Which host?");
       await page.getByRole("button", { name: "Start thread" }).click();
-      await page.locator(".runbook-code + .code-note .threads-mark").waitFor();
+      await page.locator(".code-note .threads-mark").waitFor();
       expect(await code.locator("..").textContent()).toBe(await code.textContent());
     });
   });

@@ -20,7 +20,8 @@ export function findBlock(node: Node): HTMLElement | undefined {
 
 /** Inserts a discussion element after a block, or inline at the end of a paragraph or heading. */
 export function insertAfter(block: HTMLElement, part: HTMLElement): void {
-  const next = block.nextElementSibling;
+  let next = block.nextElementSibling;
+  if (next?.matches(".threads-panel") === true) next = next.nextElementSibling;
   if (/^(?:P|H[2-4])$/.test(block.tagName)) block.append(part);
   // A code block's note has to stay right after it.
   else if (next?.matches(".code-note") === true) next.append(part);
