@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { repoPath } from "../../tools/shared/paths.mjs";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
+import { companyFiles } from "./company-edition.ts";
 import { startPreview } from "./start-preview.ts";
 
 it.skipIf(whyNoChromium !== undefined)("previews, discusses, and prints edits", { timeout: 480_000 }, async () => {
@@ -48,7 +49,7 @@ it.skipIf(whyNoChromium !== undefined)("previews, discusses, and prints edits", 
   };
   await discuss("The error is fixed.");
   const command = `newman run ${"a-long-path/".repeat(12)}collection.json`;
-  const table = `| Flag |\n| - |\n| \`${"--flag".repeat(40)}\` |`;
+  const table = `| Flag |\n| - |\n| \`${"a_flag".repeat(40)}\` |`;
   writeFileSync(join(edition, "pages", "new.md"), `# New\n\nIt is new.\n\n1. Run:\n\n       ${command}\n\n${table}\n`);
   await expect.poll(async () => (await fetch(`${url}/pages/new/`)).status, { timeout: 120_000 }).toBe(200);
   await page.goto(`${url}/pages/new/`);
@@ -61,4 +62,11 @@ it.skipIf(whyNoChromium !== undefined)("previews, discusses, and prints edits", 
   expect(await countClipped()).toBe(2);
   await page.emulateMedia({ media: "print" });
   expect(await countClipped()).toBe(0);
+
+  writeFileSync(join(edition, "pages", "fix.md"), companyFiles["pages/postmortems/checkout.md"]!);
+  await expect.poll(async () => (await fetch(`${url}/pages/fix/`)).status, { timeout: 120_000 }).toBe(200);
+  await page.goto(`${url}/summary/`);
+  expect(await page.locator(".decision-list > li:visible").first().innerText()).toMatch(
+    /Which fix do we fund first\?.*VP of Engineering.*Shorten the queue.*Undecided/s,
+  );
 });

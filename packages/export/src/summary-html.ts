@@ -1,6 +1,6 @@
 import { describeReview, findLensBlock, renderLensBox } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { groupChaptersByPart, splitByAuthor } from "@fieldbook/site/internal";
+import { groupChaptersByPart, listChaptersInOrder } from "@fieldbook/site/internal";
 import { getBookTitle, listDecisions, renderDecisionTable, renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element } from "hast";
@@ -33,16 +33,13 @@ mark { background: none; color: inherit; }
 .entry { break-inside: avoid; }
 .stock-note { margin-top: 6mm; padding-top: 2mm; border-top: 1px solid; break-after: avoid; }`;
 
-function renderDecisions(chapters: readonly Chapter[], book: SiteBook): Element[] {
-  return listDecisions(chapters, book).map((decision) =>
-    element("section", { className: ["entry"] }, [
-      element("h2", {}, [decision.question]),
-      element("p", {}, [`Who decides: ${decision.by}. ${decision.intro}`]),
-      ...getChildren(toStaticTree(renderDecisionTable(decision), noLinks)),
-      element("p", {}, [`Left out: ${decision.leavesOut}`]),
-    ]),
-  );
-}
+const renderDecision = (decision: ReturnType<typeof listDecisions>[number]): Element =>
+  element("section", { className: ["entry"] }, [
+    element("h2", {}, [decision.question]),
+    element("p", {}, [`Who decides: ${decision.by}. ${decision.intro}`]),
+    ...getChildren(toStaticTree(renderDecisionTable(decision), noLinks)),
+    element("p", {}, [`Left out: ${decision.leavesOut}`]),
+  ]);
 
 const hasDecision = ({ blocks }: Chapter): boolean =>
   blocks.some((block) => block.kind === "lens" && block.decision !== undefined);
@@ -51,9 +48,10 @@ const stockNote =
   "Numbers come from the handbook’s simulations, not from your system. The website prices each decision with your own numbers.";
 
 /** Renders the decisions with an edition's own first. The note about simulations isn't true of those. */
-function renderAllDecisions(book: SiteBook): Element[] {
-  const { own, stock } = splitByAuthor(book);
-  const [ours, theirs] = [renderDecisions(own, book), renderDecisions(stock, book)];
+function renderDecisions(book: SiteBook): Element[] {
+  const decisions = listDecisions([...book.pages, ...listChaptersInOrder(book)], book);
+  const ours = decisions.filter(({ isOwn }) => isOwn).map(renderDecision);
+  const theirs = decisions.filter(({ isOwn }) => !isOwn).map(renderDecision);
   const then = "then a question for your teams from every other chapter.";
   if (ours.length === 0) return [element("p", {}, [`The decisions come first, ${then} ${stockNote}`]), ...theirs];
   return [
@@ -81,7 +79,7 @@ export function renderSummaryHtml(book: SiteBook): string {
   ]);
   const body = element("body", {}, [
     element("h1", {}, [`${getBookTitle(book)}: executive summary`]),
-    ...renderAllDecisions(book),
+    ...renderDecisions(book),
     element("main", {}, parts),
   ]);
   return `<!doctype html>\n${toHtml(element("html", { lang: "en" }, [head, body]))}\n`;

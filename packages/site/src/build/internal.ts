@@ -7,7 +7,6 @@ export { groupAnswers } from "./data/answers.ts";
 export { renderAnswerLead } from "./sections/answer-html.ts";
 export { renderOpening } from "./sections/opening.ts";
 export { groupChaptersByPart, listChaptersInOrder, listStepsInOrder, outlineContents } from "./data/contents.ts";
-export { splitByAuthor } from "./data/own-blocks.ts";
 export { outlineShortBook } from "./data/short-book.ts";
 export type { Lesson } from "./data/short-book.ts";
 export { renderBridge } from "./sections/bridge.ts";

@@ -5,7 +5,6 @@ import { companyText } from "../../shared/i18n/company-text.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { findNewPageUrl } from "../data/edit-links.ts";
-import { splitByAuthor } from "../data/own-blocks.ts";
 import { getBookTitle, listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
@@ -38,7 +37,7 @@ function renderIntro(readme: Chapter, book: SiteBook): string {
 
 /** Lists the edition's own decisions. A script removes the ones that have been decided. */
 function renderDecisions(book: SiteBook): string {
-  const decisions = listDecisions(splitByAuthor(book).own, book);
+  const decisions = listDecisions(listAllPages(book), book).filter(({ isOwn }) => isOwn);
   if (decisions.length === 0) return "";
   const items = decisions.map(({ path, question, by, options }) =>
     renderItem(`${path}#the-decision`, question, [by, companyText.options(options.length)]),

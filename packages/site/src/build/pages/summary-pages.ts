@@ -1,10 +1,9 @@
 import { chapterUrl, findLensBlock } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
 import { sharedInputs } from "@fieldbook/content/internal";
-import { groupChaptersByPart } from "../data/contents.ts";
+import { groupChaptersByPart, listChaptersInOrder } from "../data/contents.ts";
 import { groupChaptersByUnit, renderPartAnchor } from "../data/course.ts";
 import { readMeeting } from "../data/meeting.ts";
-import { splitByAuthor } from "../data/own-blocks.ts";
 import { renderMeeting } from "../sections/meeting-section.ts";
 import { renderTopFive } from "../sections/top-five.ts";
 import { listDecisionsWithFollowUps } from "../sections/leaders-section.ts";
@@ -24,8 +23,8 @@ import type { Page } from "./page.ts";
 import type { SiteBook } from "../data/site-book.ts";
 
 function listAllDecisions(book: SiteBook) {
-  const { own, stock } = splitByAuthor(book);
-  return listDecisionsWithFollowUps([...own, ...stock], book);
+  const all = listDecisionsWithFollowUps([...book.pages, ...listChaptersInOrder(book)], book);
+  return [...all.filter(({ isOwn }) => isOwn), ...all.filter(({ isOwn }) => !isOwn)];
 }
 
 /** Links to every brief and decision, by part. Released links use these IDs. */

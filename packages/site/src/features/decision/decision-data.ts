@@ -15,6 +15,8 @@ export interface DecisionData extends Pick<
 > {
   /** Its page's path, such as "/physics/replication/". */
   readonly path: string;
+  /** Set if an edition wrote it. */
+  readonly isOwn?: true;
   /** The decision for a reader to whom this one doesn't apply. */
   readonly followUp?: { readonly path: string; readonly question: string };
   /** In a follow-up, the decision that leads to it. That decision's chapter holds the team's memos. */

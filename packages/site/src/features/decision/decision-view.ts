@@ -207,6 +207,6 @@ export function renderRollUpRow(
       ? `<small>${renderUndecided(decision, entries, status === "Skipped")}</small>`
       : `<b>${escapeHtml(option.name)}.</b> ${renderText(decision, pickAnswer(option.cells["price"], values).say, values)}. <small>Risk we accept: ${escapeHtml(option.accepts)}</small>`;
   const owner = option === undefined || by === "" ? (lapsed ?? decision.by) : `${by}, ${date}. Revisit by ${revisit}.`;
-  return `<li><div><a href="${decision.path}#the-decision" data-opens="${decision.id}">${escapeHtml(decision.question)}</a> <small>${escapeHtml(owner)}</small>${noteHtml && ` <small>${noteHtml}</small>`}</div>
+  return `<li${decision.isOwn ? " data-own" : ""}><div><a href="${decision.path}#the-decision" data-opens="${decision.id}">${escapeHtml(decision.question)}</a> <small>${escapeHtml(owner)}</small>${noteHtml && ` <small>${noteHtml}</small>`}</div>
 <div>${choice}</div> <span class="decision-status" data-status="${status}">${status === "Open" ? "Undecided" : status}</span></li>`;
 }
