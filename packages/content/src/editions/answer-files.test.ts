@@ -43,6 +43,8 @@ function moveAnswer(text = answer): void {
   write(answerFile, text, paths.book);
 }
 
+const retitleAnswer = (): void =>
+  editBase(answerFile, "title: How many?", "title: How many parts?\nformerTitle: How many?");
 const readChapter = () => findChapter(assemble(), id)!;
 const readSource = (): string => readFileSync(join(paths.book, chapterFile), "utf8");
 const listStates = (): readonly string[] => assemble().overrides.map(({ state }) => state);
@@ -120,4 +122,26 @@ it.each([
   moveAnswer();
   editBase(file, passage, replacement);
   expect(catchErrorMessage(() => assembleBook(paths.book, claims))).toContain(message);
+});
+
+it.each([
+  ["replaces it", `blocks:\n  - { replace: "${id}#how-many", why: Ours., text: Use five. }\n`],
+  ["hides its chapter", `pages:\n  - { hide: ${id}, why: Ours. }\n`],
+])("reports new advice, but not a new title, to an edition that pinned an answer and %s", (_, plan) => {
+  moveAnswer();
+  writeEdition(plan);
+  pin();
+  retitleAnswer();
+  expect(listStates()).toEqual(["fits"]);
+  editBase(answerFile, "three", "four");
+  expect(listStates()).toEqual(["base changed"]);
+});
+
+it("keeps a retitled answer's text if an edition only pinned its heading, and has no copy of the pinned text", () => {
+  moveAnswer();
+  const { hash } = listAnswers(readChapter())[0]!.heading;
+  writeEdition(`blocks:\n  - { replace: "${id}#how-many", pin: "${hash}", why: Ours., text: "### How many" }\n`);
+  retitleAnswer();
+  expect(listBlockTexts(id)).toContain("Use three.");
+  expect(listStates()).toEqual(["fits"]);
 });

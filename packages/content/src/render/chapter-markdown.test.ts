@@ -36,6 +36,18 @@ test("carries a reworded answer's ID and errors, in comments that can be removed
   expect(removeAnnotations(markdown)).toContain("### New title\n\nStop.\n");
 });
 
+test.each([
+  ["outages", true],
+  ["databases", undefined],
+])("marks an answer in the topic %s as an emergency for search: %s", (topic, isEmergency) => {
+  const chapter = parseFixture(editChapter('::claim{id="twenty"}', '::claim{id="twenty"}\n\n### Down\n\nStop.'));
+  const answer = { id: "down", topic, errors: [] };
+  const blocks = chapter.blocks.map((block) => (block.id === answer.id ? { ...block, answer } : block));
+  const markdown = renderChapterMarkdown({ ...chapter, blocks }, () => ({ says: "", control: "", leavesOut: "" }));
+  const entries = splitMarkdown("a/b", markdown).map(toSearchEntry);
+  expect(entries.find(({ id }) => id === "a/b#down")!.isEmergency).toBe(isEmergency);
+});
+
 test("escapes markup", () => {
   const text = render(editChapter('::claim{id="twenty"}', 'A \\*star\\* and \\<b>.\n\n::claim{id="twenty"}'));
   expect(text).toContain("A \\*star\\* and \\<b>.");

@@ -144,3 +144,14 @@ it.each([
   expect(json.results[0]?.id).toBe("pages/gateway");
   expect([text.includes("No close match"), "weak" in json]).toEqual([isWeak, isWeak]);
 });
+
+it("doesn't report no close match when the exact match is the second result", () => {
+  const createPage = (command: string): string => `# Tools\n\nDrain it.\n\n\`\`\`sh\n${command}\n\`\`\`\n`;
+  const docs = createDocs({
+    "a/reversed": createPage("flush zanzibarctl"),
+    "a/exact": createPage("zanzibarctl flush --all --force --quiet"),
+  });
+  const { json, text } = searchDocs(docs, "zanzibarctl flush");
+  expect(json.results.map(({ id }) => id)).toEqual(["a/reversed", "a/exact"]);
+  expect(text).not.toContain("No close match");
+});
