@@ -49,7 +49,7 @@ interface BlockBase {
 export interface AnswerMetadata {
   /** The file's name. It's the heading's ID too, whatever the title says. */
   readonly id: string;
-  /** The title that it was released with before this one. Search still finds it, and pins that include it still fit. */
+  /** The answer's previously released title. Search still matches it, and editions' pins made with it stay current. */
   readonly formerTitle?: string | undefined;
   readonly topic: string | undefined;
   /** The exact error messages that the answer explains. */

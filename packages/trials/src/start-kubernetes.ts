@@ -162,7 +162,7 @@ function writeKubeconfig(dir: string, proxy: Server): string {
 /**
  * Starts a control plane, which takes about five seconds.
  *
- * @param options Without `runsPods`, pods stay pending until the test sets their status.
+ * @param options If `runsPods` is false, pods stay pending until the test sets their status.
  */
 export async function startKubernetes({ runsPods = true } = {}): Promise<TestKubernetes> {
   const supervisor = new Supervisor("kubernetes");

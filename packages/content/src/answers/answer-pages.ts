@@ -36,7 +36,7 @@ const toPageId = (slug: string): string => `answers/${slug.slice(0, 120)}`;
 const getNamedTopic = ({ facts }: AnswerSection): AnswerTopic | undefined =>
   answerTopics.find(({ id }) => id === facts?.topic);
 
-/** A section's topic decides, and without one, its chapter's front matter does. */
+/** Reports whether a section has an emergency topic or, if it has no topic, is in its chapter's `emergencies` list. */
 export const isEmergencySection = (section: AnswerSection, { emergencies = [] }: Chapter): boolean =>
   getNamedTopic(section)?.isEmergency ?? emergencies.includes(section.heading.id);
 

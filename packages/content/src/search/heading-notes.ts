@@ -3,7 +3,7 @@ interface HeadingNotes {
   /** Set if it may not be the heading's slug, as after a title is reworded. */
   readonly id: string | undefined;
   readonly isAnswer: boolean;
-  /** Only an answer can be one. */
+  /** Whether the answer is listed as an emergency. Always false for other sections. */
   readonly isEmergency: boolean;
   readonly errors: readonly string[];
   /** Below a page's title: the company that wrote the whole page. */

@@ -42,6 +42,7 @@ function findUnlistedAnswer(pages: Docs["pages"], anchor: string): string | unde
   return isListed ? undefined : findAnswerId(pages, `answers/${anchor}`, "");
 }
 
+/** Returns the section at index `start`, followed by its subsections. */
 function withSubsections(sections: readonly Section[], start: number): readonly Section[] {
   const end = sections.findIndex(({ depth }, index) => index > start && depth <= sections[start]!.depth);
   return sections.slice(start, end < 0 ? undefined : end);

@@ -65,8 +65,8 @@ export function searchDocs(docs: Docs, question: string) {
   const hitGroups = groupHits(hits, maxHandbookResults);
   const groups = hitGroups.map((group) => group.map(describeHit));
   const overrides = putMatchesFirst(search.listOverrides(hitGroups.flat()), hits);
-  const related = overrides.slice(0, maxQuotedOverrides);
-  const quoted = related.map(describeOverride);
+  const shownOverrides = overrides.slice(0, maxQuotedOverrides);
+  const quoted = shownOverrides.map(describeOverride);
   const others = overrides.slice(maxQuotedOverrides);
   const results = [...groups.flat(), ...quoted];
   const isWeak = isWeakMatch(hitGroups.flat());
@@ -76,7 +76,7 @@ export function searchDocs(docs: Docs, question: string) {
     return { json: { results, emergencies }, text: text + offerEmergencies(emergencies), isEmpty: true };
   }
   const lacksPhrase = hits[0]?.lacksPhrase === true;
-  const listed = [...hitGroups.flat().map(({ entry }) => entry), ...related];
+  const listed = [...hitGroups.flat().map(({ entry }) => entry), ...shownOverrides];
   const paragraphs = [
     ...(lacksPhrase ? ["No section has that exact phrase, so these results match its words."] : []),
     ...(isWeak ? [`No close match in ${docs.title}.${offerEmergencies(emergencies)}`] : offerTriage(docs, listed)),

@@ -40,7 +40,7 @@ function getRank({ id, heading }: AnswerPage): number {
 const sortPages = (book: SiteBook): readonly AnswerPage[] =>
   listAnswerPages(book).toSorted((a, b) => getRank(a) - getRank(b));
 
-/** An emergency that an edition has changed probably isn't rare at that company. */
+/** Reports whether to list a page under "Less common." One that an edition changed probably isn't rare there. */
 export const isRareEmergency = ({ id, chapter, body }: AnswerPage): boolean =>
   rareEmergencies.some((slug) => id === `answers/${slug}`) &&
   body.every(({ override }) => override === undefined) &&

@@ -42,7 +42,7 @@ export const commonEmergencies: readonly string[] = [
   "ransomware-is-encrypting-our-data-what-do-we-do-now",
 ];
 
-/** These start collapsed in the list of answers. */
+/** The emergencies that `/answers/` collapses under "Less common," in display order. */
 export const rareEmergencies: readonly string[] = [
   "when-logins-fail-or-devices-can-t-reconnect",
   "when-a-deployment-strands-workflows",

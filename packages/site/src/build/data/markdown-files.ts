@@ -25,9 +25,10 @@ function collectQuestions(chapter: Chapter, book: SiteBook): SiteBook["questions
   if (chapter.questions !== undefined) questions.set(chapter.id, chapter.questions);
   for (const block of chapter.blocks) {
     if (block.kind !== "heading" || block.answer === undefined) continue;
-    const { questions: own = [], formerTitle = [] } = block.answer;
+    const { questions: own = [], formerTitle } = block.answer;
+    const formerTitles = formerTitle === undefined ? [] : [formerTitle];
     const id = `${chapter.id}#${block.id}`;
-    questions.set(id, [own, formerTitle, questions.get(id) ?? []].flat());
+    questions.set(id, [...own, ...formerTitles, ...(questions.get(id) ?? [])]);
   }
   return questions;
 }

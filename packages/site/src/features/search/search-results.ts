@@ -179,7 +179,7 @@ function renderResult({
 const offerEmergencies = (links: readonly SiteLink[]): readonly (Node | string)[] =>
   links.length === 0 ? [createLink("/answers/", uiText.answers)] : [uiText.ifBroken, " ", ...createLinks(links)];
 
-/** It's outside the list of results, so Enter still opens the first one. */
+/** Renders the link to the triage page. Keep it outside the result list, so that Enter still opens the first result. */
 function renderTriageLine(url: string): HTMLElement {
   const line = createText("span", `${uiText.unsureWhatIsWrong} `, "search-triage");
   line.append(createLink(url, uiText.startWithTriage));
