@@ -15,7 +15,6 @@ import type { ChapterDraft } from "../parse/parse-chapter.ts";
 import { readAlert } from "./callouts.ts";
 import { translateDialects } from "./dialects.ts";
 import { authorIdPrefix, sanitizeHtml, toBlocks } from "./embedded-html.ts";
-import { indexGitHubAnchors } from "./github-anchors.ts";
 import { resolveDirectives, toChapterId } from "./page-directives.ts";
 import type { DirectiveContext } from "./page-directives.ts";
 import { isAbsoluteUrl, PageFiles } from "./page-files.ts";
@@ -37,14 +36,13 @@ export interface PageLinks {
   readonly links: readonly Link[];
   /** The link targets that aren't blocks: the title, nested headings, and HTML anchors. IDs by name. */
   readonly anchors: ReadonlyMap<string, string>;
-  readonly githubAnchors: ReadonlyMap<string, Heading>;
 }
 
 export interface AnswerDraft extends Pick<ChapterDraft["frontMatter"], "title" | "errors" | "questions"> {
   readonly body: readonly RootContent[];
 }
 
-export interface LinkSource extends Omit<PageLinks, "facts" | "hash" | "githubAnchors"> {
+export interface LinkSource extends Omit<PageLinks, "facts" | "hash"> {
   /** The chapter that an answer was written for, which differs from `id` if it was merged into another's. */
   readonly home?: string;
 }
@@ -68,7 +66,6 @@ export class PageReader {
     const { source } = context;
     const anchors = new Map<string, string>();
     const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|_?index))?\.\w+$/i, ""));
-    const githubAnchors = indexGitHubAnchors(tree);
     const heading = takeTitle(tree, frontMatter.title, anchors);
     resolveDirectives(tree, context);
     const copy = { chapter: { id }, vocabulary, path: source.path, notices: this.notices };
@@ -77,7 +74,7 @@ export class PageReader {
       node.data?.file === undefined ? removeCopiedEvidence(node, copy) : node,
     );
     const links = collectTargets(tree, anchors);
-    this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors, githubAnchors });
+    this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors });
     const title = frontMatter.title || heading || name;
     return {
       id,
@@ -294,7 +291,6 @@ function takeTitle(tree: Root, title: string, anchors: Map<string, string>): str
       images.length === 0 ? [] : [{ type: "paragraph", children: images, position: first!.position }];
     tree.children.splice(tree.children.indexOf(headings.shift()!), 1, ...rest);
     anchors.set(text, "_top");
-    first!.data = { hProperties: { id: "_top" } };
     visit(first!, "htmlElement", ({ properties: { id } }) => {
       if (typeof id === "string") anchors.set(id.replace(authorIdPrefix, ""), "_top");
     });

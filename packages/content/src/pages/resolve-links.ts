@@ -6,7 +6,6 @@ import { createManualIds, slugify } from "../parse/block-ids.ts";
 import { isKnownId } from "../parse/former-ids.ts";
 import type { ChapterLink } from "../parse/markdown.ts";
 import type { LinkSource, PageReader } from "./draft-page.ts";
-import { findHeadingId } from "./github-anchors.ts";
 import { decodeUrlPart, isAbsoluteUrl, listCandidates } from "./page-files.ts";
 import { htmlElement } from "./page-source.ts";
 import type { PageRecord } from "./page-identity.ts";
@@ -159,19 +158,6 @@ class LinkResolver {
     return new Map(files.flatMap((file) => (file?.id === id ? [...file.anchors] : [])));
   }
 
-  /** Returns the heading that a link leads to on GitHub. A URL such as /pages/a/#b was copied from the site instead. */
-  #followGitHub({ url, position }: Link, { source }: LinkSource, target: Chapter, name: string): string | undefined {
-    const heading = this.#reader.pages.get(target.id)?.githubAnchors.get(name);
-    if (heading === undefined || /^\/[^.#]*#/.test(url)) return undefined;
-    const id = findHeadingId(target, heading);
-    if (id !== undefined && id !== name && isKnownId(target, name)) {
-      this.#reader.notices.push(
-        `${source.path}:${position?.start.line ?? 1}: The link "${url}" matches two headings, so it goes to the one on line ${heading.position?.start.line ?? 1}, as on GitHub. To choose, add {#id} to a heading, and link to that.`,
-      );
-    }
-    return id;
-  }
-
   #linkToPage(link: Link, from: LinkSource, chapter: string, name: string): void {
     const target = this.#chapters.get(chapter)!;
     if (chapter !== from.id && !this.#reader.answers.includes(from))
@@ -181,10 +167,7 @@ class LinkResolver {
     const isExact = isKnownId(target, name) || (name === "sources" && target.sources.length > 0 && !anchors.has(name));
     // In an answer's file, "#limits" means its own subheading, even if the chapter has one too.
     const ownHeading = link.url.startsWith("#") ? findOwnHeading(target, from.source.path, name) : undefined;
-    const match =
-      ownHeading?.id ??
-      this.#followGitHub(link, from, target, name) ??
-      (isExact ? name : (anchors.get(name) ?? anchors.get(toLetters(name))));
+    const match = ownHeading?.id ?? (isExact ? name : (anchors.get(name) ?? anchors.get(toLetters(name))));
     const fragment = name === "" ? undefined : match;
     if (name !== "" && fragment === undefined) {
       from.source.warn(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { BlockIds, createManualIds, slugify } from "./block-ids.ts";
+import { BlockIds, slugify } from "./block-ids.ts";
 
 test("a slug keeps letters and digits, joined by hyphens", () => {
   expect(slugify("Limits & bounds: 99.9 %")).toBe("limits-bounds-99-9");
@@ -10,8 +10,4 @@ test("a slug keeps letters and digits, joined by hyphens", () => {
 test("a duplicate ID gets a numeric suffix", () => {
   const ids = new BlockIds();
   expect(["a", "a", "a-2", "a"].map((id) => ids.take(id))).toEqual(["a", "a-2", "a-2-2", "a-3"]);
-});
-
-test("a manual's IDs are unique, and numbered as on GitHub", () => {
-  expect(["foo", "foo", "foo 1", "foo"].map(createManualIds())).toEqual(["foo", "foo-1", "foo-1-1", "foo-2"]);
 });

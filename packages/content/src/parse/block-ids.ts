@@ -23,15 +23,14 @@ export class BlockIds {
 
 /** Allocates a manual's heading IDs as GitHub does, so the same link works in the repository and on the site. */
 export function createManualIds(): (heading: string) => string {
-  const taken = new Set<string>();
+  const counts = new Map<string, number>();
   return (heading) => {
     const base = heading
       .toLowerCase()
       .replaceAll(/[^\p{L}\p{N} _-]/gu, "")
       .replaceAll(" ", "-");
-    let id = base;
-    for (let count = 1; taken.has(id); count += 1) id = `${base}-${count}`;
-    taken.add(id);
-    return id;
+    const count = counts.get(base) ?? 0;
+    counts.set(base, count + 1);
+    return count === 0 ? base : `${base}-${count}`;
   };
 }
