@@ -1,4 +1,4 @@
-/** Once an edition hides or replaces part of a section, what the handbook asks or concludes from it may be wrong. */
+/** Tracks the sections that an edition hides or replaces, since our questions and rules about them may no longer hold. */
 import type { Block, Chapter } from "../chapter.ts";
 import type { Patch } from "./patch.ts";
 
@@ -18,13 +18,26 @@ export function listChangedSections({ blocks, changedSections = [] }: Chapter, p
 export const hasOriginalSections = (chapter: Chapter, sections: readonly string[]): boolean =>
   chapter.isEditionPage !== true && sections.every((id) => chapter.changedSections?.includes(id) !== true);
 
-/** Removes the handbook's questions about changed sections. Call it last, so that any edition can still target one. */
+/** Returns the IDs of the sections that one of the handbook's questions depends on, or none for any other block. */
+const listRequiredSections = (block: Block): readonly string[] =>
+  block.kind === "quote" && block.content.type === "question" && block.override === undefined
+    ? (block.content.sections ?? [])
+    : [];
+
+const isEmptySection = (block: Block, next: Block | undefined): boolean =>
+  block.kind === "heading" && (next === undefined || (next.kind === "heading" && next.depth <= block.depth));
+
+/**
+ * Removes the handbook's questions about changed sections, and any lesson heading that this leaves with nothing below
+ * it. Call it last, so that any edition can still target them.
+ */
 export function dropOutdatedQuestions(chapter: Chapter): Chapter {
   if (chapter.changedSections === undefined || chapter.isEditionPage) return chapter;
-  const isOutdated = (block: Block): boolean =>
-    block.kind === "quote" &&
-    block.content.type === "question" &&
-    block.override === undefined &&
-    !hasOriginalSections(chapter, block.content.sections ?? []);
-  return { ...chapter, blocks: chapter.blocks.filter((block) => !isOutdated(block)) };
+  const outdated = chapter.blocks.filter((block) => !hasOriginalSections(chapter, listRequiredSections(block)));
+  const kept = chapter.blocks.filter((block) => !outdated.includes(block));
+  // A question in the lesson's text names its own section. The Practice tab's heading has to stay.
+  const lostQuestion = ({ id }: Block): boolean =>
+    outdated.some((question) => question.section === id && listRequiredSections(question).includes(id));
+  const blocks = kept.filter((block, index) => !(lostQuestion(block) && isEmptySection(block, kept[index + 1])));
+  return { ...chapter, blocks };
 }

@@ -1,0 +1,77 @@
+import { describe, expect, it } from "vitest";
+import { assemble, editBase, findChapter, pin, useEdition, writeEdition } from "./edition.fixture.ts";
+
+useEdition();
+
+const listBlocks = () => findChapter(assemble(), "operate/series")!.blocks;
+
+function writePinnedEdition(...entries: readonly object[]): void {
+  writeEdition(`blocks: ${JSON.stringify(entries.map((entry) => ({ ...entry, why: "Ours." })))}\n`);
+  pin();
+}
+
+describe("a question in a lesson's text", () => {
+  const scene = `## A symptom
+
+Pages are slow.
+
+:::question{id="slow" section="the-cause a-symptom"}
+Where do you look?
+
+- [x] At the disk
+- [ ] At the network
+
+The disk is full.
+:::
+
+### The cause
+
+Logs filled the disk.
+
+## Limits`;
+
+  /** Adds the scene to the base, and returns its blocks' IDs as an edition names them. */
+  function addScene() {
+    editBase("operate/series.md", "## Limits", scene);
+    writeEdition("");
+    const blocks = listBlocks();
+    const find = (words: string): string => `operate/series#${blocks.find(({ text }) => text.startsWith(words))!.id}`;
+    return { symptom: find("Pages are slow"), heading: find("The cause"), cause: find("Logs filled") };
+  }
+
+  const readText = (): string =>
+    listBlocks()
+      .map(({ text }) => text)
+      .join("\n");
+
+  it.each([
+    ["replace", false],
+    ["after", true],
+  ])("after a `%s` entry in its explanation, is kept: %s", (action, isKept) => {
+    writePinnedEdition({ [action]: addScene().cause, text: "Ours." });
+    expect(readText().includes("Where do you look?")).toBe(isKept);
+  });
+
+  it("takes its heading with it if the edition hides everything else in the section", () => {
+    writePinnedEdition(...Object.values(addScene()).map((hide) => ({ hide })));
+    expect(readText()).not.toMatch(/A symptom|Where do you look/);
+  });
+
+  it("leaves its heading above a subsection that's still there", () => {
+    writePinnedEdition({ hide: addScene().symptom });
+    expect(readText()).toContain("A symptom\nThe cause");
+  });
+});
+
+it.each([{ hide: "operate/series#by-hand" }, { replace: "operate/series#by-hand", text: "### With a pencil" }])(
+  "keeps %j working when a release gives that heading a former ID",
+  (entry) => {
+    writePinnedEdition(entry);
+    editBase("operate/series.md", "ring:", "formerly:\n  on-paper: by-hand\n  times: multiply\nring:");
+    const book = assemble();
+    const { blocks, formerIds } = findChapter(book, "operate/series")!;
+    expect(book.warnings).toEqual([]);
+    expect(blocks.map(({ id }) => id)).not.toContain("by-hand");
+    expect([...formerIds]).toEqual([["times", "multiply"]]);
+  },
+);
