@@ -1,4 +1,4 @@
-/** Paper can't fold an answer away, so the answers go to the back of the book. */
+/** The answer key at the back of the PDF and EPUB, which can't hide an answer below its question as the site does. */
 import type { Element, ElementContent } from "hast";
 import { visit } from "unist-util-visit";
 import { getChapterNumber } from "./section.ts";

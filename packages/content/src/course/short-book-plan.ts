@@ -54,5 +54,6 @@ export interface ShortBookPlan {
   readonly bridges: readonly PlannedBridge[];
   /** Each one's `text` is the start of a line in its lesson's summary. */
   readonly rules: readonly PlannedTakeaway[];
+  /** The tasks under "At work on Monday." */
   readonly monday: readonly PlannedTakeaway[];
 }

@@ -21,20 +21,23 @@ export interface LessonRecall {
   readonly questions: readonly LessonQuestion[];
   /** The question from an earlier lesson. */
   readonly earlier: LessonQuestion | undefined;
-  /** The questions that take its place if the reader missed one. */
+  /** The questions that can replace `earlier`. The first one that the reader got wrong does. */
   readonly ifMissed: readonly LessonQuestion[];
 }
 
 export interface RecallPlan {
   /** In the order that Next follows. */
   readonly lessons: readonly LessonRecall[];
-  /** The questions on the book's last page, from the lessons that are too late to come back in another lesson. */
+  /** The questions on the book's last page, from the lessons that are too near the end for a later lesson to ask about. */
   readonly ending: readonly LessonQuestion[];
 }
 
 const lessonsBack = 3;
 
-/** Lists the handbook's practice questions that name their section. Those in the lesson's text need the text around them. */
+/**
+ * Lists the handbook's questions that can be asked on any page. It leaves out those in the lesson's text, because they
+ * make no sense without the paragraphs around them.
+ */
 function listQuestions(lesson: Lesson, book: SiteBook): readonly LessonQuestion[] {
   const { chapter } = lesson;
   return chapter.blocks.flatMap((block) => {
@@ -42,8 +45,8 @@ function listQuestions(lesson: Lesson, book: SiteBook): readonly LessonQuestion[
     const { grading, claim, sections = [] } = block.content;
     const section = chapter.blocks.find(({ id }) => id === sections[0]);
     if (grading === undefined || section?.kind !== "heading" || sections.includes(block.section ?? "")) return [];
-    const fits = hasOriginalSections(chapter, sections) && (claim === undefined || isUnchanged(claim, book));
-    return fits ? { lesson, block, grading, section } : [];
+    const isStillValid = hasOriginalSections(chapter, sections) && (claim === undefined || isUnchanged(claim, book));
+    return isStillValid ? { lesson, block, grading, section } : [];
   });
 }
 
@@ -54,7 +57,10 @@ function listLessonsInReadingOrder(book: SiteBook): readonly Lesson[] {
   return [...new Set([...track, ...lessons])];
 }
 
-/** Looks three lessons back, or halfway back near the start. So lessons 2 to 8 ask about 1, 1, 2, 2, 3, 4, and 5. */
+/**
+ * Returns the index of the earlier lesson to ask about: three lessons back, or halfway back near the start. So lessons
+ * 2 to 8 ask about 1, 1, 2, 2, 3, 4, and 5. The first lesson gets -1.
+ */
 const getSourceIndex = (index: number): number => Math.max(Math.floor((index - 1) / 2), index - lessonsBack);
 
 function buildPlan(book: SiteBook): RecallPlan {
@@ -76,7 +82,7 @@ function buildPlan(book: SiteBook): RecallPlan {
   const earlier = Array.from({ length: order.length + lessonsBack - 1 }, (_, index) => takeEarlier(index));
   const lessons = order.map((lesson, index): LessonRecall => {
     const source = getSourceIndex(index);
-    // Only the last lesson to look back at a source repeats its misses, so that one is never asked twice in a row.
+    // Lessons 2 and 3 both ask about lesson 1. Only lesson 3 repeats a missed question, or it'd come up twice in a row.
     const repeatsMisses = source >= 0 && source !== getSourceIndex(index + 1);
     const ifMissed = repeatsMisses ? [...byLesson[source]!, earlier[source]].flatMap((question) => question ?? []) : [];
     return { lesson, questions: byLesson[index]!, earlier: earlier[index], ifMissed };

@@ -14,14 +14,14 @@ const track = JSON.parse(panel.dataset["track"] ?? "[]") as readonly ResumeStep[
 const afterBook = JSON.parse(panel.dataset["after"]!) as Pick<ResumeStep, "url" | "title" | "meta">;
 const moreLinks = panel.querySelector(".resume-more");
 /** Read once, so that the offer stays for as long as the page is open. */
-const isBack = isBackAfterWeek();
+const offersQuestions = isBackAfterWeek();
 const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
 const getField = (name: string): HTMLElement => panel.querySelector(`[data-field="${name}"]`)!;
 
 function makeRefresherLink(): readonly HTMLElement[] {
   const available = steps.reduce((sum, { key, questions = 0 }) => sum + (isDone(key) ? questions : 0), 0);
   const count = Math.min(refresherSize, available);
-  if (!isBack || count === 0) return [];
+  if (!offersQuestions || count === 0) return [];
   const questions = count === 1 ? "a question" : `${count} questions`;
   return [make("a", { href: refresherUrl }, `Warm up with ${questions} from what you’ve read`)];
 }
@@ -97,7 +97,7 @@ function enableActions(picker: HTMLInputElement): void {
 watchProgress(render);
 // A returning reader who follows any link from here has either taken the questions or passed them up.
 addEventListener("click", ({ target }) => {
-  if (isBack && target instanceof Element && target.closest("a[href]:not([download], .skip-link)") !== null)
+  if (offersQuestions && target instanceof Element && target.closest("a[href]:not([download], .skip-link)") !== null)
     recordVisit();
 });
 const picker = panel.querySelector("input");

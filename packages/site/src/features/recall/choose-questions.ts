@@ -13,7 +13,7 @@ function wasMissed(question: Candidate): boolean {
 /**
  * Returns a better question than the page's own choice from an earlier lesson, if there is one.
  *
- * @param step The key of that lesson's step.
+ * @param step The step key of the lesson that the page's own question comes from.
  */
 export function findSubstitute(step: string, { ifMissed, ifUnread }: Substitutes): Candidate | undefined {
   const missed = ifMissed.find(wasMissed);

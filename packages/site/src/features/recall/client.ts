@@ -6,8 +6,8 @@ import { keepChoice } from "./keep-choice.ts";
 import { refresherUrl } from "../course/resume-data.ts";
 import type { Substitutes } from "./recall-data.ts";
 
-/** Returns nothing if the page can't be loaded, as when the reader is offline. The lesson's own choice then stays. */
-async function fetchItem(anchor: string): Promise<Element | undefined> {
+/** Fetches a question from the page that has them all. Returns nothing if that fails, as when the reader is offline. */
+async function fetchQuestion(anchor: string): Promise<Element | undefined> {
   const url = siteUrl(refresherUrl);
   const html = await fetch(url)
     .then((response) => response.text())
@@ -28,7 +28,7 @@ async function substitute(recall: HTMLElement): Promise<void> {
     return [better === undefined ? currentAnchor : `asked-${better.id}`];
   });
   if (anchor === currentAnchor) return;
-  const item = await fetchItem(anchor);
+  const item = await fetchQuestion(anchor);
   const hasStarted = current.matches(":focus-within, :has(:checked, [data-verdict], [open])");
   if (item === undefined || hasStarted) return;
   current.replaceWith(item);

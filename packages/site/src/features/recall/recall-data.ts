@@ -8,6 +8,7 @@ export interface Candidate extends QuestionGrading {
 
 /** The questions that can take the place of a lesson's earlier question, best first. */
 export interface Substitutes {
+  /** For a reader who got one of these wrong. */
   readonly ifMissed: readonly Candidate[];
   /** For a reader who started in the middle, and hasn't read that question's lesson. */
   readonly ifUnread: readonly Candidate[];
