@@ -336,3 +336,25 @@ it("keeps 0.8.0's overrides in the rearranged lessons, and drops our questions a
     "monday-missed-change",
   ]);
 }, 300_000);
+
+it("hides the headings that 0.8.0 editions name, and a scene's heading with the last of its text", async () => {
+  const { chapters: released } = readRecording("0.8.0.json.br");
+  const listBlocks = (page: string) =>
+    released.find(({ id }) => id === page)!.blocks.map((block) => ({ page, ...block }));
+  const fleet = listBlocks("operate/fleet");
+  const findIndex = (heading: string): number => fleet.findIndex(({ id }) => id === heading);
+  const targets = [
+    ...fleet.slice(findIndex("cached-logins"), findIndex("token-and-certificate-expiration")),
+    ...listBlocks("operate/delivery").filter(({ id }) =>
+      /^(?:a-link-without-a-cause|what-a-survey-is-good-for)$/.test(id),
+    ),
+  ];
+  const { pages, warnings } = await build(
+    { blocks: targets.map(({ page, id, hash }) => ({ hide: `${page}#${id}`, pin: hash, why })) },
+    targets.map(({ hash, text }) => [`base/${hash}.txt`, text]),
+  );
+  expect(warnings.map(({ problem }) => problem).filter((problem) => problem.includes("formerly"))).toEqual([]);
+  expect(pages.get("operate/delivery")).not.toMatch(/<h\d[^>]* id="(?:a-link-without-a-cause|what-the-dora-surveys)/);
+  expect(pages.get("operate/fleet")).toMatch(/<h2[^>]* id="a-second-clock"/);
+  expect(pages.get("operate/fleet")).not.toContain("a-feature-that-should-have-helped");
+}, 300_000);

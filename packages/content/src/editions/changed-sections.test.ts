@@ -1,9 +1,10 @@
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { assemble, editBase, findChapter, pin, useEdition, writeEdition } from "./edition.fixture.ts";
+import { assemble, editBase, findChapter, paths, pin, useEdition, write, writeEdition } from "./edition.fixture.ts";
 
 useEdition();
 
-const listBlocks = () => findChapter(assemble(), "operate/series")!.blocks;
+const listBlocks = (dir?: string) => findChapter(assemble(dir), "operate/series")!.blocks;
 
 function writePinnedEdition(...entries: readonly object[]): void {
   writeEdition(`blocks: ${JSON.stringify(entries.map((entry) => ({ ...entry, why: "Ours." })))}\n`);
@@ -39,8 +40,8 @@ Logs filled the disk.
     return { symptom: find("Pages are slow"), heading: find("The cause"), cause: find("Logs filled") };
   }
 
-  const readText = (): string =>
-    listBlocks()
+  const readText = (dir?: string): string =>
+    listBlocks(dir)
       .map(({ text }) => text)
       .join("\n");
 
@@ -50,6 +51,16 @@ Logs filled the disk.
   ])("after a `%s` entry in its explanation, is kept: %s", (action, isKept) => {
     writePinnedEdition({ [action]: addScene().cause, text: "Ours." });
     expect(readText().includes("Where do you look?")).toBe(isKept);
+  });
+
+  it("stays out of an edition whose base edition hid its explanation", () => {
+    writePinnedEdition({ hide: addScene().cause });
+    const dir = join(paths.tmp, "team");
+    const entry = "{ after: operate/series#multiply, why: Ours., text: The team's note. }";
+    write("edition.yaml", `title: Team\nowner: Acme\nbase: ours\nblocks: [${entry}]\n`, dir);
+    const text = readText(dir);
+    expect(text).toContain("The team");
+    expect(text).not.toContain("Where do you look?");
   });
 
   it("takes its heading with it if the edition hides everything else in the section", () => {

@@ -85,6 +85,17 @@ it("ends with a rule from each lesson, three things to do, and a rehearsal", () 
   expect(html).toMatch(/href="\/practice\/rehearse-[\w-]+\/" rel="next"/);
 });
 
+it("leaves out a rule and a task if an edition changed their sections", () => {
+  const changedSections = ["alerting-on-the-burn-rate", "restore-a-backup"];
+  const parts = book.parts.map((part) => ({
+    ...part,
+    chapters: part.chapters.map((chapter) => ({ ...chapter, changedSections })),
+  }));
+  const html = renderTakeaways({ ...book, parts });
+  expect(html.match(/<li value=/g)).toHaveLength(19);
+  expect(html).not.toMatch(/budget is burning|Restore a backup/);
+});
+
 it.each([
   [{ text: "Never" }, /course\.yaml:\d+: No line of the summary/],
   [{ sections: ["gone"] }, /course\.yaml:\d+: .* has no heading "gone"/],
