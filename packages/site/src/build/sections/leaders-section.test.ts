@@ -69,6 +69,23 @@ describe("the build", () => {
     }
   });
 
+  it("counts a decision as an edition's own if it's on the edition's page or in its passage", () => {
+    const stock = buildSmallest(smallest);
+    const place = { path: "ours/edition.yaml", line: 1 };
+    const override = {
+      edition: "Ours",
+      target: "block",
+      id: "a",
+      action: "add",
+      why: "",
+      place,
+      state: "fits",
+    } as const;
+    const inPassage = { ...stock, blocks: stock.blocks.map((block) => ({ ...block, override })) };
+    const decisions = listDecisions([stock, { ...stock, isEditionPage: true }, inPassage], book);
+    expect(decisions.map(({ isOwn }) => isOwn)).toEqual([undefined, true, true]);
+  });
+
   it("only explains the kinds of numbers that a decision shows", () => {
     const findLegend = (chapter: Chapter) =>
       /"decision-legend">(.*?)<\/p>/.exec(renderDecisionForm(listDecisions([chapter], book)[0]!))?.[1];

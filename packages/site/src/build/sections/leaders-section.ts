@@ -27,6 +27,9 @@ function getRunUrl(spec: RunSpec, chapter: Chapter, source: RunSource): string |
 
 const getFollowUpPath = ({ id }: Decision): string => `/summary/${id}/`;
 
+const isWrittenByEdition = ({ override }: LensBlock, { isEditionPage }: Chapter): boolean =>
+  isEditionPage === true || override !== undefined;
+
 function buildDecisionData(box: LensBlock, decision: Decision, chapter: Chapter, source: RunSource): DecisionData {
   const { id, by, applies, inputs, dependsOn, answers, rows, options } = decision;
   const followUp = findFollowUp(decision, source);
@@ -40,7 +43,7 @@ function buildDecisionData(box: LensBlock, decision: Decision, chapter: Chapter,
     id,
     by,
     applies,
-    ...((chapter.isEditionPage ?? box.override !== undefined) && { isOwn: true }),
+    ...(isWrittenByEdition(box, chapter) && { isOwn: true }),
     followUp: followUp && { path: getFollowUpPath(followUp), question: followUp.question },
     inputs,
     dependsOn,
