@@ -18,7 +18,7 @@ it("simulates the same collapse that the real shop had", () => {
 it("quotes the charges from the storm in the figure", () => {
   const { gaveUp, chargedAnyway } = readStorms("untouched")[0]!;
   const [failed, charged] = [gaveUp, chargedAnyway].map((count) => count.toLocaleString("en-US"));
-  expect(chapter).toContain(`Of the ${failed} customers who saw only errors, ${charged} were charged`);
+  expect(chapter).toContain(`Of the ${failed} orders that got only errors, ${charged} were charged`);
 });
 
 it.each([

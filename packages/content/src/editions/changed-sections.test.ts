@@ -83,6 +83,7 @@ it.each([{ hide: "operate/series#by-hand" }, { replace: "operate/series#by-hand"
     const { blocks, formerIds } = findChapter(book, "operate/series")!;
     expect(book.warnings).toEqual([]);
     expect(blocks.map(({ id }) => id)).not.toContain("by-hand");
-    expect([...formerIds]).toEqual([["times", "multiply"]]);
+    const forwarded = "replace" in entry ? { "by-hand": "with-a-pencil", "on-paper": "with-a-pencil" } : {};
+    expect(Object.fromEntries(formerIds)).toEqual({ times: "multiply", ...forwarded });
   },
 );

@@ -10,7 +10,7 @@ import { findSourceDir } from "./published-sources.ts";
 export const listPages = ({ parts, pages }: EditionBook) => [...parts.flatMap(({ chapters }) => chapters), ...pages];
 
 /** Lists every block that has a source, with all of its text as the quote. */
-export const listTargets = (book: EditionBook, bookDir: string): readonly EditTarget[] =>
+const listTargets = (book: EditionBook, bookDir: string): readonly EditTarget[] =>
   listPages(book).flatMap((page) => {
     const sources = listBlockSources(page);
     return anchorChapter(page).blocks.flatMap((block) => {

@@ -82,8 +82,8 @@ describe("the build", () => {
       state: "fits",
     } as const;
     const inPassage = { ...stock, blocks: stock.blocks.map((block) => ({ ...block, override })) };
-    const decisions = listDecisions([stock, { ...stock, isEditionPage: true }, inPassage], book);
-    expect(decisions.map(({ isOwn }) => isOwn)).toEqual([undefined, true, true]);
+    const listed = listDecisions([stock, { ...stock, isEditionPage: true }, inPassage], book);
+    expect(listed.map(({ isOwn }) => isOwn)).toEqual([undefined, true, true]);
   });
 
   it("only explains the kinds of numbers that a decision shows", () => {
