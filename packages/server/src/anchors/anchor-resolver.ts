@@ -30,6 +30,7 @@ import { indexGradually, readChapters } from "./published-text.ts";
 import type { PublishedText } from "./published-text.ts";
 import { keepOnPage } from "./page-anchors.ts";
 import { runGradually } from "./run-gradually.ts";
+import { includeWrappedLines } from "./wrapped-lines.ts";
 import { followMovedPages } from "../edition/moved-pages.ts";
 
 type Tx = Transaction<AnchorTables>;
@@ -336,7 +337,8 @@ function* locateThreads(
 /** @throws ThreadError if the text differs from what the user saw. */
 function resolveSelection(chapter: AnchorChapter, { exact, ...selection }: UserSelection): Selection {
   if (selection.kind === "claim" || selection.kind === "block") return selection;
-  const text = chapter.blocks.find(({ id }) => id === selection.block)?.text;
+  const target = chapter.blocks.find(({ id }) => id === selection.block);
+  const text = target?.text;
   const { kind, block, start, end } = selection;
   const span = kind === "letters" && text !== undefined ? findAlphanumericSpan(text, start, end) : { start, end };
   const selected = span === undefined ? undefined : text?.slice(span.start, span.end);
@@ -349,7 +351,8 @@ function resolveSelection(chapter: AnchorChapter, { exact, ...selection }: UserS
     const message = "The text has changed since you opened the page. Reload it and select the sentence again.";
     throw new ThreadError("invalid", message, "selection.exact");
   }
-  return { kind: "text", block, ...(span ?? { start, end }) };
+  const isFromPage = kind === "letters" && target !== undefined && span !== undefined;
+  return { kind: "text", block, ...(isFromPage ? includeWrappedLines(target, span) : (span ?? { start, end })) };
 }
 
 /** Drops fuzzy matches. Once the author has rejected one, only the exact text counts. */
