@@ -94,6 +94,9 @@ describe.skipIf(whyNoChromium !== undefined)("a suggested edit on a team server"
   it("is checked in the form, accepted on the page, and closed once it's published", async () => {
     const row = await startSuggestion(gateway, "td:text('Platform')");
     const draft = await row.inputValue();
+    await send();
+    await manager.getByText("no edit to accept").waitFor();
+    expect(await manager.getByRole("button", { name: "Suggest an edit" }).count()).toBe(0);
     await row.fill(draft.replace("\tPlatform\t", " Platform team "));
     await send();
     await manager.getByText(/which table cell.*send it again/).waitFor();

@@ -24,6 +24,8 @@ export interface BlockSource extends LineRange {
   readonly box?: EnclosingBox | undefined;
   /** For code that a `::recipe` includes from another file, the text after its opening fence. */
   readonly recipeInfo?: string | undefined;
+  /** Set by a site build if any page links to the block. */
+  readonly isLinked?: true | undefined;
 }
 
 type Origin = Pick<BlockSource, "edition" | "file" | "entry">;

@@ -99,6 +99,7 @@ function diffByCell(map: SourceMap, line: Hunk): readonly Hunk[] {
   const [before, after] = [markCells(map, line).split("\t"), line.added.split("\t").map((cell) => cell.trim())];
   if (before.length === after.length)
     return pairPieces(line.start, before, after).flatMap((cell) => diffByWord(map, cell));
+  if (after.length > before.length) throw new EditError("A suggestion can't add a cell to a table.");
   const hunks = diffByWord(map, { ...line, added: after.join(" ") });
   if (hunks.every((hunk) => isClearWithoutTabs(map, hunk))) return hunks;
   throw new EditError("It isn't clear which table cell gets the new words. Keep one tab between each pair of cells.");

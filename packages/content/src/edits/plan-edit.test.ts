@@ -16,6 +16,7 @@ import {
 import { applyEdit, draftSuggestion, getEditedFile, planEdit } from "./plan-edit.ts";
 import type { SourceEdit } from "./plan-edit.ts";
 import { listPageSources } from "./published-sources.ts";
+import { publishSources } from "./published-sources.ts";
 import { findTargets } from "./suggest.fixture.ts";
 
 useEdition();
@@ -103,6 +104,7 @@ describe("a suggestion for an edition's page", () => {
 
   it.each([
     [table, "Cap it Platform May 15", "Cap it Platform team May 15", "which table cell"],
+    [table, "Cap it Platform May 15", "Cap it\tPlatform\tMay 15\tAsk HR", "can't add a cell"],
     [table, "Cap it Platform May 15", "Cap it Platform May 15\nFix it", "can't add a line to a table"],
     [steps, "zctl stop\nWait.", "zctl stop\nCheck.\nWait.", "whether the new line is a command"],
     ["- Drain.\n- Stop.\n- Wait.", "Drain.\nStop.", "Halt.", "two separate suggestions"],
@@ -128,6 +130,23 @@ describe("a suggestion for an edition's page", () => {
       ["How many?", false],
       ["Use three.", false],
     ]);
+  });
+
+  it("keeps a reworded heading's anchor only if a page links to it", () => {
+    const text = "# Gateway\n\n## Old name\n\n## Don't stop\n\n## Unlinked\n\n[Up](#dont-stop)\n";
+    writeEdition("", { "pages/gateway.md": text, "pages/b.md": "[It](gateway.md#old-name)\n" });
+    for (const [quote, suggestion] of [
+      ["Old name", "New name"],
+      ["Don't stop", "Go on"],
+      ["Unlinked", "Free"],
+      ["New name", "Newer"],
+    ] as const) {
+      const target = find(quote);
+      const source = publishSources(assemble(), paths.book).blocks[`${target.chapter}#${target.block.id}`]!;
+      apply(planEdit({ ...target, source }, suggestion).edit);
+    }
+    expect(read("pages/gateway.md")).toContain("## Newer {#old-name}\n\n## Go on {#don-t-stop}\n\n## Free\n");
+    expect(assemble().warnings).toEqual([]);
   });
 
   it("can remove a whole block", () => {

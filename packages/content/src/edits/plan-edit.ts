@@ -4,6 +4,7 @@ import type { Span } from "../anchors/sentences.ts";
 import { readPageMarkdown } from "../pages/page-markdown.ts";
 import { parseAnswerFile } from "../parse/answer-file.ts";
 import { isBasis } from "../parse/basis.ts";
+import { slugify } from "../parse/block-ids.ts";
 import { hashContent } from "../parse/canonical-text.ts";
 import type { BlockSource, LineRange } from "./block-source.ts";
 import { editBlock } from "./edit-block.ts";
@@ -137,6 +138,15 @@ function assertKeepsBoxSyntax(target: EditTarget, suggestion: string): void {
     throw new EditError(`This box has a fixed form, so it has to keep "${[...new Set(before)].join('", "')}".`);
 }
 
+/** A heading's ID comes from its text, so rewording one on an edition's page would break the links to it. */
+function keepLinkedAnchor({ block, source }: EditTarget, markdown: string): string {
+  const [line = ""] = markdown.split("\n");
+  const isOnOwnPage = source.edition !== undefined && source.entry === undefined;
+  if (block.kind !== "heading" || source.isLinked !== true || !isOnOwnPage || !/^ *#+ /.test(line)) return markdown;
+  if (slugify(line) === block.id || /\{:? *#[^{}]*\} *$/.test(line)) return markdown;
+  return `${line.replace(/[ \t]+#*[ \t]*$/, "")} {#${block.id}}${markdown.slice(line.length)}`;
+}
+
 export interface PlanOptions extends EditOptions {
   /** Whether to change the handbook's own file. By default, its text is overridden in the edition. */
   readonly editsHandbook?: boolean;
@@ -165,7 +175,7 @@ export function planEdit(target: EditTarget, suggestion: string, options: PlanOp
   if (isOverride) return { ...notes, edit: createOverride(target, whole) };
   const change =
     source.entry === undefined
-      ? createLineChange(markdown, range, after)
+      ? createLineChange(markdown, range, keepLinkedAnchor(target, after))
       : readPassage(normalizeFile(target.fileText), source.entry).replaceWith(whole);
   return { ...notes, edit: { kind: "replacement", file: source.file, ...change } };
 }

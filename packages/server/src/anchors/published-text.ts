@@ -36,6 +36,7 @@ const blockSourceSchema = v.object({
   entry: v.optional(v.number()),
   box: v.optional(v.object({ ...rangeEntries, id: v.string(), hash: v.string(), text: v.string() })),
   recipeInfo: v.optional(v.string()),
+  isLinked: v.optional(v.literal(true)),
 });
 
 const sourcesSchema = v.object({

@@ -44,7 +44,10 @@ function describeOutcome(outcome: Outcome, isForReview: boolean): string {
   }
   const { commit, branch, warnings } = outcome;
   const next = isForReview ? "once that branch is merged and pulled" : "once the server pulls it";
-  const notes = warnings.length === 0 ? "" : `\n\nThe build has new warnings:\n\n${formatOutput(warnings.join("\n"))}`;
+  const notes =
+    warnings.length === 0
+      ? ""
+      : `\n\nThat branch builds with warnings that the published site doesn't have, from this edit or an earlier one:\n\n${formatOutput(warnings.join("\n"))}`;
   return `Accepted, and pushed to \`${branch}\` as \`${commit.slice(0, 10)}\`. The page changes ${next}.${notes}`;
 }
 

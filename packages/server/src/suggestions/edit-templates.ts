@@ -59,7 +59,7 @@ export async function renderEditSection(
     const state = acceptQueue?.getState(post.id);
     if (state === "pending")
       return renderNote(
-        markup`${subject} was accepted, and is being checked and pushed. The result will be posted here.`,
+        markup`${subject} was accepted. Edits are built and pushed one at a time, and the result will be posted here.`,
       );
     if (state === "pushed")
       return renderNote(markup`${subject} has been pushed. This thread closes when it's published.`);

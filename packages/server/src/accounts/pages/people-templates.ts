@@ -127,7 +127,7 @@ export const renderPeoplePage = (view: PeopleView): Html => {
     <h2>Invite</h2>
     <form class="threads-form" method="post" action="/people/invitations">
       <label>Role <select name="role">${roles.map((role) => markup`<option${role === (submitted?.role ?? suggestedRole) && markup` selected`}>${role}</option>`)}</select></label>
-      <p class="threads-muted">Readers can't post. Contributors can discuss and suggest edits, editors also moderate, and owners also manage people.</p>
+      <p class="threads-muted">Readers can't post. Contributors can discuss and suggest edits, editors also moderate and accept edits, and owners also manage people.</p>
       <label>${sendsMail ? "Email addresses to send links to (optional)" : "Email addresses, for your reference (optional)"}, one per line
         <textarea name="email" rows="2" autocomplete="off">${submitted?.email}</textarea></label>
       <button>Create invitation</button>

@@ -43,9 +43,11 @@ function createConfirmation(subject: SuggestionSubject): SuggestEdit["confirm"] 
     const suggestion = extractSuggestion(body);
     if (suggestion === undefined || suggestion === lastRejected) return;
     const { draft, problem } = await checkSuggestion(subject, suggestion);
-    if (problem === null || suggestion === draft.trim()) return;
+    const unchangedMessage = "The text between the ``` lines is unchanged, so there’s no edit to accept.";
+    const message = suggestion === draft.trim() ? unchangedMessage : problem && describeProblem(problem);
+    if (message === null) return;
     lastRejected = suggestion;
-    throw new ApiError(`${describeProblem(problem)} To post it anyway, send it again.`);
+    throw new ApiError(`${message} To post it anyway, send it again.`);
   };
 }
 
@@ -101,6 +103,8 @@ export function addSuggestEdit(form: HTMLFormElement, subject: SuggestionSubject
     if (suggestion !== undefined && !hadSuggestion) onStart?.();
     hadSuggestion = suggestion !== undefined;
     preview.hidden = notice.hidden = suggestion === undefined;
+    // Next to the button that sends the post, it would look like a second one.
+    button.hidden = suggestion !== undefined;
     if (suggestion !== undefined)
       void withQuote((quote) => preview.replaceChildren(...renderPreview(quote, suggestion)));
   };
