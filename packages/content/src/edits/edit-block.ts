@@ -60,7 +60,7 @@ function listLostMarkup(map: SourceMap, hunk: Hunk): readonly Span[] {
 /** The nodes whose source lines are removed along with their text. */
 const lineTypes = new Set(["listItem", "tableRow", "code"]);
 
-/** A list is numbered from its first item, so when that's removed, its number has to pass to the next one that stays. */
+/** Returns the source to delete for a list's first items. It leaves their first number, which the list counts from. */
 function findLeadingItemSpan(map: SourceMap, hunk: Hunk, item: Nodes): Span | undefined {
   const [list, extent] =
     listTouchedNodes(map, hunk).find(
@@ -69,9 +69,9 @@ function findLeadingItemSpan(map: SourceMap, hunk: Hunk, item: Nodes): Span | un
   if (list?.type !== "list" || extent === undefined || extent.start < hunk.start || extent.end <= hunk.end)
     return undefined;
   const next = list.children[list.children.findIndex((child) => child === item) + 1];
-  const skipNumber = (node: Nodes): number =>
+  const findMarkerEnd = (node: Nodes): number =>
     getSpan(node).start + map.markdown.slice(getSpan(node).start).search(/\s/);
-  return next && { start: skipNumber(item), end: skipNumber(next) };
+  return next && { start: findMarkerEnd(item), end: findMarkerEnd(next) };
 }
 
 /** Returns the lines of the items, rows, and blocks that a deletion empties, and the citations among its words. */

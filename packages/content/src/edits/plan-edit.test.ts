@@ -133,7 +133,7 @@ describe("a suggestion for an edition's page", () => {
   });
 
   it("keeps a reworded heading's anchor only if a page links to it", () => {
-    const text = "# Gateway\n\n## Old name\n\n## Don't stop\n\n## Unlinked\n\n[Up](#dont-stop)\n";
+    const text = "# Gateway\n\nOld name\n---\n\n## Don't stop\n\n## Unlinked\n\n[Up](#dont-stop)\n";
     writeEdition("", { "pages/gateway.md": text, "pages/b.md": "[It](gateway.md#old-name)\n" });
     for (const [quote, suggestion] of [
       ["Old name", "New name"],
@@ -145,7 +145,7 @@ describe("a suggestion for an edition's page", () => {
       const source = publishSources(assemble(), paths.book).blocks[`${target.chapter}#${target.block.id}`]!;
       apply(planEdit({ ...target, source }, suggestion).edit);
     }
-    expect(read("pages/gateway.md")).toContain("## Newer {#old-name}\n\n## Go on {#don-t-stop}\n\n## Free\n");
+    expect(read("pages/gateway.md")).toContain("Newer {#old-name}\n---\n\n## Go on {#don-t-stop}\n\n## Free\n");
     expect(assemble().warnings).toEqual([]);
   });
 

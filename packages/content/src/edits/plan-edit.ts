@@ -142,7 +142,7 @@ function assertKeepsBoxSyntax(target: EditTarget, suggestion: string): void {
 function keepLinkedAnchor({ block, source }: EditTarget, markdown: string): string {
   const [line = ""] = markdown.split("\n");
   const isOnOwnPage = source.edition !== undefined && source.entry === undefined;
-  if (block.kind !== "heading" || source.isLinked !== true || !isOnOwnPage || !/^ *#+ /.test(line)) return markdown;
+  if (block.kind !== "heading" || source.isLinked !== true || !isOnOwnPage || !/^ *[^\s<]/.test(line)) return markdown;
   if (slugify(line) === block.id || /\{:? *#[^{}]*\} *$/.test(line)) return markdown;
   return `${line.replace(/[ \t]+#*[ \t]*$/, "")} {#${block.id}}${markdown.slice(line.length)}`;
 }

@@ -16,8 +16,10 @@ export function includeWrappedLines({ kind, text }: AnchorChapter["blocks"][numb
     const [line, next] = [lines[index], lines[index + 1]];
     if (line === undefined || next === undefined || kind === "table") return false;
     if (/[.!?:…]["'”’)\]]*$/u.test(text.slice(line.start, line.end))) return false;
-    // In a list or a callout, the next line can also be another item, or the text below a title.
-    return kind === "paragraph" || /^\p{Ll}/u.test(text.slice(next.start, next.end));
+    if (kind === "paragraph") return true;
+    // In a list or a callout, the next line can also be another item or a command, so it has to finish the sentence.
+    const rest = text.slice(next.start, next.end);
+    return /^\p{Ll}/u.test(rest) && (/\S[.!?]$/u.test(rest) || continuesOnNextLine(index + 1));
   };
   let first = lines.findIndex(({ end }) => end > selected.start);
   let last = lines.findLastIndex(({ start }) => start < selected.end);
