@@ -145,6 +145,8 @@ describe("the API", () => {
       );
       expect(confirmed.body["place"]).toMatchObject({ confirmed: true, mayConfirm: false });
       const selection = { kind: "text", block: (place as { block: string }).block, start: 2, end: 7 };
+      const checked = await call("checkSuggestion", "/suggestion-check", { chapter: "operate/queues", selection });
+      expect(checked.body).toMatchObject({ verdict: "unknown", problem: null });
       const quoted = await call("quoteSelection", "/quote", { chapter: "operate/queues", selection });
       expect(quoted.body["quote"]).toMatch(/^A queue [^.]+\.$/);
       const signed = await call("signReview", "/reviews", { chapter: "operate/queues", checked: "The formulas." });

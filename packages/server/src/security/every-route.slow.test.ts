@@ -243,7 +243,7 @@ describe("every route", { timeout: 120_000 }, () => {
     expect(expected.map((key) => statuses.get(key))).toEqual([400, 400, 400]);
   });
 
-  it("enforces token scopes and rejects tokens on account pages", async () => {
+  it("enforces token scopes and rejects tokens on account pages and for Accept", async () => {
     const failures: string[] = [];
     for (const route of listRoutes()) {
       const [method, path = ""] = route.split(" ");
@@ -251,12 +251,12 @@ describe("every route", { timeout: 120_000 }, () => {
       if (min === "anonymous" || path.startsWith("/sign-out")) continue;
       for (const scope of tokenScopes) {
         const response = await send(route, { Authorization: `Bearer ${tokens.get(scope) ?? ""}` });
-        const isAccountPage = /^\/(account|people)\//.test(path);
+        const needsSession = /^\/(account|people)\/|\/accept$/.test(path);
         // A read token gets the reader role for writes.
         const passesWriteCheck = scope !== "read" || method === "GET" || min === "reader";
         const isManaged = findRoute(route)?.needsManageScope === true || route === "GET /operations/";
         const passesManageCheck = scope === "manage" || !isManaged;
-        const isAllowed = !isAccountPage && passesWriteCheck && passesManageCheck;
+        const isAllowed = !needsSession && passesWriteCheck && passesManageCheck;
         if (isDenied(response) === isAllowed) {
           failures.push(`${route} with a ${scope} token: ${response.status}`);
         }

@@ -171,7 +171,7 @@ describeEachStore(
         expect(await view(threadId, actor)).not.toMatch(/Private|>Accept</);
         expect(await press(actor)).toBe(403);
       }
-      expect([await press(undefined), await press(ada, { acceptQueue: undefined })]).toEqual([401, 403]);
+      expect([await press(undefined), await press(ada, { acceptQueue: undefined })]).toEqual([401, 404]);
       expect(await view(threadId, ada, { acceptQueue: undefined })).toContain("To apply it, run");
       await queue.run();
       expect(remote("rev-list", "--count", "--all")).toBe("1");

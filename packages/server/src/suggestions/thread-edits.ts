@@ -57,10 +57,7 @@ export async function acceptEdit(
   if (!canAcceptEdit(actor))
     throw new ThreadError("not-allowed", "Only an editor or owner who's signed in can accept an edit. A token can't.");
   if (acceptQueue === undefined)
-    throw new ThreadError(
-      "not-allowed",
-      "This server doesn't accept edits, because FIELDBOOK_ACCEPT_BRANCH isn't set.",
-    );
+    throw new ThreadError("not-found", "This server doesn't accept edits, because FIELDBOOK_ACCEPT_BRANCH isn't set.");
   const [thread, post] = [await readThread(store.db, threadId), await readPost(store.db, postId)];
   if (post.threadId !== threadId) throw new ThreadError("not-found", "Post not found.");
   if (thread.state !== "open") throw new ThreadError("changed", "The thread has been resolved. Reopen it first.");
