@@ -15,6 +15,7 @@ import { renderStepEnd, renderTrackEnd, renderUnitEnd } from "../sections/step-e
 
 const { course } = book;
 const chapters = listChaptersInOrder(book);
+const lastPage = "/short-book/one-page/";
 /** The course, as if an edition had renamed every unit. */
 const ownCourse = { ...course, units: course.units.map((unit) => ({ ...unit, isOwn: true })) };
 
@@ -26,9 +27,9 @@ function follow(links: RegExp): readonly string[] {
   return [...urls];
 }
 
-it("leads through exactly the lessons with Next, and offers everything else on the way", () => {
-  expect(follow(/[^"]+(?=" rel="next")/g)).toEqual(listCoreChapterSteps(course).map(({ url }) => url));
-  const everything = [...course.steps.map(({ url }) => url), "/short-book/"];
+it("leads through exactly the lessons and the last page with Next, and offers everything else on the way", () => {
+  expect(follow(/[^"]+(?=" rel="next")/g)).toEqual([...listCoreChapterSteps(course).map(({ url }) => url), lastPage]);
+  const everything = [...course.steps.map(({ url }) => url), "/short-book/", lastPage];
   expect(follow(/[^"]+(?=" rel="next")|(?<=<li><a href=")[^"]+/g).toSorted()).toEqual(everything.toSorted());
   expect(course.steps.filter(({ kind, isOptional }) => kind === "exercise" && isOptional !== true)).toEqual([]);
 });
@@ -39,7 +40,7 @@ it("leads through any start track, and then through each remaining lesson once",
       const withTrack = { ...course, start: { title: "Day one", steps: track } };
       const path = [...new Set([...track, ...listCoreChapterSteps(course)])];
       const links = path.map(({ kind, id }) => /[^"]+(?=" rel="next")/.exec(renderStepEnd(withTrack, kind, id))?.[0]);
-      expect(links).toEqual([...path.slice(1).map(({ url }) => url), undefined]);
+      expect(links).toEqual([...path.slice(1).map(({ url }) => url), lastPage]);
     }),
     { seed: 1, numRuns: 50 },
   );
