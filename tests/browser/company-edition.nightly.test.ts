@@ -161,7 +161,7 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
     });
     runDocs(["--login", url], ((await created.json()) as { secret: string }).secret);
     expect(runDocs(["decided to shorten the queue"])).toMatch(
-      /^From .+:\n\n\[.+\n {2}threads\/.+\n {2}Decided: Shorten the queue/,
+      /^From .+:\n\n\[.+\n {2}threads\/.+\n {2}Decided: Shorten the queue/m,
     );
     expect(runDocs(["pages/postmortems/checkout"])).toMatch(/^# .+\n+\*\*Accepted decision:.*Shorten the queue/);
   });

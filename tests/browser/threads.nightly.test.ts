@@ -104,7 +104,7 @@ describe.skipIf(whyNoChromium !== undefined)(
       await bob.locator(`#${block} .threads-mark`).click();
       const panel = bob.locator(".threads-panel");
       await panel.getByRole("button", { name: "Suggest an edit" }).click();
-      expect(await panel.getByLabel("Your reply (Markdown)").inputValue()).toContain(sentence);
+      await expect.poll(async () => panel.getByLabel("Your reply (Markdown)").inputValue()).toContain(sentence);
       await panel.getByLabel("Your reply (Markdown)").fill("It does, @ada.");
       await panel.getByRole("button", { name: "Reply" }).click();
       await panel.locator(".thread-post", { hasText: "It does, @ada." }).waitFor();
