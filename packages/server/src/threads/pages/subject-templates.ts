@@ -2,10 +2,12 @@ import { diffWords } from "@fieldbook/content/discussion";
 import type { Dispute, LocatedThread, Thread, ThreadLocation } from "@fieldbook/content/discussion";
 import * as v from "valibot";
 import type { ClaimRun } from "../../counterexamples/submitted-run.ts";
+import { suggestionsAuthor } from "../../accounts/actor.ts";
 import type { Actor } from "../../accounts/actor.ts";
 import { readLocation } from "../../anchors/read-locations.ts";
 import { claimRunSchema } from "../../counterexamples/submitted-run.ts";
 import type { Store } from "../../data/store.ts";
+import { readEvents } from "../read-threads.ts";
 import type { Subjects } from "../submit-thread.ts";
 import type { SuggestedChange } from "../suggestions.ts";
 import { markup } from "./html.ts";
@@ -32,9 +34,7 @@ const changeMessages: Readonly<Record<ThreadLocation["changes"][number], string>
   negation: "The statement may have been reversed.",
 };
 
-/** Asks where a thread belongs now. A resolved thread doesn't ask, since its own suggestion may have changed the text. */
-const confirmForm = (thread: Thread, confirmLabel: string): Html | false =>
-  thread.state === "open" &&
+const confirmForm = (thread: Thread, confirmLabel: string): Html =>
   markup`<form class="threads-row" method="post" action="/threads/${thread.id}/place">
     <input type="hidden" name="version" value="${thread.version}" />
     <button name="confirm" value="1">${confirmLabel}</button>
@@ -133,6 +133,10 @@ const renderRunNote = (chapter: string, run: ClaimRun): Html =>
     </details>
     <p><a href="${buildRunUrl(chapter, run)}">Run it in the chapter</a></p>`;
 
+/** Whether a thread closed because its own suggestion changed the text, so nobody has to confirm where it belongs. */
+const wasApplied = async (store: Store, { id, state }: Thread): Promise<boolean> =>
+  state === "resolved" && (await readEvents(store.db, id)).at(-1)?.person.id === suggestionsAuthor.id;
+
 /**
  * Describes a thread's subject, its current location, and any dispute.
  *
@@ -145,7 +149,8 @@ export async function renderSubjectNotes(
   actor: Actor | undefined,
   isInline = false,
 ): Promise<Html> {
-  const location = await readLocation(store, resolver?.text, thread, actor);
+  const found = await readLocation(store, resolver?.text, thread, actor);
+  const location = { ...found, mayConfirm: found.mayConfirm && !(await wasApplied(store, thread)) };
   // Only counterexamples can dispute a claim.
   const dispute = thread.kind === "counterexample" ? await counterexamples?.findDispute(thread.id) : undefined;
   const run = v.safeParse(claimRunSchema, thread.run);
