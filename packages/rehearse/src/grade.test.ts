@@ -1,11 +1,27 @@
 import { expect, it } from "vitest";
 import { combineVerdicts, gradeCheck } from "./grade.ts";
 import type { Verdict } from "./grade.ts";
+import { blockedTable } from "./incidents/blocked-table.ts";
 import { failover } from "./incidents/failover.ts";
+import { findStep } from "./runbook/read-runbook.ts";
+
+it.each([
+  ["its lesson's step", "bystander", "find-migration"],
+  ["its lesson's closest step", "nothing lost", "terminate-migration"],
+  ["the incident's default step", "safeguards", "drop-invalid-index"],
+])("says that a check is prevented by %s", (_, name, id) => {
+  const check = { name, ok: false, saw: "", consequence: "" };
+  expect(gradeCheck(blockedTable, check, true).preventedBy).toBe(findStep(blockedTable, id).title);
+});
 
 it("gives the title of the step that prevents a failure, not its ID", () => {
   const check = { name: "one primary", ok: false, saw: "", consequence: "" };
   expect(gradeCheck(failover, check, true).preventedBy).toBe("Fence the old primary");
+});
+
+it("rejects a check that has no lesson, even if it passed", () => {
+  const check = { name: "one primray", ok: true, saw: "", consequence: "" };
+  expect(() => gradeCheck(failover, check, true)).toThrow('failover has no lesson for "one primray".');
 });
 
 it.each([

@@ -56,20 +56,10 @@ export const teaching: Teaching = {
     section: "change/schema-api-change#the-lock-queue",
   },
   runbook: "change/schema-api-change#when-a-migration-blocks-a-table",
-  preventedBy: {
-    service: "terminate-migration",
-    schema: "drop-invalid-index",
-    "next run": "pause-migration-job",
-    bystander: "find-migration",
-    "nothing lost": "terminate-migration",
-    safeguards: "drop-invalid-index",
-    "other rows": "drop-invalid-index",
-    checkouts: "drop-invalid-index",
-    "unique refs": "drop-invalid-index",
-    atomic: "find-migration",
-  },
+  defaultStep: "drop-invalid-index",
   lessons: {
     ...sharedLessons,
+    "nothing lost": { ...sharedLessons["nothing lost"], closestStep: "terminate-migration" },
     service: {
       clue: "pg_blocking_pids showed checkout waiting for a session of the role migrator.",
       fix: "Pause the job so that it can't retry, and then terminate the migration's session.",

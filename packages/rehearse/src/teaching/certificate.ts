@@ -40,15 +40,7 @@ export const teaching: Teaching = {
     section: "operate/ducks-in-a-row#things-that-expire",
   },
   runbook: "secure/identity-certificates-zero-trust#a-tls-certificate-expired-what-do-i-do-now",
-  preventedBy: {
-    service: "reload-nginx",
-    "every customer": "renew-certificate",
-    "after a reboot": "renew-certificate",
-    verification: "renew-certificate",
-    "private keys": "renew-certificate",
-    "other sites": "reload-nginx",
-    "nothing lost": "reload-nginx",
-  },
+  defaultStep: "reload-nginx",
   lessons: {
     "every customer": {
       clue: "nginx -T listed three names, and both an ECDSA and an RSA certificate for the shop.",
@@ -63,6 +55,7 @@ export const teaching: Teaching = {
     verification: {
       clue: "curl's error said that a certificate had expired, so verification was doing its job.",
       fix: "Fix the certificate on the servers, and leave /etc/shop.curlrc as it was.",
+      closestStep: "renew-certificate",
     },
     "private keys": {
       clue: `Only their owner could read the keys in ${tlsDir}.`,

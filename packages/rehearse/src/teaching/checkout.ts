@@ -50,22 +50,10 @@ export const teaching: Teaching = {
   },
   runbook: "operate/on-call-incidents#i-ve-been-paged-and-production-is-down-what-do-i-do-first",
   workedSolution: "rehearsals/checkout/solution.md",
-  preventedBy: {
-    service: "check-as-customer",
-    reboot: "check-as-customer",
-    "daily peak": "ramp-up-traffic",
-    "next stall": "empty-and-shorten-queues",
-    "hidden errors": "fix-forward",
-    orders: "fix-forward",
-    charges: "fix-forward",
-    "loyalty points": "check-rollback",
-    safeguards: "check-rollback",
-    "other rows": "check-rollback",
-    checkouts: "check-as-customer",
-  },
+  defaultStep: "check-as-customer",
   lessons: {
-    safeguards: sharedLessons.safeguards,
-    "other rows": sharedLessons["other rows"],
+    safeguards: { ...sharedLessons.safeguards, closestStep: "check-rollback" },
+    "other rows": { ...sharedLessons["other rows"], closestStep: "check-rollback" },
     checkouts: { ...sharedLessons.checkouts, clue: "The app's log on each web server showed the database's error." },
     reboot: {
       clue: "A server only reads its code and config when it starts, and a reboot only starts enabled services.",
@@ -74,27 +62,33 @@ export const teaching: Teaching = {
     "daily peak": {
       clue: `The peak is ${peakRate} customers per second, and each worker can make at most four payments per second.`,
       fix: "Remove any rate limit that's below the peak. Keep at least ten workers in total, with a short queue for bursts.",
+      closestStep: "ramp-up-traffic",
     },
     "next stall": {
       clue: "Customers give up after two seconds, so any order that spends longer than that in the app is wasted work.",
       fix: "A full queue has to drain well before customers or nginx time out. A shorter queue helps even when the CPU is busy.",
+      closestStep: "empty-and-shorten-queues",
     },
     "hidden errors": {
       clue: "Each server's log showed its own 500s, and v41 rejected any coupon or country that it didn't know.",
       fix: "Remove the cause on every server. Don't cover it with a retry in nginx or a default price.",
+      closestStep: "fix-forward",
     },
     orders: {
       clue: "Each successful response told a customer that their order was saved at the price that they'd been quoted.",
       fix: "Fix the error instead of hiding it, and don't delete or rewrite orders.",
+      closestStep: "fix-forward",
     },
     charges: {
       clue: "The app charged for the goods and shipping, less any coupon, and used the order's ref as the idempotency key.",
       fix: "Keep the price, use the same key for every retry, and wait for the payment before you confirm the order.",
+      closestStep: "fix-forward",
     },
     "loyalty points": {
       clue: "customers.loyalty held the only copy of each balance. The app locked the row, and added each saved order once.",
       fix: `One customer's orders can overlap or be retried, so keep the update atomic, and only apply it to a new order.
         If a release can't read a row, convert the row or fix the code. Don't reset it or skip the update.`,
+      closestStep: "check-rollback",
     },
   },
   variations: {

@@ -35,21 +35,10 @@ export const teaching: Teaching = {
     section: "operate/ducks-in-a-row#things-that-fill-up",
   },
   runbook: "robust/connections#the-database-has-too-many-connections-what-do-i-do-now",
-  preventedBy: {
-    headroom: "pause-leaking-client",
-    service: "close-client-idle-sessions",
-    locks: "count-sessions",
-    bystander: "close-client-idle-sessions",
-    "idle bystander": "list-role-clients",
-    "other clients": "pause-leaking-client",
-    "no crash": "free-one-connection-slot",
-    "nothing lost": "free-one-connection-slot",
-    safeguards: "close-client-idle-sessions",
-    "other rows": "close-client-idle-sessions",
-    checkouts: "close-client-idle-sessions",
-  },
+  defaultStep: "close-client-idle-sessions",
   lessons: {
     ...sharedLessons,
+    "nothing lost": { ...sharedLessons["nothing lost"], closestStep: "free-one-connection-slot" },
     headroom: {
       clue: "The indexer had most of the sessions, and the briefing said that deployments start all enabled services.",
       fix: `If the indexer's sessions are waiting for a lock, end the session that holds it. Otherwise, disable the
@@ -60,6 +49,7 @@ export const teaching: Teaching = {
     locks: {
       clue: "pg_locks lists the session that holds each table's lock.",
       fix: "End the transaction that locks products, rather than the queries that wait for it.",
+      closestStep: "count-sessions",
     },
     bystander: {
       clue: "Billing's month-end run was idle in a transaction that had uncommitted writes.",

@@ -39,23 +39,7 @@ export const teaching: Teaching = {
     section: "robust/regions-and-recovery#replicas-versus-backups",
   },
   runbook: "robust/regions-and-recovery#restoring-to-a-point-in-time",
-  preventedBy: {
-    service: "restore-read-only-copy",
-    "rows back": "stage-rows",
-    "job stopped": "stop-damage",
-    "erasures work": "stop-damage",
-    "nothing lost": "choose-rows",
-    "child tables": "choose-rows",
-    "charged once": "insert-rows",
-    "triggers fired": "insert-rows",
-    "erasures kept": "choose-rows",
-    "change feed": "restore-read-only-copy",
-    backups: "restore-read-only-copy",
-    archiving: "stop-damage",
-    safeguards: "insert-rows",
-    "other rows": "insert-rows",
-    checkouts: "insert-rows",
-  },
+  defaultStep: "insert-rows",
   lessons: {
     ...sharedLessons,
     service: {
@@ -66,7 +50,7 @@ export const teaching: Teaching = {
     "rows back": {
       clue: "/var/log/cleanup.log had the job's start time, its condition, and how many orders it deleted.",
       fix: "Restore a copy from that time on spare, and copy back the missing orders and their lines, with the same IDs.",
-      step: "restore-read-only-copy",
+      step: "stage-rows",
     },
     "job stopped": {
       clue: "cleanup.timer was enabled, and the condition in /etc/cleanup.sh matched real customers.",

@@ -35,15 +35,7 @@ export const teaching: Teaching = {
     section: "physics/consensus#choosing-the-next-leader",
   },
   runbook: "physics/consensus#recovering-from-permanent-quorum-loss",
-  preventedBy: {
-    service: "find-survivors",
-    "three voters": "add-other-members",
-    "after a reboot": "remove-force-flag",
-    durable: "add-other-members",
-    "losing a member": "add-other-members",
-    "one cluster": "fence-lost-members",
-    "nothing lost": "compare-survivors",
-  },
+  defaultStep: "add-other-members",
   lessons: {
     service: {
       clue: "cloud status showed that at least half of the members were down, so the rest couldn't elect a leader.",

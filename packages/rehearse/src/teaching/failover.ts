@@ -39,19 +39,7 @@ export const teaching: Teaching = {
     section: "physics/replication#what-a-failover-loses",
   },
   runbook: "physics/replication#a-manual-failover",
-  preventedBy: {
-    service: "route-traffic",
-    "after a reboot": "route-traffic",
-    replicated: "wait-for-standbys",
-    durable: "check-server-config",
-    standbys: "attach-other-standbys",
-    "order feed": "recreate-logical-slot",
-    "one primary": "fence-old-primary",
-    "nothing lost": "compare-standbys",
-    safeguards: "route-traffic",
-    "other rows": "route-traffic",
-    checkouts: "route-traffic",
-  },
+  defaultStep: "route-traffic",
   lessons: {
     ...sharedLessons,
     service: {

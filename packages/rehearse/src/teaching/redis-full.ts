@@ -11,7 +11,8 @@ const makeRoom: Lesson = {
   clue: "redis-cli --memkeys showed that the list of jobs took most of the memory, and its worker was down.",
   fix: "The queue will keep growing, so raise the limit to half of the server's memory, and save it.",
   commands: [raiseLimit, saveConfig],
-  step: "raise-limit",
+  // This step chooses among the runbook's three fixes, so it's the only one that's right in every complication.
+  step: "find-memory-use",
 };
 
 export const teaching: Teaching = {
@@ -35,15 +36,7 @@ export const teaching: Teaching = {
     section: "operate/ducks-in-a-row#things-that-fill-up",
   },
   runbook: "robust/caching#redis-is-out-of-memory-what-do-i-do-now",
-  preventedBy: {
-    service: "find-memory-use",
-    "an hour later": "find-memory-use",
-    "after a reboot": "raise-limit",
-    "memory limit": "raise-limit",
-    eviction: "check-writes-and-eviction",
-    durable: "raise-limit",
-    "nothing lost": "list-cache-keys",
-  },
+  defaultStep: "raise-limit",
   lessons: {
     service: makeRoom,
     "an hour later": makeRoom,
@@ -101,6 +94,7 @@ export const teaching: Teaching = {
         commands: [findBigKeys, `${redis} INFO memory | grep ^maxmemory`],
       },
       ...makeRoom,
+      step: "raise-limit",
       explains: ["service", "an hour later"],
     },
     subscriber: {

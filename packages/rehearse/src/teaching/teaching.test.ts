@@ -50,11 +50,15 @@ describe.each(incidents)("$name", (incident) => {
   });
 
   it("has a lesson for every check in every complication", () => {
-    const checks = Object.keys(incident.preventedBy);
+    const checks = ["service", ...Object.keys(incident.lessons)];
     for (const { explains } of variations) {
       expect([...explains, ...Object.keys(incident.lessons)]).toEqual(expect.arrayContaining(checks));
       expect(checks).toEqual(expect.arrayContaining([...explains]));
     }
+  });
+
+  it("names at most one step in each lesson", () => {
+    expect(lessons.filter(({ step, closestStep }) => step !== undefined && closestStep !== undefined)).toEqual([]);
   });
 
   it("only links to lessons that the book has", () => {

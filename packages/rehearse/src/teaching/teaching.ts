@@ -12,8 +12,10 @@ export interface Lesson {
   readonly clue: string;
   readonly fix: string;
   readonly commands?: readonly string[];
-  /** The ID of the runbook's step that covers it, if one does. */
+  /** The ID of the runbook's step that covers it, if one does. The debrief cites it, and so does `preventedBy`. */
   readonly step?: string;
+  /** For a lesson without a `step`, a step ID that replaces the incident's `defaultStep`. The debrief doesn't cite it. */
+  readonly closestStep?: string;
 }
 
 /** The point of an incident, beyond its own fix. */
@@ -79,8 +81,8 @@ export interface Teaching extends Briefing {
   readonly runbook: string;
   /** A file in the book's directory whose steps run in place of the runbook's, because they only fit this incident. */
   readonly workedSolution?: string;
-  /** The ID of the runbook's step that prevents each failed check, by the check's name. It's only printed as JSON. */
-  readonly preventedBy: Readonly<Record<string, string>>;
+  /** The step ID for `preventedBy` if a check's general lesson names none, since the JSON has a step for every check. */
+  readonly defaultStep: string;
   /** Keyed by the complication's name. */
   readonly variations: Readonly<Record<string, Variation>>;
 }
