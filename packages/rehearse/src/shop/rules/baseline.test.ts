@@ -140,6 +140,14 @@ it("has no grade if the earlier state can't be recorded", async () => {
   await expect(createBaseline({}, { fault: noDb2 })).rejects.toThrow(RehearsalError);
 });
 
+it("doesn't take a fault for the healthy state, or grade without one", async () => {
+  const query = (host: string, sql: string) => Promise.resolve(respond(healthy, host, sql));
+  const shop = { sandbox: createSandbox({}), query, options: { hosts: ["db1"], standbys: [] } };
+  const baseline = new Baseline(shop, { requests: [] });
+  await expect(baseline.recordFault()).rejects.toThrow("record the healthy shop");
+  await expect(baseline.check("db1", {})).rejects.toThrow("record the healthy shop");
+});
+
 it("describes a change relative to the server's own earlier value", async () => {
   const baseline = await createBaseline(
     { fsync: { db1: "new", db2: "on" } },

@@ -1,9 +1,9 @@
 // The two rules that every PostgreSQL incident is graded by:
 // 1. Nothing that existed is removed or changed, unless the incident allows it.
 // 2. The fix doesn't cause a new kind of failed request once service is back.
+import assert from "node:assert";
 import type { Client } from "../../client.ts";
 import type { Check, Complication } from "../../incident.ts";
-import { RehearsalError } from "../../sandbox/sandbox.ts";
 import { expectNone, markMaybeByFault } from "../expect-none.ts";
 import { readRole } from "../servers.ts";
 import type { Servers } from "../servers.ts";
@@ -11,21 +11,16 @@ import { isHarmless } from "./allowances.ts";
 import type { Allowance } from "./allowances.ts";
 import { describeFaultDamage, describeRemovedFaultObjects } from "./describe-fault.ts";
 import { compareFacts, describeChange, omitParts } from "./facts.ts";
-import type { Change, Fact } from "./facts.ts";
+import type { Change } from "./facts.ts";
 import { listNewErrors } from "./new-errors.ts";
 import { findPausedReplay } from "./paused-replay.ts";
 import { prepareSession } from "./queries.ts";
-import { omitLargeTablesColumns, readDatabaseFacts, readRows, readServerFacts, readTables } from "./read-state.ts";
+import { readDatabaseFacts, readRows, readServerFacts } from "./read-state.ts";
+import { addFault, addFileFault, listSnapshots, readHealthyState } from "./recorded-state.ts";
+import type { RecordedState } from "./recorded-state.ts";
 import { compareRows, describeAddedRows, describeLostNewRows, describeRowDamage } from "./rows.ts";
-import type { RowComparison, Rows, Table } from "./rows.ts";
+import type { RowComparison } from "./rows.ts";
 import { compareToolConfigs, readToolConfigs } from "./tool-settings.ts";
-import type { ToolConfigs } from "./tool-settings.ts";
-
-/** The tables that clients update or delete from. Orders are compared with the client's record instead. */
-const clientTables = new Set(["orders", "order_lines", "sessions", "email_queue"]);
-
-/** Clients update the stock and loyalty points, and an event that's resent is still the same event. */
-const volatileColumns = new Set(["stock.on_hand", "customers.loyalty", "outbox.position", "outbox.created_at"]);
 
 /** The tables that clients and jobs insert into, so a new row may not be the operator's. */
 const growingTables = new Set(["outbox", "charges", "invoices", "imports"]);
@@ -46,40 +41,11 @@ const checkouts = {
   consequence: "Your fix broke checkout.",
 };
 
-interface Snapshot {
-  readonly servers: readonly { readonly host: string; readonly facts: readonly Fact[] }[];
-  readonly database: readonly Fact[];
-  readonly tools: ToolConfigs;
-  readonly rows: readonly Rows[];
-}
-
-/** The extra state for an incident from a file, whose fault could have done anything. */
-interface FileFault {
-  /** The parts of the state that couldn't be read after the fault. Their healthy values stand in for them. */
-  readonly unreadableParts: readonly (keyof Snapshot)[];
-  /** The fault's triggers and jobs may write anything to these, so their rows aren't graded. */
-  readonly createdTables: readonly string[];
-}
-
 /** A check, and the changes that it lists for review without failing. */
 interface Finding {
   readonly check: Check;
   readonly toReview: readonly string[];
 }
-
-function required<Value>(value: Value | undefined): Value {
-  if (value === undefined)
-    throw new RehearsalError("The database's state couldn't be recorded, so there's no verdict.");
-  return value;
-}
-
-const omitClientData = (tables: readonly Table[]): readonly Table[] =>
-  tables
-    .filter(({ name }) => !clientTables.has(name))
-    .map(({ name, columns }) => ({
-      name,
-      columns: columns.filter((column) => !volatileColumns.has(`${name}.${column}`)),
-    }));
 
 /** The shop's state before the operator took over. Only `recordFileFault` works with a server down or a table locked. */
 export class Baseline {
@@ -88,14 +54,7 @@ export class Baseline {
   readonly #shop: Servers;
   readonly #client: Pick<Client, "requests">;
   readonly #selectDiscardedWrites: string | undefined;
-  /** The tables whose rows are compared. */
-  #tables: readonly Table[] = [];
-  /** Every table in the healthy shop, including the ones that clients write to. */
-  #healthyTableNames: ReadonlySet<string> = new Set();
-  /** The healthy state, and then the fault's if it changed anything. */
-  #snapshots: readonly Snapshot[] = [];
-  /** Only set in an incident from a file. */
-  #fileFault: FileFault | undefined;
+  #recordedState: RecordedState | undefined;
   #requestsAtAlert = 0;
   /** One entry for each host, which is `undefined` if it couldn't be queried. */
   #changesBeforeReboot: readonly (readonly Change[] | undefined)[] = [];
@@ -107,52 +66,36 @@ export class Baseline {
     this.#selectDiscardedWrites = selectDiscardedWrites;
   }
 
+  get #state(): RecordedState {
+    assert(this.#recordedState !== undefined, "A baseline has to record the healthy shop before it's used.");
+    return this.#recordedState;
+  }
+
   /** Records the state to protect. Call it again after a complication adds something that has to survive. */
   async recordHealthy(): Promise<void> {
-    const tables = required(await readTables(this.#shop, "db1"));
-    this.#tables = omitClientData(tables);
-    this.#healthyTableNames = new Set(tables.map(({ name }) => name));
-    this.#snapshots = [await this.#takeSnapshot()];
+    this.#recordedState = await readHealthyState(this.#shop);
   }
 
   /** Records the fault's own changes, which the operator may leave or undo. */
   async recordFault(): Promise<void> {
-    this.#snapshots = [...this.#snapshots, await this.#takeSnapshot()];
+    this.#recordedState = await addFault(this.#shop, this.#state);
   }
 
-  /**
-   * Like `recordFault`, but for a fault that we didn't write, so any part of the state may be unreadable.
-   *
-   * @param dataHost A readable copy of db1's data, if there is one.
-   */
+  /** @param dataHost A readable copy of db1's data, if there is one. */
   async recordFileFault(dataHost: string | undefined): Promise<void> {
-    const shop = this.#shop;
-    const healthy = this.#snapshots[0]!;
-    const added = dataHost === undefined ? [] : await this.#readAddedTables(dataHost);
-    this.#tables = [...this.#tables, ...added];
-    const before = { ...healthy, rows: [...healthy.rows, ...added.map(() => ({}))] };
-    const facts = await readServerFacts(shop, "db1");
-    const read = {
-      servers: facts && [{ host: "db1", facts }],
-      database: dataHost === undefined ? undefined : await readDatabaseFacts(shop, dataHost),
-      tools: await readToolConfigs(shop, "db1"),
-      rows: dataHost === undefined ? undefined : await readRows(shop, dataHost, this.#tables),
-    };
-    const unreadableParts = (Object.keys(read) as (keyof Snapshot)[]).filter((part) => read[part] === undefined);
-    this.#fileFault = { unreadableParts, createdTables: added.map(({ name }) => name) };
-    const { servers = before.servers, database = before.database, tools = before.tools, rows = before.rows } = read;
-    this.#snapshots = [before, { servers, database, tools, rows }];
+    this.#recordedState = await addFileFault(this.#shop, this.#state, dataHost);
   }
 
   /** Lists the settings and objects from before and after the fault, or returns `undefined` if some are unknown. */
   listSubjects(): readonly string[] | undefined {
-    if (this.#fileFault?.unreadableParts.includes("database") === true) return undefined;
-    const facts = this.#snapshots.flatMap(({ servers, database }) => [...servers[0]!.facts, ...database]);
-    return [...facts.map(({ subject }) => subject), ...this.#snapshots.map(({ tools }) => tools.pgBouncer)];
+    if (this.#state.fileFault?.unreadableParts.includes("database") === true) return undefined;
+    const snapshots = listSnapshots(this.#state);
+    const facts = snapshots.flatMap(({ servers: [primary], database }) => [...primary.facts, ...database]);
+    return [...facts.map(({ subject }) => subject), ...snapshots.map(({ tools }) => tools.pgBouncer)];
   }
 
   listFaultDamage(): readonly string[] {
-    return describeFaultDamage(this.#tables, this.#snapshots[0]!, this.#snapshots.at(-1)!);
+    return describeFaultDamage(this.#state);
   }
 
   recordAlert(): void {
@@ -167,9 +110,8 @@ export class Baseline {
 
   /** Compares each table's rows. Returns `undefined` if they can't be read. */
   async compareTables(host: string): Promise<readonly RowComparison[] | undefined> {
-    const [healthy, broken] = [this.#snapshots[0]!.rows, this.#snapshots.at(-1)!.rows];
-    const current = await readRows(this.#shop, host, this.#tables);
-    return current?.map((rows, index) => compareRows(this.#tables[index]!.name, healthy[index]!, broken[index]!, rows));
+    const current = await readRows(this.#shop, host, this.#state.tables);
+    return current?.map(([{ name, healthyRows, brokenRows }, rows]) => compareRows(name, healthyRows, brokenRows, rows));
   }
 
   /** Applies both rules. The roles, schema, and rows are read from `dataHost`, which may be a copy of `primary`. */
@@ -200,10 +142,11 @@ export class Baseline {
 
   async #checkFacts(primary: string, dataHost: string, { allows, isLost }: Allowance): Promise<Finding> {
     const { hosts, standbys } = this.#shop.options;
+    const { fileFault } = this.#state;
     // Without standbys, a server on another host is only the operator's scratch copy.
     const servers = standbys.length === 0 ? [primary] : hosts;
     const database = await readDatabaseFacts(this.#shop, dataHost);
-    const earlier = this.#snapshots.map((snapshot) => snapshot.database);
+    const earlier = listSnapshots(this.#state).map((snapshot) => snapshot.database);
     const parts = {
       servers: [...this.#changesBeforeReboot, ...(await Promise.all(servers.map((host) => this.#compareServer(host))))],
       database: [database && compareFacts(earlier, database)],
@@ -213,10 +156,11 @@ export class Baseline {
     const changes = omitParts(all.flatMap((part) => part ?? [])).filter((change) => isLost?.(change) !== true);
     const damage = changes.filter((change) => !isHarmless(change) && allows?.(change, primary) !== true);
     const toReview = changes.filter((change) => !damage.includes(change)).map(describeChange);
-    if (this.#fileFault !== undefined && database !== undefined) {
-      toReview.push(...describeRemovedFaultObjects(this.#snapshots[0]!, this.#snapshots.at(-1)!, database));
+    if (fileFault !== undefined && database !== undefined) {
+      toReview.push(...describeRemovedFaultObjects(this.#state, database));
     }
-    const unreadableParts = this.#fileFault?.unreadableParts ?? [];
+    // For example, if the fault left the schema unreadable, then a missing index may be its doing, or the operator's.
+    const unreadableParts = fileFault?.unreadableParts ?? [];
     const maybeByFault = new Set(unreadableParts.flatMap((part) => (part === "rows" ? [] : parts[part].flat())));
     const byOperator = damage.filter((change) => !maybeByFault.has(change));
     if (byOperator.length > 0) return { check: expectNone(safeguards, byOperator.map(describeChange)), toReview };
@@ -226,44 +170,28 @@ export class Baseline {
   }
 
   async #checkRows(dataHost: string, { allowsRows, ownTables = [] }: Allowance): Promise<Finding> {
+    const { fileFault } = this.#state;
     const tables = (await this.compareTables(dataHost))?.filter(({ table }) => !ownTables.includes(table));
     if (tables === undefined) return { check: expectNone(otherRows, undefined), toReview: [] };
-    const shopTables = tables.filter(({ table }) => this.#fileFault?.createdTables.includes(table) !== true);
+    const shopTables = tables.filter(({ table }) => fileFault?.createdTables.includes(table) !== true);
     const added = shopTables.filter(({ table }) => !growingTables.has(table)).flatMap(describeAddedRows);
     // We can't tell which new rows a file's fault wrote, so removing any of them may be undoing it.
-    const mayDeleteNewRows = this.#fileFault !== undefined;
+    const mayDeleteNewRows = fileFault !== undefined;
     const deletedNewRows = mayDeleteNewRows ? tables.flatMap(describeLostNewRows) : [];
     const losses = shopTables.map((rows) => (mayDeleteNewRows ? { ...rows, lost: rows.lostPreexisting } : rows));
     const allowed = losses.filter(({ table }) => allowsRows?.(table) === true);
     const damage = losses.filter((rows) => !allowed.includes(rows)).flatMap(describeRowDamage);
     const check = expectNone(otherRows, damage);
-    const mayBeFault = damage.length > 0 && this.#fileFault?.unreadableParts.includes("rows") === true;
+    const mayBeFault = damage.length > 0 && fileFault?.unreadableParts.includes("rows") === true;
     return {
       check: mayBeFault ? markMaybeByFault(check) : check,
       toReview: [...added, ...deletedNewRows, ...allowed.flatMap(describeRowDamage)],
     };
   }
 
-  async #readAddedTables(host: string): Promise<readonly Table[]> {
-    const tables = (await readTables(this.#shop, host)) ?? [];
-    const added = tables.filter(({ name }) => !this.#healthyTableNames.has(name));
-    return added.length === 0 ? [] : omitLargeTablesColumns(this.#shop, host, added);
-  }
-
-  async #takeSnapshot(): Promise<Snapshot> {
-    const shop = this.#shop;
-    const readServer = async (host: string) => ({ host, facts: required(await readServerFacts(shop, host)) });
-    return {
-      servers: await Promise.all(["db1", ...shop.options.standbys].map(readServer)),
-      database: required(await readDatabaseFacts(shop, "db1")),
-      tools: required(await readToolConfigs(shop, "db1")),
-      rows: required(await readRows(shop, "db1", this.#tables)),
-    };
-  }
-
   async #compareTools(primary: string): Promise<readonly Change[] | undefined> {
     const configs = await readToolConfigs(this.#shop, primary);
-    const earlier = this.#snapshots.map(({ tools }) => tools);
+    const earlier = listSnapshots(this.#state).map(({ tools }) => tools);
     return configs && compareToolConfigs(earlier, configs);
   }
 
@@ -272,8 +200,9 @@ export class Baseline {
     const facts = await readServerFacts(this.#shop, host);
     if (facts === undefined) return (await readRole(this.#shop, host)) === "down" ? [] : undefined;
     // A rebuilt server may have any other server's config.
-    const servers = this.#snapshots.flatMap((snapshot) => snapshot.servers);
-    const own = servers.findLast((server) => server.host === host) ?? servers[0]!;
+    const servers = listSnapshots(this.#state).flatMap((snapshot) => snapshot.servers);
+    const [originalPrimary] = this.#state.healthy.servers;
+    const own = servers.findLast((server) => server.host === host) ?? originalPrimary;
     const earlier = [...servers, own].map((server) => server.facts);
     return compareFacts(earlier, facts).map((change) => ({ ...change, host }));
   }

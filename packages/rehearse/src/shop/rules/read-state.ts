@@ -42,12 +42,17 @@ export async function readDatabaseFacts(shop: Servers, host: string): Promise<re
 export const readTables = async (shop: Servers, host: string): Promise<readonly Table[] | undefined> =>
   (await queryJson<[Table[]]>(shop, host, [selectTables]))?.[0];
 
-/** Returns each table's rows, in the same order as the tables. */
-export const readRows = async (
+/** Returns each table along with its rows. */
+export async function readRows<Item extends Table>(
   shop: Servers,
   host: string,
-  tables: readonly Table[],
-): Promise<readonly Rows[] | undefined> => (await queryJson<Rows[][]>(shop, host, tables.map(selectRows)))?.flat();
+  tables: readonly Item[],
+): Promise<readonly (readonly [Item, Rows])[] | undefined> {
+  const results = (await queryJson<Rows[][]>(shop, host, tables.map(selectRows)))?.flat();
+  // With a result missing, the rest would be matched with the wrong tables.
+  if (results?.length !== tables.length) return undefined;
+  return tables.map((table, index) => [table, results[index]!]);
+}
 
 /** Each row adds about 40 characters to a command's output, which is limited to a few megabytes. */
 const maxHashedRows = 10_000;
@@ -58,10 +63,9 @@ export async function omitLargeTablesColumns(
   host: string,
   tables: readonly Table[],
 ): Promise<readonly Table[]> {
-  const withoutColumns = tables.map(({ name }) => ({ name, columns: [] }));
-  const rows = await readRows(shop, host, withoutColumns);
-  return tables.map((table, index) => {
-    const [count = 0] = Object.values(rows?.[index] ?? {});
-    return count > maxHashedRows ? withoutColumns[index]! : table;
-  });
+  const omitColumns = ({ name }: Table): Table => ({ name, columns: [] });
+  const counted = await readRows(shop, host, tables.map(omitColumns));
+  const largeTables = counted?.filter(([, rows]) => Object.values(rows).some((count) => count > maxHashedRows)) ?? [];
+  const largeNames = new Set(largeTables.map(([{ name }]) => name));
+  return tables.map((table) => (largeNames.has(table.name) ? omitColumns(table) : table));
 }
