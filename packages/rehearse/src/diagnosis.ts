@@ -1,4 +1,5 @@
 // Works out whether failing requests are still the incident's own fault. That chooses the advice, and never a verdict.
+import type { AnyIncident, Complication } from "./incident.ts";
 import type { Sandbox } from "./sandbox/sandbox.ts";
 import { runQuery } from "./shop/shop.ts";
 
@@ -22,6 +23,20 @@ export interface Diagnosis {
   readonly error?: string | undefined;
   readonly errorAtAlert?: string | undefined;
   readonly wait?: string | undefined;
+}
+
+/** Looks for the fault on the servers, in the complication's own way if it has one. */
+export async function findFault(
+  incident: AnyIncident,
+  complication: Complication<unknown>,
+  system: unknown,
+  hasEverRecovered: boolean,
+): Promise<Evidence["fault"]> {
+  const hasFault = complication.hasFault ?? incident.hasFault;
+  if (hasFault === undefined) return "unchecked";
+  const isPresent = await hasFault(system, hasEverRecovered);
+  if (isPresent === undefined) return "unknown";
+  return isPresent ? "present" : "gone";
 }
 
 export const isTimeout = (error: string): boolean => /timed out|timeout|deadline exceeded/iu.test(error);

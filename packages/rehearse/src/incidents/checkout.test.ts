@@ -1,10 +1,13 @@
 import { expect, it } from "vitest";
+import { findFault } from "../diagnosis.ts";
 import { createSandbox } from "../grade.fixture.ts";
+import { getComplication } from "../rehearsal.ts";
 import { solutionFile } from "../runbook/read-runbook.ts";
 import { buildDebrief } from "../screens/debrief.ts";
 import { listHints } from "../screens/hints.ts";
 import { readSetup } from "../store/setup.ts";
 import type { Store } from "../store/store.ts";
+import { findSeed } from "../testing/control.ts";
 import { Recorder } from "../timeline/recorder.ts";
 import { checkout } from "./checkout.ts";
 
@@ -47,13 +50,14 @@ const createStore = async (from: string, to: string, error: string): Promise<Sto
   }) as unknown as Store;
 
 it.each([
-  ["stall", "", "", "timed out", true],
-  ["stall", "queue=100", "queue=60", "timed out", undefined],
-  ["stall", "", "", "HTTP 502", false],
-  ["config", "", "", "HTTP 500", true],
-  ["config", "rates-8", "rates-7", "HTTP 500", false],
+  ["stall", "", "", "timed out", "present"],
+  ["stall", "queue=100", "queue=60", "timed out", "unknown"],
+  ["stall", "", "", "HTTP 502", "gone"],
+  ["config", "", "", "HTTP 500", "present"],
+  ["config", "rates-8", "rates-7", "HTTP 500", "gone"],
 ])("looks for the fault of %s after changing %j to %j, given %j", async (complication, from, to, error, expected) => {
-  expect(await checkout.hasFault!(await createStore(from, to, error), complication, false)).toBe(expected);
+  const store = await createStore(from, to, error);
+  expect(await findFault(checkout, getComplication(checkout, findSeed(checkout, complication)), store, false)).toBe(expected);
 });
 
 it("lists the changes to the config beside the database's", () => {

@@ -2,13 +2,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Choices, Incident } from "../incident.ts";
 import { loseHost, onHost } from "../sandbox/hosts.ts";
 import { withBaseline } from "../shop/rules/baseline.ts";
-import { runQuery } from "../shop/shop.ts";
 import { checkDamage } from "../store/check-damage.ts";
 import { checkEarlyStop, checkRecovery } from "../store/check-recovery.ts";
+import { hasBadRelease, hasBadReleaseOrData, hasBadShippingRates, hasOverload, hasTooFewServers } from "../store/find-fault.ts";
 import { stallSeconds } from "../store/numbers.ts";
 import { addRelease, breakCoupons, writeJsonPoints } from "../store/releases.ts";
 import type { Edit } from "../store/releases.ts";
-import { describeSetupChanges, listPool, readCode, readConfig, readSetup } from "../store/setup.ts";
+import { describeSetupChanges, readSetup } from "../store/setup.ts";
 import { Store, storeLayout } from "../store/store.ts";
 import { teaching } from "../teaching/checkout.ts";
 
@@ -51,33 +51,6 @@ const retrySlowRequests = onHost(
   kill -HUP "$(< /run/nginx.pid)"`,
 );
 
-/** Looks for the cause in the code and config that the pool's servers have. */
-async function hasFault(store: Store, complication: string): Promise<boolean | undefined> {
-  const { sandbox, customers, setupAtAlert: before } = store;
-  const now = await readSetup(sandbox);
-  if (before === undefined || now === undefined) return undefined;
-  const config = readConfig(now);
-  const releases = listPool(now).flatMap((host) => now.releases.get(host) ?? []);
-  const runs = (release: string): boolean => releases.some((name) => readCode(now, name) === readCode(before, release));
-  const isUnchanged = (key: string): boolean => config.get(key) === readConfig(before).get(key);
-  if (complication === "code") return runs("v42");
-  if (complication === "config") {
-    return now.files.get(`/srv/shop/shipping/${config.get("shipping")}`)?.includes("GB=") === false;
-  }
-  if (complication === "new-data") {
-    if (runs("v42") || !runs("v41")) return runs("v42");
-    const newRows = await runQuery(sandbox, "db1", "SELECT 1 FROM customers WHERE loyalty LIKE '{%' LIMIT 1");
-    return newRows && newRows.length > 0;
-  }
-  const isShortOfServers = complication === "lost-server" && releases.length === 1;
-  // A rate limit or a bug fails orders quickly, so only timeouts show that the queues are still full.
-  const recent = customers.listLeadUp().slice(-100);
-  const isTimingOut = recent.some(({ error }) => error === "timed out" || error === "HTTP 504");
-  if (isUnchanged("workers") && (isShortOfServers || (isTimingOut && isUnchanged("queue")))) return true;
-  // A new queue size or worker count may not have been enough to end the overload.
-  return isTimingOut ? undefined : false;
-}
-
 const storm =
   "The release was harmless. The payment provider stalled for five seconds, and then customers' retries kept the queues so long that every response came too late.";
 
@@ -96,17 +69,20 @@ export const checkout: Incident<Store> = {
       name: "lost-server",
       reveal: `${storm} web2 also died, and web1 alone couldn't handle even a normal day.`,
       cause: (store) => breakStore(store, { stalls: true, script: loseHost("web2") }),
+      hasFault: hasTooFewServers,
     },
     {
       name: "code",
       reveal: "v42 broke every order with a coupon. It hadn't changed the data's format, so rolling it back was safe.",
       cause: (store) => breakStore(store, { edits: [breakCoupons] }),
+      hasFault: hasBadRelease,
     },
     {
       name: "config",
       reveal:
         "v42's code was harmless, but its restart loaded shipping rates from three hours earlier, which had renamed GB to UK.",
       cause: (store) => breakStore(store, { britain: "UK" }),
+      hasFault: hasBadShippingRates,
     },
     {
       name: "proxy-retries",
@@ -117,10 +93,11 @@ export const checkout: Incident<Store> = {
       name: "new-data",
       reveal: "v42 broke every order with a coupon. It also saved loyalty points as JSON, which v41 can't read.",
       cause: (store) => breakStore(store, { edits: [breakCoupons, writeJsonPoints] }),
+      hasFault: hasBadReleaseOrData,
     },
   ]),
   checkRecovery,
-  hasFault,
+  hasFault: hasOverload,
   async checkDamage(store) {
     store.setupChanges = describeSetupChanges(store.setupAtAlert, await readSetup(store.sandbox));
     return [...(await checkEarlyStop(store)), ...(await checkDamage(store))];

@@ -135,6 +135,13 @@ async function checkNoCrash(shop: Shop): Promise<Check> {
   return { ...check, ok: !hasCrashed, saw: `PostgreSQL ${hasCrashed ? "went" : "didn't go"} through crash recovery` };
 }
 
+async function isConnected(shop: BusyShop, culprit: string): Promise<boolean | undefined> {
+  const hasSession = await shop.hasRow("db1", `SELECT 1 FROM pg_stat_activity WHERE application_name = '${culprit}'`);
+  if (hasSession !== undefined) return hasSession;
+  // There may be no slot for a query. Whoever the culprit is, it's the indexer's sessions that fill them.
+  return (await shop.sandbox.run("ssh -n db1 pgrep -ax postgres | grep -q ': db1: indexer '")).ok || undefined;
+}
+
 export const connections: Incident<BusyShop> = {
   name: "connections",
   ...teaching,
@@ -193,6 +200,7 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
         await openTransaction(shop, "laptop", "postgres", "ALTER TABLE products ADD color text");
         return fillSlots(shop, { afterQuery: "" });
       },
+      hasFault: (shop) => isConnected(shop, "laptop"),
     },
     {
       name: "database-limit",
@@ -231,16 +239,7 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
     return [headroom, service, ...(service.ok === true ? [await checkLocks(shop)] : [])];
   },
 
-  async hasFault(shop, complication) {
-    const culprit = complication === "pileup" ? "laptop" : "indexer";
-    const isConnected = await shop.hasRow(
-      "db1",
-      `SELECT 1 FROM pg_stat_activity WHERE application_name = '${culprit}'`,
-    );
-    if (isConnected !== undefined) return isConnected;
-    // There may be no slot for a query.
-    return (await shop.sandbox.run("ssh -n db1 pgrep -ax postgres | grep -q ': db1: indexer '")).ok || undefined;
-  },
+  hasFault: (shop) => isConnected(shop, "indexer"),
 
   listEvents: listMonthEndEvents,
 

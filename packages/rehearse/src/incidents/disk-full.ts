@@ -128,6 +128,12 @@ async function checkNextImport(shop: Shop, primary: string): Promise<Check> {
   return { ...check, ok, saw: ok ? "the import is paused or small" : "the import ran again, and wrote megabytes" };
 }
 
+async function isFullOnAny(shop: Shop, hosts: readonly string[], volume: string): Promise<boolean | undefined> {
+  const paths = hosts.map((host) => `/.hosts/${host}${volume}`);
+  const { ok, output } = await shop.sandbox.run(`df --output=pcent ${paths.join(" ")}`);
+  return ok ? [...output.matchAll(/(\d+)%/gu)].some(([, percent]) => Number(percent) >= 90) : undefined;
+}
+
 export const diskFull: Incident<System> = {
   name: "disk-full",
   ...teaching,
@@ -194,6 +200,7 @@ END
           done`);
         return fillPrimary(shop, 0);
       },
+      hasFault: ({ shop }) => isFullOnAny(shop, options.hosts, "/var/lib"),
     },
     {
       name: "consumer-down",
@@ -248,6 +255,7 @@ END
         await shop.client.waitForFailure();
         return { GROW: chooseVolumes };
       },
+      hasFault: ({ shop }) => isFullOnAny(shop, ["db1"], "/mnt/spare"),
     },
     {
       name: "standby-slot",
@@ -291,14 +299,7 @@ END
     ];
   },
 
-  async hasFault({ shop }, complication) {
-    const hosts = complication === "import" ? options.hosts : ["db1"];
-    const volume = complication === "tablespace" ? "/mnt/spare" : "/var/lib";
-    const { ok, output } = await shop.sandbox.run(
-      `df --output=pcent ${hosts.map((host) => `/.hosts/${host}${volume}`).join(" ")}`,
-    );
-    return ok ? [...output.matchAll(/(\d+)%/gu)].some(([, percent]) => Number(percent) >= 90) : undefined;
-  },
+  hasFault: ({ shop }) => isFullOnAny(shop, ["db1"], "/var/lib"),
 
   async checkDamage({ shop, backupEnd, ordersBeforeFeed }) {
     // With enough room, any server that wasn't damaged starts. A replaced primary stays as the operator left it.

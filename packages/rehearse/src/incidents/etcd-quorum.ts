@@ -32,6 +32,13 @@ function chooseConfigFile(printed: string): string | undefined {
 
 const choices: Choices = { KEEP: chooseSurvivor, ETCD_FILE: chooseConfigFile };
 
+/** Any lack of quorum times out, so this looks for signs that the first one ended: writes, or a forced survivor. */
+async function isStillDown({ sandbox }: Cluster, hasEverRecovered: boolean, survivors = ["etcd1"]): Promise<boolean> {
+  if (hasEverRecovered) return false;
+  const logs = survivors.map((host) => `/.hosts/${host}/var/log/journal/etcd.service.log`);
+  return !(await sandbox.run(`grep -qs 'forcing restart' ${logs.join(" ")}`)).ok;
+}
+
 export const etcdQuorum: Incident<Cluster> = {
   name: "etcd-quorum",
   ...teaching,
@@ -73,6 +80,7 @@ has_last_write() {
         await cluster.sandbox.must(signalEtcd("etcd1", "CONT"));
         return choices;
       },
+      hasFault: (cluster, hasEverRecovered) => isStillDown(cluster, hasEverRecovered, ["etcd1", "etcd4"]),
     },
     {
       name: "config-file",
@@ -127,6 +135,7 @@ has_last_write() {
         await cluster.lose(["etcd2", "etcd3"], "etcd1");
         return choices;
       },
+      hasFault: async (cluster, hasEverRecovered) => cluster.client.lastError.includes("database space exceeded") || isStillDown(cluster, hasEverRecovered),
     },
     {
       name: "client-url",
@@ -155,13 +164,7 @@ has_last_write() {
     return [service, voters, reboot, await checkDurable(cluster, writers), await checkMemberLoss(cluster, writers)];
   },
 
-  async hasFault({ client, sandbox }, complication, hasEverRecovered) {
-    if (complication === "alarm" && client.lastError.includes("database space exceeded")) return true;
-    // Any lack of quorum times out, so this looks for signs that the first one ended: writes, or a forced survivor.
-    if (hasEverRecovered) return false;
-    const survivors = complication === "stale" ? "{etcd1,etcd4}" : "etcd1";
-    return !(await sandbox.run(`grep -qs 'forcing restart' /.hosts/${survivors}/var/log/journal/etcd.service.log`)).ok;
-  },
+  hasFault: isStillDown,
 
   async checkDamage(cluster) {
     await cluster.pauseClient();

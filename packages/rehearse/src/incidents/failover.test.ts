@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
+import { findFault } from "../diagnosis.ts";
 import { failure, listNames, indexProblemsByName } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
+import { getComplication } from "../rehearsal.ts";
 import {
   classifyChange,
   createChange,
@@ -11,6 +13,7 @@ import {
   selectOrders,
   selectRole,
 } from "../shop/shop.fixture.ts";
+import { findSeed } from "../testing/control.ts";
 import { failover } from "./failover.ts";
 
 /** db1 is down and db2 was promoted. The consumer has read web1, and web3 is from after the failure. */
@@ -113,12 +116,13 @@ it.each([
   expect(classifyChange(shop, createChange(kind, subject))).toBe(expected);
 });
 
-it.each<[string, Replies, boolean | undefined]>([
-  ["behind", {}, true],
-  ["behind", { "standby.signal": failure() }, false],
-  ["report", {}, true],
-  ["report", { "monthly-report": failure() }, undefined],
-  ["report", { "monthly-report": failure(), "standby.signal": failure() }, false],
-])("only says that the fault of %s is gone after a promotion (case %#)", async (complication, replies, expected) => {
-  expect(await failover.hasFault!(createSystem(replies), complication, false)).toBe(expected);
+it.each<[string, Replies, string]>([
+  ["behind", {}, "present"],
+  ["behind", { "standby.signal": failure() }, "gone"],
+  ["report", {}, "present"],
+  ["report", { "monthly-report": failure() }, "unknown"],
+  ["report", { "monthly-report": failure(), "standby.signal": failure() }, "gone"],
+])("only says that the fault of %s is gone after a promotion (case %#)", async (name, replies, expected) => {
+  const complication = getComplication(failover, findSeed(failover, name));
+  expect(await findFault(failover, complication, createSystem(replies), false)).toBe(expected);
 });

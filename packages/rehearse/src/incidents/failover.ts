@@ -96,13 +96,25 @@ async function checkFeed(shop: FeedShop, primary: string): Promise<Check> {
   ]);
 }
 
-/** By complication, a script that succeeds while something keeps the standbys from taking over. */
-const obstacleScripts: Readonly<Record<string, string>> = {
-  report: `for host in $STANDBYS; do
+const succeeds = async ({ sandbox }: FeedShop, script: string): Promise<boolean> =>
+  (await sandbox.run(`${formatShopSettings(options)}\n${script}`)).ok;
+
+/** Promotion removes this file. */
+const hasNoPrimary = (shop: FeedShop): Promise<boolean> => succeeds(shop, "ls /.hosts/{db2,db3}$DATA/standby.signal");
+
+/** @param findObstacle A script that succeeds while something keeps the standbys from taking over. */
+async function hasObstacle(shop: FeedShop, findObstacle: string): Promise<boolean | undefined> {
+  if (await succeeds(shop, findObstacle)) return true;
+  // The obstacle's fix is done, but the outage isn't a new one until a standby has been promoted.
+  return (await hasNoPrimary(shop)) ? undefined : false;
+}
+
+const findReport = `for host in $STANDBYS; do
     psql -XAth $host postgres -c 'SELECT application_name FROM pg_stat_activity'
-  done | grep -qx monthly-report`,
-  drifted: "for host in $STANDBYS; do psql -Xh $host -U app -c '' 2>&1; done | grep -q 'no pg_hba.conf entry'",
-};
+  done | grep -qx monthly-report`;
+
+const findRejectedLogin =
+  "for host in $STANDBYS; do psql -Xh $host -U app -c '' 2>&1; done | grep -q 'no pg_hba.conf entry'";
 
 export const failover: Incident<FeedShop> = {
   name: "failover",
@@ -170,6 +182,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
         await shop.client.waitForRequests();
         return losePrimary(shop);
       },
+      hasFault: (shop) => hasObstacle(shop, findReport),
     },
     {
       name: "restarted",
@@ -211,6 +224,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
         await shop.must("ssh -n db2 systemctl start postgresql");
         return choices;
       },
+      hasFault: (shop) => hasObstacle(shop, findRejectedLogin),
     },
     {
       name: "purged",
@@ -243,17 +257,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
     return [service, replicated, afterReboot, ...standbys, ...durable, await checkFeed(shop, primary)];
   },
 
-  async hasFault(shop, complication) {
-    const settings = formatShopSettings(options);
-    const succeeds = async (script: string): Promise<boolean> => (await shop.sandbox.run(`${settings}\n${script}`)).ok;
-    // Promotion removes this file.
-    const hasNoPrimary = await succeeds("ls /.hosts/{db2,db3}$DATA/standby.signal");
-    const findObstacle = obstacleScripts[complication];
-    if (findObstacle === undefined) return hasNoPrimary;
-    if (await succeeds(findObstacle)) return true;
-    // The obstacle's fix is done, but the outage isn't a new one until a standby has been promoted.
-    return hasNoPrimary ? undefined : false;
-  },
+  hasFault: hasNoPrimary,
 
   async checkDamage(shop) {
     const primary = await shop.findPrimary();

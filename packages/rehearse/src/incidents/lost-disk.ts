@@ -60,6 +60,12 @@ async function fillRepository(orders: LostOrders): Promise<void> {
   await orders.archive();
 }
 
+/** A restore leaves a backup_label, which recovery renames. */
+async function hasNoRestore({ shop }: LostOrders): Promise<boolean> {
+  const findRestore = "find /.hosts/{spare,db3}/{var,home,tmp} -name 'backup_label*' 2>&- | grep -q .";
+  return !(await shop.sandbox.run(findRestore)).ok;
+}
+
 export const lostDisk: Incident<LostOrders> = {
   name: "lost-disk",
   ...teaching,
@@ -97,6 +103,10 @@ start_apps() { sudo systemctl start shop; }`,
         await fillRepository(orders);
         await orders.lose(`${destroyHost("db1")}; ${destroyHost("db2")}`);
         return choices;
+      },
+      async hasFault(orders) {
+        if (await hasNoRestore(orders)) return true;
+        return orders.shop.hasRow("spare", "SELECT 1 WHERE current_setting('synchronous_standby_names') = 'db2'");
       },
     },
     {
@@ -148,13 +158,7 @@ start_apps() { sudo systemctl start shop; }`,
     ];
   },
 
-  async hasFault({ shop }, complication) {
-    // A restore leaves a backup_label, which recovery renames.
-    const findRestore = "find /.hosts/{spare,db3}/{var,home,tmp} -name 'backup_label*' 2>&- | grep -q .";
-    if (!(await shop.sandbox.run(findRestore)).ok) return true;
-    if (complication !== "old-settings") return false;
-    return shop.hasRow("spare", "SELECT 1 WHERE current_setting('synchronous_standby_names') = 'db2'");
-  },
+  hasFault: hasNoRestore,
 
   async checkDamage(orders) {
     const { shop } = orders;
