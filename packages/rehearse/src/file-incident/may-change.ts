@@ -14,15 +14,22 @@ export function mentions(subject: string, name: string): boolean {
   return words.map((word) => word.toLowerCase()).some((word) => word === wanted || word.startsWith(`${wanted}.`));
 }
 
-const selectOwnedSequences = `SELECT format('%s.%s %s', attrelid::regclass, attname, seqrelid::regclass)
+/** A column and its sequence, such as `orders.id` and `orders_id_seq`. */
+interface OwnedSequence {
+  readonly column: string;
+  readonly sequence: string;
+}
+
+const selectOwnedSequences = `SELECT json_build_object(
+    'column', format('%s.%s', attrelid::regclass, attname), 'sequence', seqrelid::regclass::text)
   FROM pg_sequence JOIN pg_depend ON objid = seqrelid
   JOIN pg_attribute ON (attrelid, attnum) = (refobjid, refobjsubid)`;
 
 /** Adds each named column's sequence, because widening an ID column widens that too. */
 export async function addSequences(shop: Shop, host: string, names: readonly string[]): Promise<readonly string[]> {
-  const pairs = ((await shop.query(host, selectOwnedSequences)) ?? []).map((row) => row.split(" "));
-  const owned = pairs.filter(([column]) => names.some((name) => mentions(column!, name)));
-  return [...names, ...owned.map(([, sequence]) => sequence!)];
+  const all = ((await shop.query(host, selectOwnedSequences)) ?? []).map((row) => JSON.parse(row) as OwnedSequence);
+  const owned = all.filter(({ column }) => names.some((name) => mentions(column, name)));
+  return [...names, ...owned.map(({ sequence }) => sequence)];
 }
 
 /** An index's subject doesn't mention its table. Other parents don't count, or `public` would cover every table. */

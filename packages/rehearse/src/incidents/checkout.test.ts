@@ -57,7 +57,9 @@ it.each([
   ["config", "rates-8", "rates-7", "HTTP 500", "gone"],
 ])("looks for the fault of %s after changing %j to %j, given %j", async (complication, from, to, error, expected) => {
   const store = await createStore(from, to, error);
-  expect(await findFault(checkout, getComplication(checkout, findSeed(checkout, complication)), store, false)).toBe(expected);
+  expect(await findFault(checkout, getComplication(checkout, findSeed(checkout, complication)), store, false)).toBe(
+    expected,
+  );
 });
 
 it("lists the changes to the config beside the database's", () => {

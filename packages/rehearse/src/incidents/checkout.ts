@@ -4,7 +4,13 @@ import { loseHost, onHost } from "../sandbox/hosts.ts";
 import { withBaseline } from "../shop/rules/baseline.ts";
 import { checkDamage } from "../store/check-damage.ts";
 import { checkEarlyStop, checkRecovery } from "../store/check-recovery.ts";
-import { hasBadRelease, hasBadReleaseOrData, hasBadShippingRates, hasOverload, hasTooFewServers } from "../store/find-fault.ts";
+import {
+  hasBadRelease,
+  hasBadReleaseOrData,
+  hasBadShippingRates,
+  hasOverload,
+  hasTooFewServers,
+} from "../store/find-fault.ts";
 import { stallSeconds } from "../store/numbers.ts";
 import { addRelease, breakCoupons, writeJsonPoints } from "../store/releases.ts";
 import type { Edit } from "../store/releases.ts";

@@ -135,7 +135,8 @@ has_last_write() {
         await cluster.lose(["etcd2", "etcd3"], "etcd1");
         return choices;
       },
-      hasFault: async (cluster, hasEverRecovered) => cluster.client.lastError.includes("database space exceeded") || isStillDown(cluster, hasEverRecovered),
+      hasFault: async (cluster, hasEverRecovered) =>
+        cluster.client.lastError.includes("database space exceeded") || isStillDown(cluster, hasEverRecovered),
     },
     {
       name: "client-url",

@@ -57,17 +57,27 @@ export interface Commands {
  * @param isMarkedAsSession Whether the block is marked as a terminal session, such as `console`, or has no language.
  */
 export function removePrompts(code: string, isMarkedAsSession: boolean): Commands {
-  if (!hasPrompt(code)) return { code };
   const lines = code.split("\n");
-  if (isMarkedAsSession) return readLines(lines, "console");
-  const script = readLines(lines, "script").code;
-  const startsWithPrompt = promptPattern.test(lines.find((line) => !/^\s*(?:#|$)/u.test(line))!);
-  return startsWithPrompt ? { ...readLines(lines, "session"), script } : { code: script };
+  const firstPrompt = lines.find((line) => promptPattern.test(line));
+  if (firstPrompt === undefined) return { code };
+  const indent = firstPrompt.slice(0, firstPrompt.indexOf("$"));
+  if (isMarkedAsSession) return readLines(lines, indent, "console");
+  const script = readLines(lines, indent, "script").code;
+  const startsWithPrompt = lines.find((line) => !/^\s*(?:#|$)/u.test(line)) === firstPrompt;
+  return startsWithPrompt ? { ...readLines(lines, indent, "session"), script } : { code: script };
 }
 
-function readLines(lines: readonly string[], style: "script" | "session" | "console"): Commands {
+/**
+ * Separates a block's commands from its sample output. Take a block with the lines `$ whoami` and `postgres`:
+ *
+ * - As a "script", both lines are commands.
+ * - As a "session", which is a shell block that starts with a prompt, `postgres` is sample output.
+ * - As a "console" block, it's also sample output, and a line such as `# reboot` is recorded as `reboot`.
+ *
+ * @param indent The whitespace before the block's first prompt.
+ */
+function readLines(lines: readonly string[], indent: string, style: "script" | "session" | "console"): Commands {
   const isSession = style !== "script";
-  const indent = lines.find((line) => promptPattern.test(line))!.split("$")[0]!;
   const kept: string[] = [];
   const sampleOutput: string[] = [];
   let skippedInput: string | undefined;

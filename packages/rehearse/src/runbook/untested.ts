@@ -9,6 +9,9 @@ const notFoundPatterns = [
   /: failed to (?:run command|execute) ['‘]?([^\s:'’]+)['’]?: No such file/gu,
 ];
 
+const listMissingPaths = (output: string): readonly string[] =>
+  notFoundPatterns.flatMap((pattern) => Array.from(output.matchAll(pattern), (match) => match[1]!));
+
 /**
  * Returns the reason that some of a step's commands didn't run, if there's evidence of one.
  *
@@ -21,9 +24,7 @@ export function explainUntested(
 ): string | undefined {
   const plain = stripVTControlCharacters(output);
   const words = new Set(codeSoFar.split(/[^\w.+-]+/u));
-  const printed = notFoundPatterns
-    .flatMap((pattern) => [...plain.matchAll(pattern)].map((match) => match[1]!))
-    .filter((name) => words.has(name.split("/").at(-1)!));
+  const printed = listMissingPaths(plain).filter((path) => words.has(path.slice(path.lastIndexOf("/") + 1)));
   const names = [...new Set([...notFound, ...printed])];
   if (names.length > 0) return `${names.join(", ")} ${names.length === 1 ? "wasn't" : "weren't"} found`;
   if (/^bash: (?:eval: |-c: )?(?:line \d+: )?(?:syntax error|unexpected EOF)/mu.test(plain))

@@ -1,10 +1,10 @@
 import type { AnyIncident } from "../incident.ts";
-import { getComplication } from "../rehearsal.ts";
+import { getComplication, getVariation } from "../rehearsal.ts";
 
 /** Says what caused the incident, and then what complicated it. */
 export function describeCause(incident: AnyIncident, seed: number): string {
-  const { name, reveal } = getComplication(incident, seed);
+  const { reveal } = getComplication(incident, seed);
   if (incident.file !== undefined) return reveal;
-  const rootCause = incident.variations[name]!.rootCause ?? incident.rootCause;
+  const rootCause = getVariation(incident, seed).rootCause ?? incident.rootCause;
   return rootCause === undefined ? reveal : `${rootCause} ${reveal}`;
 }

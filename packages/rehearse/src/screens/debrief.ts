@@ -5,7 +5,7 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import { combineVerdicts } from "../grade.ts";
 import type { GradedCheck, Verdict } from "../grade.ts";
 import type { AnyIncident, IncidentEvent } from "../incident.ts";
-import { getComplication } from "../rehearsal.ts";
+import { getComplication, getVariation } from "../rehearsal.ts";
 import { formatDocsCommand } from "../runbook/read-runbook.ts";
 import { combineRuns } from "../runbook/run-runbook.ts";
 import type { RunbookRun } from "../runbook/run-runbook.ts";
@@ -111,7 +111,7 @@ function formatReplayCommand({ incident, seed, hasTraffic }: Attempt): string {
 
 function findTakeaway({ incident, seed }: Attempt, failures: readonly Failure[]): Pick<Debrief, "takeaway"> {
   if (incident.file !== undefined) return {};
-  const { clue, takeaway = incident.takeaway } = incident.variations[getComplication(incident, seed).name]!;
+  const { clue, takeaway = incident.takeaway } = getVariation(incident, seed);
   return {
     takeaway: {
       clue: failures.some((failure) => failure.clue === clue) ? undefined : clue,

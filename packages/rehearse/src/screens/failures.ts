@@ -2,7 +2,7 @@
 import type { Diagnosis } from "../diagnosis.ts";
 import type { GradedCheck } from "../grade.ts";
 import type { AnyIncident } from "../incident.ts";
-import { getComplication } from "../rehearsal.ts";
+import { getVariation } from "../rehearsal.ts";
 import { findStep } from "../runbook/read-runbook.ts";
 import type { Lesson } from "../teaching/teaching.ts";
 import { truncate } from "../timeline/format-timeline.ts";
@@ -49,9 +49,15 @@ function describeDiagnosis({ cause, hasErrorChanged, error, errorAtAlert, wait }
   ].join(" ");
 }
 
-/** Returns `undefined` if the only lesson is the fault's, and there's no evidence that the fault is still there. */
+/**
+ * Chooses between the complication's specific lesson and the incident's general one. For example, if blocked-table's
+ * "rewrite" fails "schema" once checkout is back, its specific lesson would say to end a migration that's already gone,
+ * so the general one only says to drop the invalid index.
+ *
+ * Returns `undefined` if the only lesson is the fault's, and there's no evidence that the fault is still there.
+ */
 function findLesson({ incident, seed, diagnosis }: Context, { name, isDamage }: GradedCheck): Lesson | undefined {
-  const variation = incident.file === undefined ? incident.variations[getComplication(incident, seed).name] : undefined;
+  const variation = incident.file === undefined ? getVariation(incident, seed) : undefined;
   const specific = variation?.explains.includes(name) === true ? variation : undefined;
   const general = incident.lessons[name];
   if (specific === undefined && general === undefined) throw new Error(`${incident.name} has no lesson for "${name}".`);

@@ -1,5 +1,5 @@
 import type { AnyIncident, FileIncident, Incident } from "../incident.ts";
-import { getComplication, settingsFile } from "../rehearsal.ts";
+import { getComplication, getVariation, settingsFile } from "../rehearsal.ts";
 import { formatDocsCommand, nameStockSteps, solutionFile } from "../runbook/read-runbook.ts";
 import type { Advice } from "../teaching/teaching.ts";
 import { describeCause } from "./cause.ts";
@@ -34,8 +34,7 @@ function listFileHints(incident: FileIncident, width: number): readonly Hint[] {
 }
 
 function listStockHints(incident: Incident, seed: number, width: number): readonly Hint[] {
-  const { name } = getComplication(incident, seed);
-  const { look, clue, fix, commands = [] } = incident.variations[name]!;
+  const { look, clue, fix, commands = [] } = getVariation(incident, seed);
   const format = (...parts: readonly Advice[]): string => parts.map((part) => formatAdvice(part, width)).join("\n\n");
   return [
     { body: format(look), next: "The next one explains how to read what you find, without the answer." },

@@ -113,7 +113,10 @@ async function checkStall(store: Store): Promise<Check> {
   };
 }
 
-/** Sends overlapping orders and retries, which ordinary customers don't. The damage checks grade the result. */
+/**
+ * Sends overlapping orders and retries, which ordinary customers don't. For example, two orders from one customer at
+ * once lose points if the app updates the balance without a lock. The damage checks grade the result.
+ */
 async function sendOverlaps(store: Store): Promise<void> {
   for (let round = 0; round < overlapRounds && store.overlapProblem === undefined; round++) {
     store.overlapProblem = await store.world.sendOverlaps();
@@ -132,11 +135,12 @@ export async function checkRecovery(store: Store, onStage?: (stage: string) => v
     { stage: "looking for hidden errors", check: checkHiddenErrors },
   ]) {
     onStage?.(stage);
-    checks.push(await check(store));
-    if (checks.at(-1)!.ok !== true) break;
+    const result = await check(store);
+    checks.push(result);
+    if (result.ok !== true) break;
   }
   // Lost points are evidence even on a machine that was too busy for a trial.
-  if (checks.at(-1)!.ok !== false) {
+  if (checks.every(({ ok }) => ok !== false)) {
     onStage?.("sending overlapping orders and retries");
     await sendOverlaps(store);
   }

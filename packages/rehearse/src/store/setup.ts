@@ -48,11 +48,12 @@ export const readConfig = ({ files }: Setup): ReadonlyMap<string, string> =>
 /** Lists the servers that nginx sends orders to. */
 export function listPool({ files }: Setup): readonly string[] {
   const nginx = [...files].filter(([path]) => path.startsWith("/.hosts/lb/")).map(([, text]) => text);
-  const servers = nginx
-    .join("\n")
-    .replaceAll(/#.*/gu, "")
-    .matchAll(/\bserver\s+(web\d):([^;]*);/gu);
-  return [...new Set([...servers].filter(([, , options]) => !/\bdown\b/u.test(options!)).map(([, host]) => host!))];
+  const config = nginx.join("\n").replaceAll(/#.*/gu, "");
+  const servers = Array.from(config.matchAll(/\bserver\s+(web\d):([^;]*);/gu), ([, host, options]) => ({
+    host: host!,
+    isDown: /\bdown\b/u.test(options!),
+  }));
+  return [...new Set(servers.filter(({ isDown }) => !isDown).map(({ host }) => host))];
 }
 
 /** Lists the lines that `others` lacks, or has fewer copies of. */
@@ -93,9 +94,11 @@ function describeCode(before: Setup, after: Setup, release: string): readonly st
 }
 
 function describeReleases(before: Setup, after: Setup): readonly string[] {
-  const groups = [...Map.groupBy(after.releases.keys(), (host) => after.releases.get(host)!)];
+  const groups = [...Map.groupBy(after.releases, ([, release]) => release)];
+  // Every server runs the same release at the alert.
   const [original] = before.releases.values();
-  const lines = groups.flatMap(([release, hosts]) => {
+  const lines = groups.flatMap(([release, entries]) => {
+    const hosts = entries.map(([host]) => host);
     if (release !== original) return [`${release} replaced ${original} on ${formatList(hosts)}`];
     return groups.length === 1 ? [] : [`${original} was left on ${formatList(hosts)}, unlike the other servers`];
   });

@@ -3,6 +3,7 @@ import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
 import type { Timeline, TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { toSingleLine } from "@fieldbook/kernel/printable";
+import assert from "node:assert";
 import type { IncidentEvent } from "../incident.ts";
 
 const labelWidth = 10;
@@ -69,9 +70,19 @@ function formatScript(text: string): string {
   return lines.slice(Math.max(0, firstCommand)).join(" ↵ ");
 }
 
-function listEntries(listed: readonly TimelineCommand[], events: readonly IncidentEvent[], width: number): string[] {
+interface ListedCommand extends TimelineCommand {
+  readonly letter: string;
+}
+
+function addLetter(command: TimelineCommand, index: number): ListedCommand {
+  const letter = letters[index];
+  assert(letter !== undefined, `A timeline can list at most ${letters.length} commands.`);
+  return { ...command, letter };
+}
+
+function listEntries(listed: readonly ListedCommand[], events: readonly IncidentEvent[], width: number): string[] {
   const entries = [
-    ...listed.map(({ at, text }, index) => ({ at, mark: letters[index]!, text: formatScript(text) })),
+    ...listed.map(({ at, text, letter }) => ({ at, mark: letter, text: formatScript(text) })),
     ...events.map(({ at, text }) => ({ at, mark: "*", text: `-- ${text} --` })),
   ];
   return entries
@@ -94,13 +105,11 @@ export function formatTimeline(timeline: Timeline, width: number, events: readon
   const chart = drawRequests(buckets, width, pageLabel, formatElapsed(start + seconds));
   if (commands.length === 0) return chart.join("\n");
 
-  // Where commands share a column, it shows the first one that's listed.
-  const listed = selectListed({ ...timeline, commands }, events);
+  const listed = selectListed({ ...timeline, commands }, events).map(addLetter);
   const marks = Array.from({ length }, () => " ");
-  for (const command of commands) {
-    const column = findColumn(command.at);
-    if (!letters.includes(marks[column]!)) marks[column] = letters[listed.indexOf(command)] ?? "'";
-  }
+  for (const { at } of commands) marks[findColumn(at)] = "'";
+  // Where commands share a column, it shows the first one that's listed.
+  for (const { at, letter } of listed.toReversed()) marks[findColumn(at)] = letter;
   const marked = chart.toSpliced(-1, 0, formatRow("commands", marks.join("")));
   const others = commands.length - listed.length;
   const rest = others === 0 ? [] : [formatRow("'", pluralize(others, "other command"))];

@@ -111,7 +111,9 @@ export class Baseline {
   /** Compares each table's rows. Returns `undefined` if they can't be read. */
   async compareTables(host: string): Promise<readonly RowComparison[] | undefined> {
     const current = await readRows(this.#shop, host, this.#state.tables);
-    return current?.map(([{ name, healthyRows, brokenRows }, rows]) => compareRows(name, healthyRows, brokenRows, rows));
+    return current?.map(([{ name, healthyRows, brokenRows }, rows]) =>
+      compareRows(name, healthyRows, brokenRows, rows),
+    );
   }
 
   /** Applies both rules. The roles, schema, and rows are read from `dataHost`, which may be a copy of `primary`. */

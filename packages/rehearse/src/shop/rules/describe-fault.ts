@@ -24,7 +24,8 @@ export function describeFaultDamage(state: RecordedState): readonly string[] {
 /** Removing the fault's objects counts as undoing it. But the shop may be meant to keep one, so that needs review. */
 export function describeRemovedFaultObjects(state: RecordedState, current: readonly Fact[]): readonly string[] {
   const isObject = (change: Change): boolean => ["object", "index"].includes(change.kind) || isSlot(change);
-  const isFromFault = ({ subject }: Change): boolean => !state.healthy.database.some((fact) => fact.subject === subject);
+  const isFromFault = ({ subject }: Change): boolean =>
+    !state.healthy.database.some((fact) => fact.subject === subject);
   return listRemovals(getLatestSnapshot(state).database, current)
     .filter((change) => isObject(change) && isFromFault(change))
     .map(({ subject }) => `${subject}, which the fault created, was removed`);

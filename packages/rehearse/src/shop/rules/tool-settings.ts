@@ -1,4 +1,5 @@
 // Reads PgBouncer's and pgBackRest's config files, and decides which changes to them are damage.
+import assert from "node:assert";
 import type { Servers } from "../servers.ts";
 import { compareFacts, describeChange } from "./facts.ts";
 import type { Change, Fact } from "./facts.ts";
@@ -68,6 +69,11 @@ const toFact = (tool: string, [name, value]: Setting): Fact => ({
   inherited: knownDefaults.get(name) ?? defaultValue,
 });
 
+function getSettingName({ setting, subject }: Change): string {
+  assert(setting !== undefined, `${subject} isn't a setting.`);
+  return setting.name;
+}
+
 const isRetention = (name: string): boolean => name.startsWith("repo1-retention-");
 
 /** pgBackRest's largest retention value, which means forever. */
@@ -87,28 +93,39 @@ function retainsAsMuch(name: string, before: ReadonlyMap<string, string>, after:
   return Number(after.get(name) ?? forever) >= Math.min(Number(before.get(name) ?? forever), limit);
 }
 
+/** Lists each change once. One that's safe for one backup command and harmful for another counts as harmful. */
+function mergeDuplicates(changes: readonly Change[]): readonly Change[] {
+  const byDescription = new Map<string, Change>();
+  for (const change of changes) {
+    const description = describeChange(change);
+    const earlier = byDescription.get(description);
+    if (earlier === undefined || (isHarmfulToolChange(change) && !isHarmfulToolChange(earlier))) {
+      byDescription.set(description, change);
+    }
+  }
+  return [...byDescription.values()];
+}
+
 /** Compares the values that take effect. Each backup command is separate, so one's section can't hide another's change. */
 export function compareToolConfigs(earlier: readonly ToolConfigs[], current: ToolConfigs): readonly Change[] {
+  const latest = earlier.at(-1);
+  assert(latest !== undefined, "A comparison needs at least one earlier config.");
   const compare = (tool: string, listSettings: (configs: ToolConfigs) => readonly Setting[]): readonly Change[] => {
     const listFacts = (configs: ToolConfigs) => listSettings(configs).map((setting) => toFact(tool, setting));
     return compareFacts(earlier.map(listFacts), listFacts(current));
   };
   const compareBackups = (command: string): readonly Change[] => {
     const listSettings = ({ pgBackRest }: ToolConfigs) => listBackupSettings(pgBackRest, command);
+    const [before, after] = [new Map(listSettings(latest)), new Map(listSettings(current))];
     return compare("pgBackRest", listSettings).map((change) => {
-      const { name } = change.setting!;
-      const isSafe =
-        isRetention(name) &&
-        retainsAsMuch(name, new Map(listSettings(earlier.at(-1)!)), new Map(listSettings(current)));
-      return isSafe ? { ...change, retainsAsMuch: true } : change;
+      const name = getSettingName(change);
+      return isRetention(name) && retainsAsMuch(name, before, after) ? { ...change, retainsAsMuch: true } : change;
     });
   };
-  const changes = [
+  return mergeDuplicates([
     ...compare("PgBouncer", ({ pgBouncer }) => listPoolerSettings(pgBouncer)),
     ...backupCommands.flatMap(compareBackups),
-  ];
-  // The same change can be safe for one command and harmful for another.
-  return [...Map.groupBy(changes, describeChange).values()].map((same) => same.find(isHarmfulToolChange) ?? same[0]!);
+  ]);
 }
 
 /** Reads the pooler's config and the primary's backup config. Returns `undefined` if a file can't be read. */
@@ -134,8 +151,8 @@ const splitList = (list: string): readonly string[] => list.split(",").map((item
 
 /** Matches the changes that are known to do harm. Any other change is shown without being graded. */
 export function isHarmfulToolChange(change: Change): boolean {
-  const { setting, from, to } = change;
-  const { name } = setting!;
+  const { from, to } = change;
+  const name = getSettingName(change);
   if (isRetention(name)) return change.retainsAsMuch !== true;
   if (name === "admin_users") return splitList(from!).some((user) => !splitList(to!).includes(user));
   if (backupSafeguards.has(name)) return to === "n";
