@@ -3,6 +3,7 @@ import { combineVerdicts, gradeCheck } from "./grade.ts";
 import type { Verdict } from "./grade.ts";
 import { blockedTable } from "./incidents/blocked-table.ts";
 import { failover } from "./incidents/failover.ts";
+import { redisFull } from "./incidents/redis-full.ts";
 import { findStep } from "./runbook/read-runbook.ts";
 
 it.each([
@@ -12,6 +13,11 @@ it.each([
 ])("says that a check is prevented by %s", (_, name, id) => {
   const check = { name, ok: false, saw: "", consequence: "" };
   expect(gradeCheck(blockedTable, check, true).preventedBy).toBe(findStep(blockedTable, id).title);
+});
+
+it("doesn't say that a higher limit prevents every Redis outage", () => {
+  const check = { name: "service", ok: false, saw: "", consequence: "" };
+  expect(gradeCheck(redisFull, check, false).preventedBy).toBe(findStep(redisFull, "find-memory-use").title);
 });
 
 it("gives the title of the step that prevents a failure, not its ID", () => {

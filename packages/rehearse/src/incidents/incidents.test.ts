@@ -44,7 +44,7 @@ describe.each(incidents)("$name", (incident) => {
   it("only refers to steps by IDs that appear once in its runbook", async () => {
     const skipped = (await loadControls(incident)).flatMap(({ skippedSteps = [] }) => skippedSteps);
     const lessons = [...Object.values(incident.lessons), ...Object.values(incident.variations)];
-    const cited = lessons.flatMap(({ step, closestStep }) => step ?? closestStep ?? []);
+    const cited = lessons.flatMap(({ step, closestStep }) => [step, closestStep].filter((id) => id !== undefined));
     const ids = [incident.defaultStep, ...cited, ...skipped];
     expect(ids.filter((id) => steps.filter((step) => step.id === id).length !== 1)).toEqual([]);
   });

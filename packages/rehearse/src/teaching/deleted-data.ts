@@ -50,7 +50,7 @@ export const teaching: Teaching = {
     "rows back": {
       clue: "/var/log/cleanup.log had the job's start time, its condition, and how many orders it deleted.",
       fix: "Restore a copy from that time on spare, and copy back the missing orders and their lines, with the same IDs.",
-      step: "stage-rows",
+      step: "restore-read-only-copy",
     },
     "job stopped": {
       clue: "cleanup.timer was enabled, and the condition in /etc/cleanup.sh matched real customers.",

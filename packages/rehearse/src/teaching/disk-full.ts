@@ -86,7 +86,7 @@ export const teaching: Teaching = {
     "one primary": {
       clue: "db1 was only out of space, so it would accept writes again once it had room.",
       fix: "Give db1 room instead of promoting a standby.",
-      step: "find-full-volumes",
+      step: "grow-full-volumes",
     },
     "nothing lost": {
       ...sharedLessons["nothing lost"],

@@ -11,8 +11,9 @@ const makeRoom: Lesson = {
   clue: "redis-cli --memkeys showed that the list of jobs took most of the memory, and its worker was down.",
   fix: "The queue will keep growing, so raise the limit to half of the server's memory, and save it.",
   commands: [raiseLimit, saveConfig],
-  // This step chooses among the runbook's three fixes, so it's the only one that's right in every complication.
-  step: "find-memory-use",
+  step: "raise-limit",
+  // A higher limit doesn't fix no-ttl or subscriber. This step chooses among the runbook's three fixes.
+  closestStep: "find-memory-use",
 };
 
 export const teaching: Teaching = {
@@ -94,7 +95,6 @@ export const teaching: Teaching = {
         commands: [findBigKeys, `${redis} INFO memory | grep ^maxmemory`],
       },
       ...makeRoom,
-      step: "raise-limit",
       explains: ["service", "an hour later"],
     },
     subscriber: {

@@ -57,8 +57,11 @@ describe.each(incidents)("$name", (incident) => {
     }
   });
 
-  it("names at most one step in each lesson", () => {
-    expect(lessons.filter(({ step, closestStep }) => step !== undefined && closestStep !== undefined)).toEqual([]);
+  it("only names a second step for a check if a complication needs a different one", () => {
+    const redundant = Object.entries(incident.lessons)
+      .filter(([, { step, closestStep }]) => step !== undefined && closestStep !== undefined)
+      .filter(([check, { step }]) => !variations.some((own) => own.explains.includes(check) && own.step !== step));
+    expect(redundant).toEqual([]);
   });
 
   it("only links to lessons that the book has", () => {

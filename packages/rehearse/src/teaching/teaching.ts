@@ -12,9 +12,12 @@ export interface Lesson {
   readonly clue: string;
   readonly fix: string;
   readonly commands?: readonly string[];
-  /** The ID of the runbook's step that covers it, if one does. The debrief cites it, and so does `preventedBy`. */
+  /** The ID of the runbook's step that covers it, if one does. The debrief cites it, and by default so does `preventedBy`. */
   readonly step?: string;
-  /** For a lesson without a `step`, a step ID that replaces the incident's `defaultStep`. The debrief doesn't cite it. */
+  /**
+   * The step ID for `preventedBy`, which is the same in every complication. Only set it if there's no `step`, or if
+   * `step` would be the wrong advice in a complication that has its own lesson. The debrief doesn't cite it.
+   */
   readonly closestStep?: string;
 }
 
