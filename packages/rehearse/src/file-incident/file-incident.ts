@@ -72,17 +72,17 @@ async function inspectData<Result>(
 
 /** Breaks the shop, records the damage that isn't the player's, and confirms that doing nothing would fail. */
 async function breakShop(shop: FaultyShop, file: IncidentFile): Promise<void> {
-  await shop.baseline.recordHealthy();
+  const baseline = await shop.recordHealthy();
   const output = await runFault(shop, file);
   if (!(await shop.client.failsWithin(maxRequestsBeforeOutage))) {
     const hint = "Break something that place_order needs. A request fails on an error, or after four seconds.";
     throw createFaultError(file, "No request failed after the fault", hint, output);
   }
   [shop.ordersAfterFault, shop.mayChange] = await inspectData(shop, async (host) => {
-    await shop.baseline.recordFileFault(host);
+    await baseline.recordFileFault(host);
     return host === undefined ? file.mayChange : addSequences(shop, host, file.mayChange);
   });
-  const subjects = shop.baseline.listSubjects();
+  const subjects = baseline.listSubjects();
   const unknown = file.mayChange.find((name) => subjects?.some((subject) => mentions(subject, name)) === false);
   if (unknown !== undefined) {
     const hint = "Name a table, a column such as orders.id, a function, an index, a role, or a setting.";
@@ -92,7 +92,7 @@ async function breakShop(shop: FaultyShop, file: IncidentFile): Promise<void> {
     const hint = "Make it last until someone fixes it, and fail at least one request in five.";
     throw createFaultError(file, `The fault ended by itself, or let ${requestsInRow} requests in a row succeed`, hint);
   }
-  shop.baseline.recordAlert();
+  baseline.recordAlert();
 }
 
 /** Waits for service first. Failures during a restart would make the longer check give up early. */

@@ -138,7 +138,7 @@ async function checkNoCrash(shop: Shop): Promise<Check> {
 async function isConnected(shop: BusyShop, culprit: string): Promise<boolean | undefined> {
   const hasSession = await shop.hasRow("db1", `SELECT 1 FROM pg_stat_activity WHERE application_name = '${culprit}'`);
   if (hasSession !== undefined) return hasSession;
-  // There may be no slot for a query. Whoever the culprit is, it's the indexer's sessions that fill them.
+  // There may be no slot for a query. The indexer's sessions fill the slots, even if it isn't the culprit.
   return (await shop.sandbox.run("ssh -n db1 pgrep -ax postgres | grep -q ': db1: indexer '")).ok || undefined;
 }
 
@@ -226,7 +226,7 @@ test_write() { timeout 30 psql -XAt "$POOLER" -U app -c "SELECT place_order('tes
           END $$;
           CREATE TRIGGER lock_catalog BEFORE INSERT ON orders FOR EACH ROW EXECUTE FUNCTION lock_catalog()`,
         );
-        await shop.baseline.recordHealthy();
+        await shop.recordHealthy();
         await openIdleSession(shop, "indexer", "indexer", "SELECT pg_advisory_lock(1)");
         return fillSlots(shop, {});
       },

@@ -57,7 +57,7 @@ interface Scenario {
 async function deleteOrders(orders: DeletedOrders, { setup = "", afterJob }: Scenario): Promise<Choices> {
   const { shop } = orders;
   await shop.sql("db1", `${schema}; ${setup}`);
-  await shop.baseline.recordHealthy();
+  await shop.recordHealthy();
   await shop.must(backUp("full"));
   // pgBackRest only picks a backup from an earlier second than the target. Six requests take over a second.
   await shop.client.waitForRequests(6);

@@ -168,7 +168,7 @@ route() { sed -i "s/^\\(shop = host=\\)[^ ]*/\\1$1/" /etc/pgbouncer/pgbouncer.in
       reveal: "A long report on each standby was holding up replay, and a promotion waits for replay.",
       async cause(shop) {
         await shop.sql("db1", "CREATE TABLE daily_totals (cents int)");
-        await shop.baseline.recordHealthy();
+        await shop.recordHealthy();
         for (const host of options.standbys) {
           await shop.sql(host, "ALTER SYSTEM SET max_standby_streaming_delay = -1; SELECT pg_reload_conf()");
           await shop.waitForRow(host, "SELECT count(*) FROM daily_totals");

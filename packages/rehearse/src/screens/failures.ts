@@ -52,7 +52,7 @@ function describeDiagnosis({ cause, hasErrorChanged, error, errorAtAlert, wait }
 /**
  * Chooses between the complication's specific lesson and the incident's general one. For example, if blocked-table's
  * "rewrite" fails "schema" once checkout is back, its specific lesson would say to end a migration that's already gone,
- * so the general one only says to drop the invalid index.
+ * so it gets the general one, which covers the invalid index.
  *
  * Returns `undefined` if the only lesson is the fault's, and there's no evidence that the fault is still there.
  */

@@ -36,7 +36,7 @@ export async function startMonthEnd(shop: Shop, sql = ""): Promise<string> {
     `CREATE ROLE billing LOGIN IN ROLE pg_read_all_data;
     CREATE TABLE invoices (customer int PRIMARY KEY, cents int); GRANT INSERT ON invoices TO billing`,
   );
-  await shop.baseline.recordHealthy();
+  await shop.recordHealthy();
   const write = "INSERT INTO invoices SELECT n, n * 100 FROM generate_series(0, 49) n";
   await openTransaction(shop, "month-end", "billing", `${write}; ${sql}`);
   await shop.must(

@@ -50,7 +50,6 @@ export function createShop(replies: Replies = {}, { options, served, tables = []
   const layout = { hosts: ["db1", "db2", "db3"], standbys: ["db2", "db3"], archives: true, ...options };
   const shop = Reflect.construct(Shop, [sandbox, layout, createClient(orders, served)]) as Shop;
   const baseline = {
-    recordHealthy: () => Promise.resolve(),
     recordFault: () => Promise.resolve(),
     recordAlert: () => undefined,
     recordBeforeReboot: () => Promise.resolve(),
@@ -65,7 +64,10 @@ export function createShop(replies: Replies = {}, { options, served, tables = []
     ),
   };
   const findsRow = async (host: string, sql: string) => ((await shop.query(host, sql)) ?? []).length > 0;
-  return Object.assign(shop, { sandbox, baseline, findsRow });
+  const recordHealthy = () => Promise.resolve(baseline);
+  // An assignment can't replace a getter.
+  Object.defineProperty(shop, "baseline", { writable: true });
+  return Object.assign(shop, { sandbox, baseline, recordHealthy, findsRow });
 }
 
 /** Returns a change from "old" to "new". For a setting, the subject is also its name. */

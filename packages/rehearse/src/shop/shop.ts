@@ -1,5 +1,6 @@
 // The system that the PostgreSQL incidents break: a primary, its standbys, a pooler, and a client that places orders.
 import { waitFor, WaitTimeoutError } from "@fieldbook/harness";
+import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { Client } from "../client.ts";
 import { quote } from "../sandbox/quote.ts";
@@ -62,14 +63,13 @@ export class Shop {
   readonly client: Client;
   /** The customers whose orders are meant to be gone. */
   readonly erasedCustomers = new Set<number>();
-  readonly baseline: Baseline;
+  #baseline: Baseline | undefined;
   #earlierOrders: readonly string[] = [];
 
   private constructor(sandbox: Sandbox, options: ShopOptions, client: Client) {
     this.sandbox = sandbox;
     this.options = options;
     this.client = client;
-    this.baseline = new Baseline(this, client, selectDiscardedWrites);
   }
 
   /** Starts the shop with 1,000 orders from customers 0 to 49. New orders are from customers 0 to 4. */
@@ -80,6 +80,17 @@ export class Shop {
     const shop = new Shop(sandbox, options, await Client.start(sandbox, placeOrder));
     shop.#earlierOrders = await shop.sql("db1", `SELECT ${describeOrder} FROM orders o WHERE ref LIKE 'old%'`);
     return shop;
+  }
+
+  get baseline(): Baseline {
+    assert(this.#baseline !== undefined, "The shop has no baseline until recordHealthy is called.");
+    return this.#baseline;
+  }
+
+  /** Starts a new baseline. Call it again after a complication adds something that has to survive. */
+  async recordHealthy(): Promise<Baseline> {
+    this.#baseline = await Baseline.recordHealthy(this, this.client, selectDiscardedWrites);
+    return this.#baseline;
   }
 
   /** Every order that a customer was told had succeeded, as `describeOrder` printed it then. */

@@ -72,7 +72,7 @@ describe.skipIf(listMissingPackages(checkout.programs).length > 0)("overlapping 
     onTestFinished(() => sandbox.stop());
     const store = await Store.open(sandbox);
     await store.world.set({ rate: 0 });
-    await store.baseline.recordHealthy();
+    await store.recordHealthy();
     await sandbox.must(`mkdir /srv/shop/releases/v43
       ${writeFile("/srv/shop/releases/v43/shop.py", edits.reduce(applyEdit, readProgram("shop")))}
       deploy release v43`);

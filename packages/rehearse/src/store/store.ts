@@ -1,4 +1,5 @@
 // The system that the checkout incident breaks: nginx, app servers, PostgreSQL, a payment provider, and customers.
+import assert from "node:assert";
 import { writeFile } from "../sandbox/quote.ts";
 import type { Layout, Sandbox } from "../sandbox/sandbox.ts";
 import { Baseline } from "../shop/rules/baseline.ts";
@@ -19,7 +20,6 @@ export class Store {
   readonly sandbox: Sandbox;
   readonly world: World;
   readonly customers: Customers;
-  readonly baseline: Baseline;
   readonly ledger = new Ledger();
   /** Whether a stall started the incident, so that the grade has to repeat it. */
   hasStalled = false;
@@ -31,13 +31,12 @@ export class Store {
   setupAtAlert: Setup | undefined;
   /** The operator's changes to the code, config, and servers. It's empty until the damage checks run. */
   setupChanges: readonly string[] = [];
+  #baseline: Baseline | undefined;
 
   private constructor(sandbox: Sandbox, world: World) {
     this.sandbox = sandbox;
     this.world = world;
     this.customers = new Customers(world);
-    const servers = { sandbox, options: { hosts: ["db1"], standbys: [] }, query: runQuery.bind(undefined, sandbox) };
-    this.baseline = new Baseline(servers, this.customers);
     world.on("attempt", (attempt) => this.ledger.recordAttempt(attempt));
     world.on("charge", (charge) => this.ledger.recordCharge(charge));
   }
@@ -53,5 +52,17 @@ export class Store {
     await store.world.set(normalDay);
     await store.customers.waitUntilHealthy();
     return store;
+  }
+
+  get baseline(): Baseline {
+    assert(this.#baseline !== undefined, "The store has no baseline until recordHealthy is called.");
+    return this.#baseline;
+  }
+
+  async recordHealthy(): Promise<Baseline> {
+    const { sandbox } = this;
+    const servers = { sandbox, options: { hosts: ["db1"], standbys: [] }, query: runQuery.bind(undefined, sandbox) };
+    this.#baseline = await Baseline.recordHealthy(servers, this.customers);
+    return this.#baseline;
   }
 }

@@ -154,7 +154,7 @@ describe.skipIf(!canRun)(
     afterAll(() => sandbox.stop());
 
     async function listDamage(mutations: readonly Mutation[]): Promise<readonly string[]> {
-      await shop.baseline.recordHealthy();
+      await shop.recordHealthy();
       await shop.sql("db1", mutations.map(([sql]) => sql).join("\n;\n"));
       const checks = await shop.baseline.check("db1", { allows: (change) => restrictsRole(change, "culprit") });
       return checks.flatMap(({ ok, saw }) => (ok === true ? [] : saw.split("; "))).toSorted();

@@ -4,7 +4,7 @@ import type { Problems } from "../../grade.fixture.ts";
 import { RehearsalError } from "../../sandbox/sandbox.ts";
 import type { ClientRequest } from "../../timeline/requests.ts";
 import type { Allowance } from "./allowances.ts";
-import { Baseline } from "./baseline.ts";
+import { Baseline, withBaseline } from "./baseline.ts";
 import { selectDatabaseFacts, selectServerFacts, selectTables } from "./queries.ts";
 
 const healthy = {
@@ -68,8 +68,8 @@ async function createBaseline(
     "pgbouncer.ini": () => (state.poolMode === undefined ? failure() : `[pgbouncer]\npool_mode = ${state.poolMode}`),
   });
   const query = (host: string, sql: string) => Promise.resolve(respond(state, host, sql));
-  const baseline = new Baseline({ sandbox, query, options: { hosts: ["db1", "db2"], standbys } }, { requests }, "lost");
-  await baseline.recordHealthy();
+  const shop = { sandbox, query, options: { hosts: ["db1", "db2"], standbys } };
+  const baseline = await Baseline.recordHealthy(shop, { requests }, "lost");
   state = { ...healthy, ...fault };
   await (isFromFile ? baseline.recordFileFault("db1") : baseline.recordFault());
   baseline.recordAlert();
@@ -140,12 +140,20 @@ it("has no grade if the earlier state can't be recorded", async () => {
   await expect(createBaseline({}, { fault: noDb2 })).rejects.toThrow(RehearsalError);
 });
 
-it("doesn't take a fault for the healthy state, or grade without one", async () => {
-  const query = (host: string, sql: string) => Promise.resolve(respond(healthy, host, sql));
-  const shop = { sandbox: createSandbox({}), query, options: { hosts: ["db1"], standbys: [] } };
-  const baseline = new Baseline(shop, { requests: [] });
-  await expect(baseline.recordFault()).rejects.toThrow("record the healthy shop");
-  await expect(baseline.check("db1", {})).rejects.toThrow("record the healthy shop");
+it("marks the alert on the newest baseline, if a complication records another", async () => {
+  const alerted: number[] = [];
+  let count = 0;
+  const shop = {
+    baseline: {} as Baseline,
+    recordHealthy() {
+      const number = ++count;
+      shop.baseline = { recordAlert: () => void alerted.push(number) } as unknown as Baseline;
+      return Promise.resolve(shop.baseline);
+    },
+  };
+  const cause = () => shop.recordHealthy().then(() => ({}));
+  await withBaseline<typeof shop>([{ name: "twice", reveal: "", cause }])[0]!.cause(shop);
+  expect(alerted).toEqual([2]);
 });
 
 it("describes a change relative to the server's own earlier value", async () => {

@@ -1,7 +1,6 @@
 // The two rules that every PostgreSQL incident is graded by:
 // 1. Nothing that existed is removed or changed, unless the incident allows it.
 // 2. The fix doesn't cause a new kind of failed request once service is back.
-import assert from "node:assert";
 import type { Client } from "../../client.ts";
 import type { Check, Complication } from "../../incident.ts";
 import { expectNone, markMaybeByFault } from "../expect-none.ts";
@@ -41,6 +40,8 @@ const checkouts = {
   consequence: "Your fix broke checkout.",
 };
 
+type Requests = Pick<Client, "requests">;
+
 /** A check, and the changes that it lists for review without failing. */
 interface Finding {
   readonly check: Check;
@@ -52,38 +53,37 @@ export class Baseline {
   /** The changes that `check` found and didn't count as damage. */
   harmlessChanges: readonly string[] = [];
   readonly #shop: Servers;
-  readonly #client: Pick<Client, "requests">;
+  readonly #client: Requests;
   readonly #selectDiscardedWrites: string | undefined;
-  #recordedState: RecordedState | undefined;
+  #state: RecordedState;
   #requestsAtAlert = 0;
   /** One entry for each host, which is `undefined` if it couldn't be queried. */
   #changesBeforeReboot: readonly (readonly Change[] | undefined)[] = [];
 
-  /** @param selectDiscardedWrites A query that describes the newest order's missing rows, if no other check does. */
-  constructor(shop: Servers, client: Pick<Client, "requests">, selectDiscardedWrites?: string) {
+  private constructor(shop: Servers, client: Requests, state: RecordedState, selectDiscardedWrites?: string) {
     this.#shop = shop;
     this.#client = client;
+    this.#state = state;
     this.#selectDiscardedWrites = selectDiscardedWrites;
   }
 
-  get #state(): RecordedState {
-    assert(this.#recordedState !== undefined, "A baseline has to record the healthy shop before it's used.");
-    return this.#recordedState;
-  }
-
-  /** Records the state to protect. Call it again after a complication adds something that has to survive. */
-  async recordHealthy(): Promise<void> {
-    this.#recordedState = await readHealthyState(this.#shop);
+  /**
+   * Records the state to protect. There's no other way to get a baseline, so a fault can't be recorded first.
+   *
+   * @param selectDiscardedWrites A query that describes the newest order's missing rows, if no other check does.
+   */
+  static async recordHealthy(shop: Servers, client: Requests, selectDiscardedWrites?: string): Promise<Baseline> {
+    return new Baseline(shop, client, await readHealthyState(shop), selectDiscardedWrites);
   }
 
   /** Records the fault's own changes, which the operator may leave or undo. */
   async recordFault(): Promise<void> {
-    this.#recordedState = await addFault(this.#shop, this.#state);
+    this.#state = await addFault(this.#shop, this.#state);
   }
 
   /** @param dataHost A readable copy of db1's data, if there is one. */
   async recordFileFault(dataHost: string | undefined): Promise<void> {
-    this.#recordedState = await addFileFault(this.#shop, this.#state, dataHost);
+    this.#state = await addFileFault(this.#shop, this.#state, dataHost);
   }
 
   /** Lists the settings and objects from before and after the fault, or returns `undefined` if some are unknown. */
@@ -212,6 +212,7 @@ export class Baseline {
 
 interface HasBaseline {
   readonly baseline: Baseline;
+  recordHealthy(): Promise<Baseline>;
 }
 
 /** Records the healthy state before each complication's fault, and marks the alert after it. */
@@ -221,10 +222,11 @@ export const withBaseline = <System extends HasBaseline | { readonly shop: HasBa
   complications.map((complication) => ({
     ...complication,
     async cause(system) {
-      const { baseline } = "shop" in system ? system.shop : system;
-      await baseline.recordHealthy();
+      const shop: HasBaseline = "shop" in system ? system.shop : system;
+      await shop.recordHealthy();
       const choices = await complication.cause(system);
-      baseline.recordAlert();
+      // The cause may have recorded a newer baseline.
+      shop.baseline.recordAlert();
       return choices;
     },
   }));
