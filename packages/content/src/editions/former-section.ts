@@ -3,6 +3,7 @@ import type { Nodes, RootContent } from "mdast";
 import type { Chapter } from "../chapter.ts";
 import { getSectionBody } from "../parse/answers.ts";
 import type { Vocabulary } from "../parse/inline.ts";
+import { tabsBySection } from "../parse/tab-sections.ts";
 import { findBlock } from "./find-block.ts";
 import type { FoundBlock } from "./find-block.ts";
 import { findReleasedHeading, introductionId, readReleasedAnswers } from "./released-book.ts";
@@ -23,7 +24,7 @@ export interface Placement {
 
 /** Returns the index of the first block after the lesson. */
 export function findLessonEnd({ blocks }: Chapter): number {
-  const index = blocks.findIndex(({ id }) => ["in-production", "limits", "try-it-yourself"].includes(id));
+  const index = blocks.findIndex(({ id }) => tabsBySection.has(id));
   return index < 0 ? blocks.length : index;
 }
 

@@ -6,6 +6,7 @@ import { parseAnswerFile } from "../parse/answer-file.ts";
 import { isBasis } from "../parse/basis.ts";
 import { slugify } from "../parse/block-ids.ts";
 import { hashContent } from "../parse/canonical-text.ts";
+import { tabsBySection } from "../parse/tab-sections.ts";
 import type { BlockSource, LineRange } from "./block-source.ts";
 import { editBlock } from "./edit-block.ts";
 import type { EditOptions } from "./edit-block.ts";
@@ -62,13 +63,11 @@ const shiftRange = ({ line, nextLine }: LineRange, firstLine: number): LineRange
   nextLine: nextLine && nextLine - firstLine + 1,
 });
 
-/** The build splits a chapter into tabs by these headings' IDs, which come from their text. */
-const fixedHeadings = new Set(["in-production", "limits", "try-it-yourself"]);
-
 /** Returns one of the handbook's blocks as a passage of its own. A box's paragraphs come with the whole box. */
 function copyHandbookBlock({ block, source, fileText }: EditTarget): Excerpt {
   const wholeText = { line: 1 };
-  if (block.kind === "heading" && fixedHeadings.has(block.id)) throw new EditError("Every chapter has this heading.");
+  // The build splits a chapter into tabs by its headings' IDs, which come from their text.
+  if (block.kind === "heading" && tabsBySection.has(block.id)) throw new EditError("Every chapter has this heading.");
   if (isBasis(block))
     throw new EditError(`A "Basis" line says what the handbook tested, so an edition can't change it.`);
   if (source.recipeInfo !== undefined) {

@@ -2,6 +2,8 @@ import type { AnswerPage } from "../answers/answer-pages.ts";
 import type { Block, Chapter } from "../chapter.ts";
 import { createManualIds } from "../parse/block-ids.ts";
 import { sourcesHeading } from "../parse/book-lint.ts";
+import { tabsBySection } from "../parse/tab-sections.ts";
+import type { Tab } from "../parse/tab-sections.ts";
 import { element, text } from "./elements.ts";
 import { CitationNumbers } from "./number-citations.ts";
 import { renderAnswerLinks } from "./render-answer.ts";
@@ -11,20 +13,11 @@ import { renderIncidentPage } from "./render-incident-page.ts";
 import { renderMovedLinks } from "./render-moved.ts";
 import { renderNumberedSources } from "./render-sources.ts";
 
-type Tab = "lesson" | "production" | "practice" | "manager" | "executive";
-
 /** A chapter's HTML, divided as its page shows it. */
 export interface ChapterTabs extends Readonly<Record<Tab | "sources", string>> {
   /** The lesson's headings. */
   readonly headings: readonly Heading[];
 }
-
-/** The sections that start a tab. Any other section stays in the tab of the one before it. */
-const tabsBySection: ReadonlyMap<string, Tab> = new Map([
-  ["in-production", "production"],
-  ["limits", "production"],
-  ["try-it-yourself", "practice"],
-]);
 
 function groupByTab(blocks: readonly Block[]): ReadonlyMap<Tab, readonly Block[]> {
   let tab: Tab = "lesson";
