@@ -35,7 +35,7 @@ export function dropOutdatedQuestions(chapter: Chapter): Chapter {
   if (chapter.changedSections === undefined || chapter.isEditionPage) return chapter;
   const outdated = chapter.blocks.filter((block) => !hasOriginalSections(chapter, listRequiredSections(block)));
   const kept = chapter.blocks.filter((block) => !outdated.includes(block));
-  // A question in the lesson's text names its own section. The Practice tab's heading has to stay.
+  // Only a question in the lesson's text depends on the section that it's in, so the Practice tab's heading stays.
   const lostQuestion = ({ id }: Block): boolean =>
     outdated.some((question) => question.section === id && listRequiredSections(question).includes(id));
   const blocks = kept.filter((block, index) => !(lostQuestion(block) && isEmptySection(block, kept[index + 1])));

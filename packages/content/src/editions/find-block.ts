@@ -4,14 +4,14 @@ import type { Block, Chapter } from "../chapter.ts";
 import { getSectionBody, isManagedServiceLine, isWarning, listAnswers } from "../parse/answers.ts";
 import { findCurrentId } from "../parse/former-ids.ts";
 
-export interface FoundBlock {
-  readonly chapter: string;
+export interface FoundBlock<Found extends Block = Block> {
+  readonly chapter: Chapter;
   readonly index: number;
-  readonly block: Block;
+  readonly block: Found;
 }
 
-const listBlocks = ({ id, blocks }: Chapter): FoundBlock[] =>
-  blocks.map((block, index) => ({ chapter: id, index, block }));
+const listBlocks = (chapter: Chapter): FoundBlock[] =>
+  chapter.blocks.map((block, index) => ({ chapter, index, block }));
 
 /** Follows `formerly` and `moved`, which can span several releases. */
 function findById(chapter: Chapter, id: string, others: readonly Chapter[]): FoundBlock | undefined {
@@ -39,10 +39,11 @@ function findAnswerBody(
   others: readonly Chapter[],
 ): readonly Block[] | undefined {
   const found = id === undefined ? undefined : findById(home, id, others);
-  const heading = found?.block;
-  if (heading?.kind !== "heading" || heading.answer === undefined) return undefined;
+  if (found === undefined) return undefined;
+  const heading = found.block;
+  if (heading.kind !== "heading" || heading.answer === undefined) return undefined;
   if (heading.id !== id && heading.answer.merged === undefined) return undefined;
-  return getSectionBody((others.find((other) => other.id === found?.chapter) ?? home).blocks, heading);
+  return getSectionBody(found.chapter.blocks, heading);
 }
 
 /**

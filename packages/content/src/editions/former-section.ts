@@ -41,7 +41,7 @@ export function findFormerSection(
     const end = findLessonEnd(home);
     return { chapter: home, start: end, end };
   }
-  const chapter = chapters.find(({ id }) => id === heading?.chapter) ?? home;
+  const chapter = heading?.chapter ?? home;
   const start = heading === undefined ? 0 : heading.index + 1;
   const next = chapter.blocks.findIndex(({ kind }, index) => index >= start && kind === "heading");
   return { chapter, start, end: next < 0 ? chapter.blocks.length : next };
@@ -108,7 +108,7 @@ export function isMergedAnswer(
   vocabulary: Vocabulary,
 ): boolean {
   if (successor.block.id === id) return false;
-  const { blocks } = chapters.find((chapter) => chapter.id === successor.chapter)!;
+  const { blocks } = successor.chapter;
   const production = blocks.find((block) => block.id === "in-production");
   if (production?.kind !== "heading" || !getSectionBody(blocks, production).includes(successor.block)) return true;
   const { releases } = readReleasedAnswers(vocabulary);

@@ -1,8 +1,9 @@
 /** Follows an answer that the handbook merged into another, in an edition that may have copied or hidden either chapter. */
 import type { RootContent } from "mdast";
+import assert from "node:assert";
 import { toKey } from "../answers/merges.ts";
 import type { BookDraft } from "../assemble/assemble-book.ts";
-import type { Chapter } from "../chapter.ts";
+import type { Chapter, HeadingBlock } from "../chapter.ts";
 import { toTitle } from "../pages/draft-page.ts";
 import { findCurrentId } from "../parse/former-ids.ts";
 import type { BaseAnswer, FrontMatter, Merge, MovedTarget } from "../parse/front-matter.ts";
@@ -48,7 +49,7 @@ export function findMerge(key: string, chapters: readonly Chapter[], vocabulary:
   if (home === undefined || home.blocks.some(({ id }) => id === from.fragment)) return undefined;
   const listed = merges.find((merge) => toKey(merge.from) === toKey(from));
   if (listed !== undefined) return listed;
-  // A section that was merged before answers had pages is only forwarded.
+  // A heading that's forwarded to a merged page counts too, even if that page's `merged` doesn't list it.
   const successor = findBlock(home, from.fragment, undefined, chapters)?.block;
   const merge = successor && merges.find((item) => findMergedHeading(item, chapters)?.block === successor);
   if (merge === undefined || toKey(merge.into) === toKey(from)) return undefined;
@@ -56,13 +57,13 @@ export function findMerge(key: string, chapters: readonly Chapter[], vocabulary:
 }
 
 /** Returns the merged answer's heading, unless the edition hid its chapter or rewrote it in a copy of that chapter. */
-export function findMergedHeading({ into }: Merge, chapters: readonly Chapter[]): FoundBlock | undefined {
+export function findMergedHeading({ into }: Merge, chapters: readonly Chapter[]): FoundBlock<HeadingBlock> | undefined {
   const chapter = chapters.find(({ id }) => id === into.chapter);
   const id = chapter && findCurrentId(chapter, into.fragment);
   const block = chapter?.blocks.find((item) => item.id === id);
   if (chapter === undefined || block?.kind !== "heading") return undefined;
   if (chapter.isEditionPage && block.answer === undefined) return undefined;
-  return { chapter: chapter.id, index: chapter.blocks.indexOf(block), block };
+  return { chapter, index: chapter.blocks.indexOf(block), block };
 }
 
 /** Keeps an edition's answer as a section of its old chapter, for when there's no merged page to put it on. */
@@ -72,7 +73,8 @@ export function placeInFormerChapter(
   chapters: readonly Chapter[],
   vocabulary: Vocabulary,
 ): readonly Placement[] {
-  const home = chapters.find(({ id }) => id === from.chapter)!;
+  const home = chapters.find(({ id }) => id === from.chapter);
+  assert(home !== undefined, "findMerge only returns a merge whose former chapter is in the edition.");
   const answer = { id: from.fragment, topic, errors: [] };
   const section = addFormerTitle(nodes, title).map((node, index): RootContent => {
     if (node.type !== "heading") return node;

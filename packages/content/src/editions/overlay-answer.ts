@@ -34,7 +34,7 @@ interface Target {
  * answer, and an override of an answer doesn't shrink when its question is reworded.
  */
 function coversSection({ action, blockId, pin, pinnedText, merge }: Target, heading: HeadingBlock): boolean {
-  // Hiding a runbook's heading always removed its page.
+  // The exception: hiding the heading of an answer on either side of a merge hides all of it, whatever was pinned.
   if (action === "hide" && (merge ?? heading.answer?.merged) !== undefined) return true;
   if (pinnedText !== undefined) return isAnswerPin(pin, pinnedText);
   const title = blockId === heading.id ? heading.text : merge?.title;
@@ -42,13 +42,7 @@ function coversSection({ action, blockId, pin, pinnedText, merge }: Target, head
 }
 
 /** Returns how much of an answer a `replace` or `hide` entry covers, or `undefined` if its target isn't one. */
-export function findCoveredAnswer(
-  target: Target,
-  found: FoundBlock,
-  chapters: readonly Chapter[],
-): CoveredAnswer | undefined {
-  const { block } = found;
-  const chapter = chapters.find(({ id }) => id === found.chapter)!;
+export function findCoveredAnswer(target: Target, { chapter, block }: FoundBlock): CoveredAnswer | undefined {
   if (block.kind !== "heading" || block.depth !== 3) return undefined;
   const isAnswer = block.answer?.merged !== undefined || listAnswers(chapter).some(({ heading }) => heading === block);
   if (!isAnswer && !isAnswerPin(target.pin, target.pinnedText)) return undefined;

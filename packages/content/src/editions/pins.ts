@@ -1,3 +1,7 @@
+/**
+ * A pin is the hash of the base's text that an edition's override was written for. While the base still has that text,
+ * the override fits. Once it doesn't, the edition is asked to review the override and pin it again.
+ */
 import { hashContent } from "../parse/canonical-text.ts";
 import type { Block } from "../chapter.ts";
 import type { Term } from "../assemble/glossary.ts";
@@ -39,7 +43,8 @@ export function pinParts(paragraph: Block, others: readonly Block[]): PinnedText
 
 /**
  * Returns the text that `pin` was made from if only answers' titles have changed since, and otherwise `current`. A new
- * title isn't new advice, so an edition has nothing to review.
+ * title isn't new advice, so an edition has nothing to review. If "Which queue?" became "Choosing a queue," this puts
+ * "Which queue?" back in the current text, and checks whether that matches the pin.
  *
  * @param blocks The blocks that `current` was made from. Only headings matter.
  */

@@ -38,7 +38,9 @@ interface Target {
   readonly blockId: string;
   readonly pin: string | undefined;
   readonly pinnedText: string | undefined;
+  /** The hashes of the paragraphs that the book lists as the pinned text's new wording. */
   readonly rewordedHashes: readonly string[];
+  /** Set if it was in an answer that has been merged into another. */
   readonly merge: Merge | undefined;
 }
 
@@ -53,6 +55,7 @@ function isNewWarning({ action, blockId, pinnedText = "", rewordedHashes }: Targ
   return action === "replace" && !isVerbatimIn(pinnedText, block.text);
 }
 
+/** The place of an entry's target in the current base. It's empty if the target is gone. */
 interface Successor {
   readonly found?: FoundBlock | undefined;
   readonly answer?: CoveredAnswer | undefined;
@@ -73,23 +76,22 @@ function findMergedPage(
 ): Successor | undefined {
   const { blockId, pin, pinnedText = "", rewordedHashes, merge } = target;
   const found = merge && findMergedHeading(merge, chapters);
-  if (found?.block.kind !== "heading") return undefined;
+  if (found === undefined) return undefined;
   const page = { found, isMergedPage: true } as const;
   if (blockId === merge?.from.fragment)
-    return removesBlock(target) ? { ...page, answer: findCoveredAnswer(target, found, chapters) } : page;
-  const chapter = chapters.find(({ id }) => id === found.chapter)!;
-  const body = getSectionBody(chapter.blocks, found.block);
+    return removesBlock(target) ? { ...page, answer: findCoveredAnswer(target, found) } : page;
+  const body = getSectionBody(found.chapter.blocks, found.block);
   if (similar !== undefined && !isAnswerPin(pin, pinnedText)) {
     const isSame = similar.id === blockId || isTakenFrom(similar, { pinnedText, rewordedHashes });
     if (isSame || !removesBlock(target) || !body.includes(similar)) return undefined;
   }
-  return { ...page, answer: coverAnswer(chapter, found.block, body) };
+  return { ...page, answer: coverAnswer(found.chapter, found.block, body) };
 }
 
 /** Returns the paragraph that the book lists as a target's new wording, for when too few words match. */
 function findRewording({ home, rewordedHashes }: Target): FoundBlock | undefined {
-  const index = home.blocks.findIndex((block) => rewordedHashes.includes(block.hash) && !isWarning(block));
-  return index < 0 ? undefined : { chapter: home.id, index, block: home.blocks[index]! };
+  const block = home.blocks.find((item) => rewordedHashes.includes(item.hash) && !isWarning(item));
+  return block && { chapter: home, index: home.blocks.indexOf(block), block };
 }
 
 /** Returns the target's successor, or nothing if the entry would remove text that it wasn't written for. */
@@ -102,14 +104,13 @@ function findSuccessor(target: Target, chapters: readonly Chapter[], vocabulary:
   if (page !== undefined) return page;
   if (blockId === merge?.from.fragment) return {};
   if (found === undefined || !removesBlock(target)) return { found };
-  const answer = findCoveredAnswer(target, found, chapters);
+  const answer = findCoveredAnswer(target, found);
   if (!isAnswerPin(pin, pinnedText)) return isNewWarning(target, found.block) ? {} : { found, answer };
   return answer === undefined || isMergedAnswer(home, blockId, found, chapters, vocabulary) ? {} : { found, answer };
 }
 
 /** Finds the paragraphs that were split off the target, and pins them with it, so that pinning again keeps them. */
-function findSplitOffParagraphs(target: Target, { chapter, block }: FoundBlock, chapters: readonly Chapter[]) {
-  const { blocks } = chapters.find(({ id }) => id === chapter)!;
+function findSplitOffParagraphs(target: Target, { chapter: { blocks }, block }: FoundBlock) {
   const { pin, pinnedText, rewordedHashes } = target;
   const mayBeSplit = removesBlock(target) && block.kind === "paragraph" && block.hash !== pin;
   const section = blocks.filter((item) => item.section === block.section && item !== block);
@@ -171,7 +172,7 @@ export function readPatches(
     if (entry.pin === undefined) throw problem;
     warnings.push(problem);
   };
-  const parts = found && findSplitOffParagraphs(target, found, chapters);
+  const parts = found && findSplitOffParagraphs(target, found);
   const pinned = answer?.pinned ?? parts?.pinned;
   const current = found && pinned && ignoreNewTitles(pinned, entry.pin, [found.block]);
   const { text } = entry;
@@ -179,7 +180,7 @@ export function readPatches(
   const nodes = (text === undefined ? [] : readPassage(text, passage)).flatMap((node) =>
     removeCopiedEvidence(node, { chapter: home, vocabulary, path: location.path, notices: context.reader.notices }),
   );
-  const hasMoved = found !== undefined && (found.chapter !== page || isMergedPage === true);
+  const hasMoved = found !== undefined && (found.chapter.id !== page || isMergedPage === true);
   const override: Override = {
     edition: plan.title,
     target: "block",
@@ -191,12 +192,12 @@ export function readPatches(
     ...base.checkPin(entry.pin, current, location),
     now: current,
     ours: text?.trim(),
-    ...(hasMoved && { movedTo: `${found.chapter}#${found.block.id}` }),
+    ...(hasMoved && { movedTo: `${found.chapter.id}#${found.block.id}` }),
     ...(isMergedPage && { keepsOriginal: true }),
   };
   if (found === undefined)
     return placeLostEntry(target, nodes, chapters, vocabulary).map((placement) => ({ ...placement, override, report }));
-  const patch = { chapter: found.chapter, blockIndex: found.index, nodes, override, report, merge };
+  const patch = { chapter: found.chapter.id, blockIndex: found.index, nodes, override, report, merge };
   if (isMergedPage === true) return [{ ...patch, action: "before" }];
   // Text in place of its heading would leave a merged answer without a title, and so without a page.
   const replacesOnlyTitle = found.block.kind === "heading" && found.block.answer?.merged && answer?.isWhole === false;
