@@ -34,6 +34,9 @@ export const findLineStart = (markdown: string, offset: number): number =>
 /** The indentation, quote marks, and list markers at the start of a line. */
 const containerSyntax = /^(?:[ \t>]|(?:[-*+]|\d+[.)]) +)*/;
 
+/** Turns a prefix such as "> 1. " into one that continues the same item. */
+const blankListMarkers = (prefix: string): string => prefix.replaceAll(/[^\s>]/g, " ");
+
 /** Returns the list item that a hunk adds another above or below, if it does. */
 function findExtendedItem({ extents }: SourceMap, hunk: Hunk, { ancestors }: SourceChar): Nodes | undefined {
   const item = ancestors.findLast(({ type }) => type === "listItem");
@@ -41,19 +44,21 @@ function findExtendedItem({ extents }: SourceMap, hunk: Hunk, { ancestors }: Sou
   return extent?.start === hunk.start || extent?.end === hunk.end ? item : undefined;
 }
 
-/** Returns the text that starts a new line at this position. */
+/** Returns the text that starts a new line at this position: "> " in a block quote, or "- " for a new list item. */
 function findLinePrefix(map: SourceMap, hunk: Hunk, neighbor: SourceChar): string {
   const { markdown, kind } = map;
-  const readLine = (offset: number): string => markdown.slice(findLineStart(markdown, offset));
+  // Each pattern also matches an empty prefix.
+  const readPrefix = (offset: number, pattern: RegExp): string =>
+    pattern.exec(markdown.slice(findLineStart(markdown, offset)))![0];
   if (kind === "code") return getCodeIndent(markdown);
   if (isInside(neighbor, "code"))
-    return (isInside(neighbor, "blockquote") ? /^[ \t>]*/ : /^[ \t]*/).exec(readLine(neighbor.end))![0];
+    return readPrefix(neighbor.end, isInside(neighbor, "blockquote") ? /^[ \t>]*/ : /^[ \t]*/);
   if (isInside(neighbor, "tableCell") || isInside(neighbor, "heading"))
     throw new EditError("A suggestion can't add a line to a table or a heading.");
   const item = findExtendedItem(map, hunk, neighbor);
-  if (item === undefined) return containerSyntax.exec(readLine(neighbor.end))![0].replaceAll(/[^\s>]/g, " ");
+  if (item === undefined) return blankListMarkers(readPrefix(neighbor.end, containerSyntax));
   const checkbox = item.type === "listItem" && typeof item.checked === "boolean" ? "[ ] " : "";
-  return containerSyntax.exec(readLine(getSpan(item).start))![0] + checkbox;
+  return readPrefix(getSpan(item).start, containerSyntax) + checkbox;
 }
 
 /**
@@ -74,7 +79,7 @@ export function placeAddedText(map: SourceMap, hunk: Hunk, escape: RegExp | unde
   }
   if (!markdown.includes("\n")) return { offset, markdown };
   const prefix = findLinePrefix(map, hunk, neighbor);
-  const blankLine = prefix.replaceAll(/[^\s>]/g, " ").trimEnd();
+  const blankLine = blankListMarkers(prefix).trimEnd();
   const addPrefix = (_: string, index: number): string => `\n${markdown[index + 1] === "\n" ? blankLine : prefix}`;
   return { offset, markdown: markdown.replaceAll("\n", addPrefix) };
 }

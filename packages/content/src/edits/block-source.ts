@@ -63,9 +63,9 @@ export function listBlockSources(chapter: Chapter): ReadonlyMap<string, BlockSou
   const sources = new Map<string, BlockSource>();
   const byOrigin = Map.groupBy(chapter.blocks, (block) => JSON.stringify(findOrigin(block, chapter)));
   for (const blocks of byOrigin.values()) {
-    const origin = findOrigin(blocks[0]!, chapter);
     const firstLines = listFirstLines(blocks);
     for (const block of blocks.filter(isInSourceFile)) {
+      const origin = findOrigin(block, chapter);
       const range = findRange(block, firstLines);
       if (block.kind !== "lens") {
         sources.set(block.id, { ...origin, ...range, recipeInfo: findRecipeInfo(block) });

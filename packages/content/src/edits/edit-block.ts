@@ -60,7 +60,10 @@ function listLostMarkup(map: SourceMap, hunk: Hunk): readonly Span[] {
 /** The nodes whose source lines are removed along with their text. */
 const lineTypes = new Set(["listItem", "tableRow", "code"]);
 
-/** Returns the source to delete for a list's first items. It leaves their first number, which the list counts from. */
+/**
+ * Returns the source to delete for an item at the start of a numbered list. The list counts from its first number, so
+ * that one stays: removing "Drain." from "1. Drain.\n2. Stop." deletes " Drain.\n2." and leaves "1. Stop."
+ */
 function findLeadingItemSpan(map: SourceMap, hunk: Hunk, item: Nodes): Span | undefined {
   const [list, extent] =
     listTouchedNodes(map, hunk).find(
@@ -74,29 +77,32 @@ function findLeadingItemSpan(map: SourceMap, hunk: Hunk, item: Nodes): Span | un
   return next && { start: findMarkerEnd(item), end: findMarkerEnd(next) };
 }
 
-/** Returns the lines of the items, rows, and blocks that a deletion empties, and the citations among its words. */
-function listEmptiedSource(map: SourceMap, hunk: Hunk): readonly Span[] {
-  const { markdown, root, chars } = map;
+const findWholeLines = (node: Nodes, markdown: string): Span => ({
+  start: findLineStart(markdown, getSpan(node).start),
+  end: getSpan(node).end + 1,
+});
+
+/** Returns the lines of the items, rows, and blocks that a deletion empties. */
+function listEmptiedLines(map: SourceMap, hunk: Hunk): readonly Span[] {
+  const { markdown, root } = map;
   const isTopLevel = (node: Nodes): boolean => root.children.some((child) => child === node && child.type !== "html");
-  const lines = listTouchedNodes(map, hunk)
+  return listTouchedNodes(map, hunk)
     .filter(([node, extent]) => contains(hunk, extent) && (lineTypes.has(node.type) || isTopLevel(node)))
-    .map(
-      ([node]) =>
-        findLeadingItemSpan(map, hunk, node) ?? {
-          start: findLineStart(markdown, getSpan(node).start),
-          end: getSpan(node).end + 1,
-        },
-    );
+    .map(([node]) => findLeadingItemSpan(map, hunk, node) ?? findWholeLines(node, markdown));
+}
+
+/** Returns the citations among a deletion's words. They have no text, so no hunk includes them. */
+function listDeletedCitations({ root, chars }: SourceMap, hunk: Hunk): readonly Span[] {
   const deleted = { start: chars[hunk.start]?.start ?? Infinity, end: chars[hunk.end - 1]?.end ?? 0 };
   const citations = flattenNodes([root]).filter((node) => node.type === "textDirective");
-  return [...lines, ...citations.map(getSpan).filter((span) => contains(deleted, span))];
+  return citations.map(getSpan).filter((span) => contains(deleted, span));
 }
 
 function listRemovedChars({ text, chars }: SourceMap, { start, end }: Hunk): readonly Span[] {
-  const removed = chars.slice(start, end);
-  if (removed.some((char, index) => char === undefined && !isBlank(text[start + index]!)))
+  const isGenerated = (char: string, index: number): boolean => chars[start + index] === undefined && !isBlank(char);
+  if (text.slice(start, end).split("").some(isGenerated))
     throw new EditError("Some of the changed words are generated, such as a label or a footnote's number. Keep those.");
-  return removed.filter((char) => char !== undefined);
+  return chars.slice(start, end).filter((char) => char !== undefined);
 }
 
 function splice(markdown: string, removals: readonly Span[], insertions: readonly Insertion[]): string {
@@ -141,10 +147,12 @@ export function editBlock(map: SourceMap, quote: Span, suggestion: string, optio
   if (hunks.reduce((sum, { added }) => sum + added.length, 0) > maxAddedLength)
     throw new EditError(`It adds more than ${maxAddedLength} characters. Split it into smaller suggestions.`);
   const lostMarkup = hunks.flatMap((hunk) => listLostMarkup(map, hunk));
+  const deletions = hunks.filter(({ added }) => added === "");
   const removals = [
     ...lostMarkup,
     ...hunks.flatMap((hunk) => listRemovedChars(map, hunk)),
-    ...hunks.flatMap((hunk) => (hunk.added === "" ? listEmptiedSource(map, hunk) : [])),
+    ...deletions.flatMap((hunk) => listEmptiedLines(map, hunk)),
+    ...deletions.flatMap((hunk) => listDeletedCitations(map, hunk)),
   ];
   const expected = map.text.slice(0, quote.start) + suggestion + map.text.slice(quote.end);
   const isOneParagraph = map.chars

@@ -1,7 +1,8 @@
 /** Changes `edition.yaml` as text, so that its comments and layout stay. Each change is parsed again to check it. */
+import assert from "node:assert";
 import { isDeepStrictEqual } from "node:util";
 import { isMap, isScalar, isSeq, parseDocument, stringify } from "yaml";
-import type { Document } from "yaml";
+import type { Document, Node, Range } from "yaml";
 import { findLineStart } from "./added-text.ts";
 import type { LineRange } from "./block-source.ts";
 import { EditError } from "./edit-error.ts";
@@ -11,6 +12,11 @@ import type { LineChange } from "./file-lines.ts";
 export type OverrideEntry = Readonly<Record<string, string>>;
 
 const unsupportedLayout = "The layout of edition.yaml doesn't allow this change, so someone has to make it by hand.";
+
+function getRange({ range }: Node): Range {
+  assert(range, "A node that was parsed from text has offsets.");
+  return range;
+}
 
 const getLine = (text: string, offset: number): number => text.slice(0, offset).split("\n").length;
 const getColumn = (text: string, offset: number): number => offset - findLineStart(text, offset);
@@ -22,6 +28,7 @@ function hasData(text: string, expected: Document): boolean {
   return document.errors.length === 0 && isDeepStrictEqual(document.toJS(), structuredClone(expected.toJS()));
 }
 
+/** The `text` of an entry in `blocks`. */
 export interface Passage {
   readonly markdown: string;
   /** The line in `edition.yaml` that the build counts as the Markdown's first. */
@@ -48,13 +55,13 @@ export function readPassage(text: string, entry: number): Passage {
   if (!isMap(parent) || !isScalar<string>(scalar) || scalar.anchor !== undefined)
     throw new EditError(unsupportedLayout);
   const { value, type = "" } = scalar;
-  const start = scalar.range![0];
-  const end = start + text.slice(start, scalar.range![1]).trimEnd().length;
+  const [start, valueEnd] = getRange(scalar);
+  const end = start + text.slice(start, valueEnd).trimEnd().length;
   const line = getLine(text, start);
   const firstLine = line + (type.startsWith("BLOCK") ? 1 : 0);
   const range: LineRange = { line, nextLine: getLine(text, end) + 1 };
   const listCandidates = (markdown: string): readonly string[] => {
-    if (type !== "BLOCK_LITERAL") return listRewrites(markdown, type !== "PLAIN", getColumn(text, parent.range![0]));
+    if (type !== "BLOCK_LITERAL") return listRewrites(markdown, type !== "PLAIN", getColumn(text, getRange(parent)[0]));
     const [header, ...lines] = text.slice(start, end).split("\n");
     const margin = Math.min(...lines.map((item) => item.search(/\S/)).filter((width) => width >= 0));
     return [`${header}\n${indent(markdown, margin)}`];
@@ -80,7 +87,7 @@ export const formatEntry = (entry: OverrideEntry): string =>
 
 function insertEntry(text: string, blocks: unknown, lines: string): string {
   if (!isSeq(blocks)) return `${text}blocks:\n${indent(lines, 2)}`;
-  const [start, end] = blocks.range!;
+  const [start, end] = getRange(blocks);
   const lastChar = start + text.slice(start, end).trimEnd().length;
   const lineEnd = text.indexOf("\n", lastChar) + 1;
   if (blocks.flow !== true) return text.slice(0, lineEnd) + indent(lines, getColumn(text, start)) + text.slice(lineEnd);

@@ -3,7 +3,12 @@ import { measureCommonEnds } from "../anchors/word-diff.ts";
 import type { LineRange } from "./block-source.ts";
 import { EditError } from "./edit-error.ts";
 
-/** A change to consecutive lines. Its texts use "\n", whatever the file does. */
+/**
+ * A change to consecutive lines. Its texts use "\n", whatever the file does.
+ *
+ * It's applied by searching for `context` and `before`, because the lines may have moved by then. To change the second
+ * "Wait." in "Drain.\nWait.\nStop.\nWait.\n", the context is "\nStop.\n".
+ */
 export interface LineChange {
   /** The 1-based line that `before` starts on. */
   readonly line: number;

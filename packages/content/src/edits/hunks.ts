@@ -5,7 +5,7 @@ import type { Span } from "../anchors/sentences.ts";
 import { diffWords } from "../anchors/word-diff.ts";
 import { EditError } from "./edit-error.ts";
 import { isBlank, isInside } from "./source-map.ts";
-import type { SourceMap } from "./source-map.ts";
+import type { SourceChar, SourceMap } from "./source-map.ts";
 
 /** A span of the block's text, and what replaces it. */
 export interface Hunk extends Span {
@@ -37,11 +37,16 @@ const crossesMarkup = (map: SourceMap, span: Span): boolean =>
     ([node, extent]) => isInline(node) && !contains(extent, span) && !contains(span, extent),
   );
 
+/** Whether a span includes the boundary between two paragraphs, list items, or cells. */
 const hasGap = ({ chars }: SourceMap, { start, end }: Span): boolean =>
   chars.slice(Math.max(0, start), end).some((char) => char?.isGap);
 
-/** Replaces each piece of a span with the piece at the same index. One character separates the pieces. */
-function pairPieces(start: number, before: readonly string[], after: readonly string[]): readonly Hunk[] {
+/**
+ * Replaces each piece of a span, such as a word, a cell, or a line, with the new piece at the same index. One character
+ * separates the pieces. Returns `undefined` if the number of pieces has changed.
+ */
+function pairPieces(start: number, before: readonly string[], after: readonly string[]): readonly Hunk[] | undefined {
+  if (before.length !== after.length) return undefined;
   let end = start - 1;
   return before.map(({ length }, index) => {
     end += 1 + length;
@@ -65,8 +70,7 @@ function avoidCrossing(map: SourceMap, hunk: Hunk): readonly Hunk[] {
   const { start, end, added } = hunk;
   // In "`drain --all` now", removing " --all" is the same as removing "--all ".
   if (added === "" && map.text[start - 1] === map.text[end - 1]) return [{ start: start - 1, end: end - 1, added }];
-  const [before, after] = [map.text.slice(start, end).split(" "), added.split(" ")];
-  return before.length === after.length ? pairPieces(start, before, after) : [hunk];
+  return pairPieces(start, map.text.slice(start, end).split(" "), added.split(" ")) ?? [hunk];
 }
 
 function diffByWord(map: SourceMap, { start, end, added }: Hunk): readonly Hunk[] {
@@ -97,8 +101,8 @@ function isClearWithoutTabs(map: SourceMap, { start, end, added }: Hunk): boolea
 function diffByCell(map: SourceMap, line: Hunk): readonly Hunk[] {
   if (!hasGap(map, line)) return diffByWord(map, line);
   const [before, after] = [markCells(map, line).split("\t"), line.added.split("\t").map((cell) => cell.trim())];
-  if (before.length === after.length)
-    return pairPieces(line.start, before, after).flatMap((cell) => diffByWord(map, cell));
+  const cells = pairPieces(line.start, before, after);
+  if (cells !== undefined) return cells.flatMap((cell) => diffByWord(map, cell));
   if (after.length > before.length) throw new EditError("A suggestion can't add a cell to a table.");
   const hunks = diffByWord(map, { ...line, added: after.join(" ") });
   if (hunks.every((hunk) => isClearWithoutTabs(map, hunk))) return hunks;
@@ -106,10 +110,10 @@ function diffByCell(map: SourceMap, line: Hunk): readonly Hunk[] {
 }
 
 /** Removes a span along with the space or line break on one side of it. */
-function removeLines({ text, chars }: SourceMap, { start, end }: Span): Hunk {
-  const isSpace = (index: number): boolean => chars[index]?.isGap === false && isBlank(text[index]!);
-  if (isSpace(end)) return { start, end: end + 1, added: "" };
-  return { start: isSpace(start - 1) ? start - 1 : start, end, added: "" };
+function removeLines({ chars }: SourceMap, { start, end }: Span): Hunk {
+  const isSpace = (char: SourceChar | undefined): boolean => char?.isGap === false && isBlank(char.char);
+  if (isSpace(chars[end])) return { start, end: end + 1, added: "" };
+  return { start: isSpace(chars[start - 1]) ? start - 1 : start, end, added: "" };
 }
 
 /** @param start The offset of the line that the new ones go above. After the quote's last line, it's `quote.end + 1`. */
@@ -140,10 +144,17 @@ function splitItem(map: SourceMap, item: Span, lines: readonly string[]): readon
   ];
 }
 
-/** Returns the changes for one run of changed lines. */
-function diffLineGroup(map: SourceMap, quote: Span, start: number, before: string[], after: string[]): readonly Hunk[] {
+/** A run of changed lines, and its offset in the block's text. */
+interface LineGroup {
+  readonly start: number;
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+}
+
+function diffLineGroup(map: SourceMap, quote: Span, { start, before, after }: LineGroup): readonly Hunk[] {
   const span = { start, end: start + before.join("\n").length };
-  if (before.length === after.length) return pairPieces(start, before, after).flatMap((line) => diffByCell(map, line));
+  const lines = pairPieces(start, before, after);
+  if (lines !== undefined) return lines.flatMap((line) => diffByCell(map, line));
   if (after.length === 0) return [removeLines(map, span)];
   if (before.length === 0) return [insertLines(map, quote, start, after.join("\n"))];
   const isItem = before.length === 1 && isInside(map.chars[start], "listItem") && !isInside(map.chars[start], "code");
@@ -152,19 +163,25 @@ function diffLineGroup(map: SourceMap, quote: Span, start: number, before: strin
   throw new EditError("This both rewords some lines and adds or removes others. Make those two separate suggestions.");
 }
 
-/** @throws EditError if the suggestion could mean more than one change to the source */
-export function listHunks(map: SourceMap, quote: Span, suggestion: string): readonly Hunk[] {
-  const changes = diffArrays(
-    map.text.slice(quote.start, quote.end).split("\n"),
-    suggestion === "" ? [] : suggestion.split("\n"),
-  );
-  const hunks: Hunk[] = [];
-  let start = quote.start;
+/** Returns each run of changed lines. A removal and the addition that follows it are one run. */
+function listLineGroups(start: number, before: string[], after: string[]): readonly LineGroup[] {
+  const changes = diffArrays(before, after);
+  const groups: LineGroup[] = [];
+  let offset = start;
   for (const [index, { value, added, removed }] of changes.entries()) {
     const next = changes[index + 1];
-    if (removed) hunks.push(...diffLineGroup(map, quote, start, value, next?.added === true ? next.value : []));
-    if (added && changes[index - 1]?.removed !== true) hunks.push(...diffLineGroup(map, quote, start, [], value));
-    if (!added) start += value.join("\n").length + 1;
+    if (removed) groups.push({ start: offset, before: value, after: next?.added === true ? next.value : [] });
+    if (added && changes[index - 1]?.removed !== true) groups.push({ start: offset, before: [], after: value });
+    if (!added) offset += value.join("\n").length + 1;
   }
-  return hunks.filter((hunk) => map.text.slice(hunk.start, hunk.end) !== hunk.added);
+  return groups;
+}
+
+/** @throws EditError if the suggestion could mean more than one change to the source */
+export function listHunks(map: SourceMap, quote: Span, suggestion: string): readonly Hunk[] {
+  const before = map.text.slice(quote.start, quote.end).split("\n");
+  const after = suggestion === "" ? [] : suggestion.split("\n");
+  return listLineGroups(quote.start, before, after)
+    .flatMap((group) => diffLineGroup(map, quote, group))
+    .filter((hunk) => map.text.slice(hunk.start, hunk.end) !== hunk.added);
 }

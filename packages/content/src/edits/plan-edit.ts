@@ -1,4 +1,19 @@
-/** Turns a suggestion into a change to an edition's files, or to the handbook's. */
+/**
+ * Turns a suggestion into a change to an edition's files, or to the handbook's. A reader edits the text that the page
+ * shows, but the change has to be made in the Markdown:
+ *
+ *     Markdown     Run `get pods` in prod.
+ *     Quote        Run get pods in prod.
+ *     Suggestion   Run get nodes on prod.
+ *     Result       Run `get nodes` on prod.
+ *
+ * 1. `block-source.ts` finds the lines of the block (a paragraph, list, table, and so on) that has the quote.
+ * 2. `source-map.ts` finds each character of the block's text in those lines.
+ * 3. `hunks.ts` reduces the suggestion to the smallest changes, or hunks: "pods" to "nodes," and "in" to "on."
+ * 4. `edit-block.ts` applies the hunks to the Markdown, and `read-back.ts` checks that it now shows the suggestion.
+ * 5. This file returns the new lines as a `Replacement`. For the handbook's text, which isn't in the edition's files,
+ *    it returns a `NewOverride` instead.
+ */
 import type { AnchorBlock } from "../anchors/revision.ts";
 import type { Span } from "../anchors/sentences.ts";
 import { readPageMarkdown } from "../pages/page-markdown.ts";
@@ -121,7 +136,7 @@ function createOverride({ chapter, block, source }: EditTarget, text: string): N
   return { kind: "override", entry, snapshot: { file: `base/${replaced.hash}.txt`, text: replaced.text } };
 }
 
-/** Returns the parts of a box's text that the build reads as syntax: its lines' labels, and its question's mark. */
+/** Returns the parts of a box's text that the build reads as syntax: labels such as "Cost:", or its question mark. */
 function listBoxSyntax({ block, source }: EditTarget, text: string): readonly string[] {
   if (source.box === undefined) return [];
   if (block.kind === "list")
@@ -159,11 +174,9 @@ export function planEdit(target: EditTarget, suggestion: string, options: PlanOp
   const { markdown, range } = readExcerpt(target, isOverride);
   const before = sliceLines(markdown, range);
   const allowsMarkup = options.allowsMarkup === true && !isOverride && source.entry === undefined;
-  const {
-    markdown: after,
-    quoted,
-    tookMarkup,
-  } = editBlock(mapSource(before, target.block, markdown), trimQuote(target), suggestion, { ...options, allowsMarkup });
+  const map = mapSource(before, target.block, markdown);
+  const edited = editBlock(map, trimQuote(target), suggestion, { ...options, allowsMarkup });
+  const { markdown: after, quoted, tookMarkup } = edited;
   if (after === before) throw new EditError("This only changes spacing that the page doesn't show.");
   const notes = {
     lostMarkup: tookMarkup ? before.slice(quoted.start, quoted.end) : undefined,

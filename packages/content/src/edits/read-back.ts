@@ -1,4 +1,7 @@
-/** Checks an edit by reading the new Markdown as a build would. New text that becomes syntax won't be in the result. */
+/**
+ * Checks an edit by reading the new Markdown as a build would. New text that becomes syntax won't be in the result: an
+ * added `*.log*` reads back as ".log", so the edit has to escape its asterisks.
+ */
 import { measureCommonEnds } from "../anchors/word-diff.ts";
 import { translateDialects } from "../pages/dialects.ts";
 import { sanitizeHtml } from "../pages/embedded-html.ts";

@@ -3,6 +3,9 @@
  *
  * The two don't always have the same words: a callout gains a label, and `!!! warning` is only in the source. So this
  * lists every character that Markdown would show, and aligns that list with the text.
+ *
+ * For example, the Markdown "Run **drain**" has the text "Run drain". `chars[4]` is the "d," which is at offset 6 in
+ * the Markdown. The bold node's span, in the Markdown, is 4 to 13. Its extent, in the text, is 4 to 9.
  */
 import { diffArrays } from "diff";
 import type { Code, Nodes, Root } from "mdast";
@@ -64,8 +67,9 @@ export function getInnerSpan(node: Nodes, markdown: string): Span {
     const backticks = markdown.slice(start).search(/[^`]/);
     return { start: start + backticks, end: end - backticks };
   }
-  if (!("children" in node) || node.children.length === 0) return { start, end };
-  return { start: getSpan(node.children[0]!).start, end: getSpan(node.children.at(-1)!).end };
+  const [first, last] = "children" in node ? [node.children[0], node.children.at(-1)] : [];
+  if (first === undefined || last === undefined) return { start, end };
+  return { start: getSpan(first).start, end: getSpan(last).end };
 }
 
 /** Returns the indentation of a code block's fence, or that of an indented code block. */
@@ -134,6 +138,7 @@ function listVisibleChars(root: Root, block: BlockText, markdown: string): reado
 
 const splitTokens = (text: string): string[] => text.replaceAll(/\s/g, " ").match(/[\p{L}\p{M}\p{N}]+|[^]/gu) ?? [];
 
+/** Returns the source of each character in the text, given the characters that the Markdown would show. */
 function align(text: string, visible: readonly SourceChar[]): SourceMap["chars"] {
   const sourceTokens = splitTokens(visible.map(({ char }) => char).join(""));
   const changes = diffArrays(sourceTokens, splitTokens(text), { maxEditLength: maxDifferences });
