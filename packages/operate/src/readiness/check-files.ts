@@ -1,4 +1,5 @@
 import type { FileLocation } from "@fieldbook/kernel";
+import assert from "node:assert";
 import type { Service } from "./declaration.ts";
 import type { Fact } from "./fact.ts";
 import { distances, isOverride, mayShareNamespace } from "./fact.ts";
@@ -7,9 +8,9 @@ import type { FactKind } from "./item.ts";
 import type { ItemResult, Result } from "./item-result.ts";
 import type { Timestamp } from "../input/timestamp.ts";
 import { startOfDay, formatDate } from "../input/timestamp.ts";
-import type { PeerCandidate } from "./peers.ts";
-import { findServiceFor } from "./peers.ts";
-import { formatWorkload, groupByWorkload, isFromManifest, toPossibleOverride } from "./workloads.ts";
+import type { PeerCandidate, PodFact } from "./peers.ts";
+import { describesPod, findServiceFor } from "./peers.ts";
+import { formatWorkload, getName, groupByWorkload, isFromManifest, toPossibleOverride } from "./workloads.ts";
 
 export type CheckResult = Omit<ItemResult, "item">;
 
@@ -38,7 +39,7 @@ export interface ServiceFiles {
   readonly coveredKinds: ReadonlySet<Fact["kind"]>;
   /** The Kubernetes Services, and the patches that may change them. */
   readonly selectors?: readonly Fact[];
-  readonly findPeers?: (manifests: readonly Fact[]) => readonly Peer[];
+  readonly findPeers?: (manifests: readonly PodFact[]) => readonly Peer[];
 }
 
 const formatLocation = ({ path, line }: FileLocation): string => `${path}:${line}`;
@@ -241,34 +242,59 @@ function checkSetting(kind: FactKind, facts: readonly Fact[], { coveredKinds }: 
   });
 }
 
-/** Checks a workload's replica count. If it's too low, it adds the replicas of workloads behind the same Service. */
-function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>, files: ServiceFiles): CheckResult {
-  const check = checkSetting("copies", own, files);
-  if (check.result === "passed") return check;
+/** A peer, and the result for its own replica count. */
+interface CheckedPeer extends Peer {
+  readonly workload: string;
+  readonly check: CheckResult;
+}
+
+/** Checks the replica count of each of a workload's peers, and leaves out any that are scaled to zero. */
+function checkPeers(
+  own: readonly Fact[],
+  groups: ReadonlyMap<string, Fact[]>,
+  files: ServiceFiles,
+): readonly CheckedPeer[] {
   const shared = files.facts.filter(({ appliesTo, isForChart }) => appliesTo !== undefined || isForChart === true);
   // An autoscaler or a patch can start a workload whose manifest has zero replicas.
   const manifests = own
-    .filter(({ routing }) => routing !== undefined)
+    .filter(describesPod)
     .map((fact) => (own.some(isOverride) ? { ...fact, replicas: undefined } : fact));
-  const candidates = (files.findPeers?.(manifests) ?? []).flatMap(({ facts: peerFacts, ...peer }) => {
+  return (files.findPeers?.(manifests) ?? []).flatMap(({ facts: peerFacts, ...peer }) => {
     const workload = formatWorkload(peer.pod);
     const counts = [...peerFacts, ...shared].filter(({ kind }) => kind === "copies");
     const facts = groups.get(workload) ?? new Map(groupByWorkload(counts)).get(workload);
     if (facts === undefined || facts.every(({ replicas }) => replicas === 0)) return [];
-    return { ...peer, name: peer.pod.service, workload, facts, check: checkSetting("copies", facts, files) };
+    return { ...peer, workload, facts, check: checkSetting("copies", facts, files) };
   });
-  const sharing = candidates.filter(({ isLiveSide }) => isLiveSide !== true);
-  const peers = sharing.filter(({ caveat }) => caveat === undefined);
+}
+
+/** Returns the result for the idle side of a blue-green pair, if a live side has enough replicas. */
+function checkIdleSide(check: CheckResult, candidates: readonly CheckedPeer[]): CheckResult | undefined {
   const liveSides = candidates.filter((peer) => peer.isLiveSide && peer.check.result === "passed");
   const live = liveSides.find(({ caveat }) => caveat === undefined);
   if (live !== undefined)
     return { ...live.check, says: `it's idle, and its Service selects ${live.workload} (${live.check.says})` };
   const possiblyLive = liveSides.find(({ mayReplace }) => mayReplace);
-  if (possiblyLive !== undefined) {
-    const says = `${check.says}, and may be idle while ${possiblyLive.workload} serves, but ${possiblyLive.caveat!}`;
-    return { ...check, result: "unknown", says };
-  }
-  const withPeer = (result: Result, peer: (typeof peers)[number]): CheckResult => ({
+  if (possiblyLive === undefined) return undefined;
+  const { workload, caveat } = possiblyLive;
+  assert(caveat !== undefined, "A live side without a caveat has already decided the result.");
+  return {
+    ...check,
+    result: "unknown",
+    says: `${check.says}, and may be idle while ${workload} serves, but ${caveat}`,
+  };
+}
+
+/** Checks a workload's replica count. If it's too low, it adds the replicas of workloads behind the same Service. */
+function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>, files: ServiceFiles): CheckResult {
+  const check = checkSetting("copies", own, files);
+  if (check.result === "passed") return check;
+  const candidates = checkPeers(own, groups, files);
+  const asIdleSide = checkIdleSide(check, candidates);
+  if (asIdleSide !== undefined) return asIdleSide;
+  const sharing = candidates.filter(({ isLiveSide }) => isLiveSide !== true);
+  const peers = sharing.filter(({ caveat }) => caveat === undefined);
+  const withPeer = (result: Result, peer: CheckedPeer): CheckResult => ({
     ...check,
     result,
     says: `${check.says}, and shares a Service with ${peer.workload} (${peer.check.says})${peer.caveat === undefined ? "" : `, which may not replace it: ${peer.caveat}`}`,
@@ -276,7 +302,7 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
   const hasOneReplica = (member: { check: CheckResult; facts: readonly Fact[] }): boolean =>
     member.check.result === "failed" && member.facts.every(({ replicas }) => replicas !== 0);
   const singles = peers.filter(hasOneReplica);
-  const total = new Set(singles.map(({ name }) => name)).size + Number(hasOneReplica({ check, facts: own }));
+  const total = new Set(singles.map(({ pod }) => pod.service)).size + Number(hasOneReplica({ check, facts: own }));
   const passingPeer = peers.find((peer) => peer.check.result === "passed");
   if (passingPeer !== undefined) return withPeer("passed", passingPeer);
   // Two workloads with one replica each are as good as one with two.
@@ -289,12 +315,12 @@ function checkReplicas(own: readonly Fact[], groups: ReadonlyMap<string, Fact[]>
 
 /** A pod with no declared port still needs a probe if a Service sends it requests. */
 function withServiceTraffic(fact: Fact, { selectors = [] }: ServiceFiles): Fact {
-  const service = fact.kind === "probe" && fact.routing !== undefined ? findServiceFor(fact, selectors) : undefined;
+  const service = fact.kind === "probe" && describesPod(fact) ? findServiceFor(fact, selectors) : undefined;
   if (service === undefined) return fact;
   return {
     ...fact,
     isMet: false,
-    value: `it has no readiness probe, and Service ${service.workload!} sends it requests`,
+    value: `it has no readiness probe, and Service ${getName(service)} sends it requests`,
   };
 }
 

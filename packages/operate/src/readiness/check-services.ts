@@ -8,6 +8,7 @@ import type { Timestamp } from "../input/timestamp.ts";
 import { msPerDay, startOfDay, formatDate } from "../input/timestamp.ts";
 import type { ReadinessRecord, SignOffRecord, WaiverRecord } from "./records.ts";
 import { hasPodTemplate, isSelector, listPeers } from "./peers.ts";
+import type { PodFact } from "./peers.ts";
 import { collectServiceFacts } from "./workloads.ts";
 
 export interface ServiceReport {
@@ -83,7 +84,7 @@ export function checkServices(
     .map((fact) => (isStrict ? trustNames(fact) : fact));
   const unmatched = shared.filter(({ appliesTo }) => !names.some((name) => appliesTo!(name, names)));
   const [selectors, pods] = [evidence.facts.filter(isSelector), evidence.facts.filter(hasPodTemplate)];
-  const findPeers = (manifests: readonly Fact[]): readonly Peer[] =>
+  const findPeers = (manifests: readonly PodFact[]): readonly Peer[] =>
     listPeers(manifests, selectors, pods).map((peer) => ({
       ...peer,
       facts: collectServiceFacts(peer.pod.service.toLowerCase(), facts, declared),

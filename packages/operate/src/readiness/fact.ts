@@ -14,21 +14,29 @@ type Distance = (typeof distances)[keyof typeof distances];
 /** A patch overrides a manifest's replica count, and an autoscaler overrides both. */
 export const precedences = { patch: 1, autoscaler: 2 } as const;
 
-/** The fields that match pods to Services and to each other. A port is a name or a number. */
-export interface RoutingInfo {
+/** The fields that match a Service to its pods. A port is a name or a number. */
+export interface ServiceRouting {
+  /** Its selector. */
   readonly labels: Readonly<Record<string, unknown>>;
+  /** Its target ports. */
   readonly ports: readonly string[];
-  /** For a pod, the ports of its readiness probes, by name and by number. */
-  readonly probedPorts?: readonly string[];
-  /** For a pod, its images without tags, sorted. */
-  readonly images?: readonly string[];
-  readonly taggedImages?: readonly string[];
-  /** For a pod, its containers' commands and arguments. */
-  readonly commands?: string;
-  /** For a pod, everything that can choose its role: commands, environment variables, and volumes. */
-  readonly config?: string;
-  /** For a Service, whether it only publishes its pods' addresses instead of balancing requests across them. */
-  readonly isHeadless?: boolean;
+  /** Whether it only publishes its pods' addresses instead of balancing requests across them. */
+  readonly isHeadless: boolean;
+}
+
+/** The fields that match a pod to Services and to other pods. */
+export interface PodRouting {
+  readonly labels: Readonly<Record<string, unknown>>;
+  /** The ports that it declares or probes, by name and by number. */
+  readonly ports: readonly string[];
+  readonly probedPorts: readonly string[];
+  /** Its images without tags, sorted. */
+  readonly images: readonly string[];
+  readonly taggedImages: readonly string[];
+  /** Its containers' commands and arguments. */
+  readonly commands: string;
+  /** Everything that can choose its role: commands, environment variables, and volumes. */
+  readonly config: string;
 }
 
 /** Something a file says about a service. */
@@ -58,8 +66,8 @@ export interface Fact {
   readonly fields?: readonly string[];
   /** For a selector patch, whether it only changes a container's command or config. */
   readonly onlyReconfigures?: boolean;
-  /** It's set for a selector, for the replica count in a full manifest, and for a pod with no probe or port. */
-  readonly routing?: RoutingInfo;
+  /** It's set for a Service, for the replica count in a full manifest, and for a pod with no probe or port. */
+  readonly routing?: ServiceRouting | PodRouting;
   /** For a pod template or a selector, the path of the outermost Kustomization that deploys it. */
   readonly build?: string;
   /** The replica count, if it's a number. */

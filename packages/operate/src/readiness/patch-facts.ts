@@ -76,6 +76,10 @@ const rolePaths = [
   [...pod, "volumes"],
 ];
 
+/** Whether a JSON Patch operation's keys are the start of a path, in which "*" stands for any item of a list. */
+const leadsTo = (keys: readonly string[], path: readonly string[]): boolean =>
+  keys.every((key, index) => path[index] === key || path[index] === "*");
+
 function mayWrite(patch: Data, paths: readonly (readonly string[])[]): boolean {
   if (patch["op"] === "test") return false;
   if (patch["op"] === "move") return [patch["from"], patch["path"]].some((path) => mayWrite({ path }, paths));
@@ -83,7 +87,7 @@ function mayWrite(patch: Data, paths: readonly (readonly string[])[]): boolean {
   const keys = asText(patch["path"]).split("/").filter(Boolean);
   return paths.some(
     (path) =>
-      keys.slice(0, path.length).every((key, index) => path[index] === key || path[index] === "*") &&
+      leadsTo(keys.slice(0, path.length), path) &&
       listWrites(isOperation ? patch["value"] : patch, path.slice(keys.length), isOperation).length > 0,
   );
 }
@@ -99,9 +103,8 @@ export const isSidecar = ({ restartPolicy }: Data): boolean => restartPolicy ===
 
 /** Lists the long-running containers that a patch may add without a memory limit. */
 function listUnlimitedContainers(patch: Data, keys: readonly string[]): readonly string[] {
-  const isUnder = (path: readonly string[]): boolean => keys.every((key, index) => [key, "*"].includes(path[index]!));
   const listAt = (path: readonly string[]): readonly Data[] =>
-    isUnder(path)
+    leadsTo(keys, path)
       ? listWrites(keys.length > 0 ? patch["value"] : patch, path.slice(keys.length), false).map(asData)
       : [];
   const becomesSidecar = keys.at(-1) === "restartPolicy" && keys.includes("initContainers");
@@ -122,7 +125,7 @@ export function listChanges(patch: Data): readonly Change[] {
   const isOperation = typeof patch["path"] === "string";
   const keys = asText(patch["path"]).split("/").filter(Boolean);
   const changes = settingPaths.flatMap(({ path, isOptional, ...change }): readonly Change[] => {
-    if (!keys.every((key, index) => path[index] === key || path[index] === "*")) return [];
+    if (!leadsTo(keys, path)) return [];
     // Appending a container leaves the others' probes alone, and a merge patch often restates its autoscaler's target.
     if ((change.kind === "probe" && keys.includes("-")) || (!isOperation && path.includes("scaleTargetRef"))) return [];
     const written = isOperation ? patch["value"] : patch;

@@ -1,7 +1,15 @@
-/** Finds workloads that can replace each other, such as a Deployment and its canary, because one Service selects both. */
+/**
+ * Finds a workload's peers: the workloads that can serve its requests, so that their replicas count as its own.
+ *
+ * - If a Service selects `app: shop`, then `shop` and `shop-canary` are peers, as long as both have that label and run
+ *   the same application.
+ * - If it selects `app: shop, color: blue`, then `shop-blue` is the live side and `shop-green` is the idle side.
+ *
+ * A caveat is a reason to doubt that, such as "they run different images."
+ */
 import type { Data } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
-import type { Fact, RoutingInfo } from "./fact.ts";
+import type { Fact, PodRouting, ServiceRouting } from "./fact.ts";
 import { mayShareNamespace } from "./fact.ts";
 import { kustomizeHint } from "./patch-facts.ts";
 import { formatWorkload, getName, hasAffixesOf } from "./workloads.ts";
@@ -25,7 +33,7 @@ const readConfig = ({ workingDir, env, envFrom, volumeMounts, ...container }: Da
   serialize([readCommand(container), workingDir, ...[env, envFrom, volumeMounts].map(listSorted)]);
 
 /** Reads a pod template's labels, what its containers run, and the ports that its containers declare or probe. */
-export function readRoutingInfo(template: Data): RoutingInfo {
+export function readRoutingInfo(template: Data): PodRouting {
   const containers = asList(asData(template["spec"])["containers"]).map(asData);
   const declared = containers
     .flatMap(({ ports }) => asList(ports).map(asData))
@@ -55,21 +63,29 @@ export function extractSelectorFacts(name: string, spec: Data, location: Fact["l
   return [{ kind: "selector", service: "", workload: name, appliesTo: () => false, value, location, routing }];
 }
 
+/** Whether a fact is a Service, or a patch that may change which pods one selects. */
 export const isSelector = ({ kind }: Fact): boolean => kind === "selector";
 
-/** Whether a fact has a workload's pod template. Each label repeats the fact, so only the one under its own name counts. */
-export const hasPodTemplate = ({ kind, routing, workload }: Fact): boolean =>
-  kind === "copies" && routing !== undefined && workload === undefined;
+type ServiceFact = Fact & { readonly routing: ServiceRouting };
+export type PodFact = Fact & { readonly routing: PodRouting };
 
-export const selects = (selector: Fact, pod: Fact): boolean =>
-  selector.isPatch !== true &&
-  mayShareNamespace(selector, pod) &&
-  hasAffixesOf(pod, selector) &&
-  Object.entries(selector.routing!.labels).every(([key, value]) => pod.routing!.labels[key] === value);
+export const isService = (fact: Fact): fact is ServiceFact =>
+  fact.isPatch !== true && fact.routing !== undefined && "isHeadless" in fact.routing;
+
+export const describesPod = (fact: Fact): fact is PodFact => fact.routing !== undefined && "images" in fact.routing;
+
+/** Whether a fact has a workload's pod template. Each label repeats the fact, so only the one under its own name counts. */
+export const hasPodTemplate = (fact: Fact): fact is PodFact =>
+  fact.kind === "copies" && describesPod(fact) && fact.workload === undefined;
+
+export const selects = (service: ServiceFact, pod: PodFact): boolean =>
+  mayShareNamespace(service, pod) &&
+  hasAffixesOf(pod, service) &&
+  Object.entries(service.routing.labels).every(([key, value]) => pod.routing.labels[key] === value);
 
 /** A workload that shares a Service with another one, or that serves while the other one is idle. */
 export interface PeerCandidate {
-  readonly pod: Fact;
+  readonly pod: PodFact;
   /** The reason that it may not replace the other workload. Undefined if the files show that it does. */
   readonly caveat: string | undefined;
   /** Set if the files can't show whether it's a worker, which makes the result unknown instead of failed. */
@@ -86,32 +102,37 @@ const mayTarget = ({ service }: Fact, target: Fact): boolean =>
   service === getName(target) ||
   (Boolean(target.namePrefix || target.nameSuffix) && service.includes(getName(target)));
 
-const mayBeRerouted = (targets: readonly Fact[], selectors: readonly Fact[]): boolean =>
-  selectors.some(
-    (patch) =>
-      patch.isPatch === true && patch.onlyReconfigures !== true && targets.some((target) => mayTarget(patch, target)),
-  );
+const mayBeRerouted = (targets: readonly Fact[], patches: readonly Fact[]): boolean =>
+  patches.some((patch) => patch.onlyReconfigures !== true && targets.some((target) => mayTarget(patch, target)));
 
-const listDeployedWith = (pod: Fact, selectors: readonly Fact[]): readonly Fact[] =>
-  selectors.filter(({ build }) => build === undefined || build === pod.build);
+/** The Services that are deployed with a pod, and the patches that may change them or their pods. */
+interface Deployed {
+  readonly services: readonly ServiceFact[];
+  readonly patches: readonly Fact[];
+}
+
+function findDeployedWith(pod: Fact, selectors: readonly Fact[]): Deployed {
+  const inBuild = selectors.filter(({ build }) => build === undefined || build === pod.build);
+  return { services: inBuild.filter(isService), patches: inBuild.filter(({ isPatch }) => isPatch === true) };
+}
 
 /** Finds a Service that sends requests to a pod that declares no port. */
-export function findServiceFor(pod: Fact, selectors: readonly Fact[]): Fact | undefined {
-  const deployed = listDeployedWith(pod, selectors);
-  return deployed.find(
+export function findServiceFor(pod: PodFact, selectors: readonly Fact[]): Fact | undefined {
+  const { services, patches } = findDeployedWith(pod, selectors);
+  return services.find(
     (service) =>
       selects(service, pod) &&
-      service.routing!.isHeadless !== true &&
-      service.routing!.ports.some(isNumbered) &&
-      !mayBeRerouted([pod, service], deployed),
+      !service.routing.isHeadless &&
+      service.routing.ports.some(isNumbered) &&
+      !mayBeRerouted([pod, service], patches),
   );
 }
 
 /** Explains why the files may not show which pods end up behind the same Service. */
-function findDeploymentCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
+function findDeploymentCaveat(own: PodFact, peer: PodFact, deployed: Deployed): string | undefined {
   if (own.build !== peer.build) return "they aren't in the same Kustomization, so they may run in different clusters";
-  const services = selectors.filter((selector) => selects(selector, own) || selects(selector, peer));
-  if (mayBeRerouted([own, peer, ...services], selectors))
+  const services = deployed.services.filter((service) => selects(service, own) || selects(service, peer));
+  if (mayBeRerouted([own, peer, ...services], deployed.patches))
     return `a patch may change which pods the Service selects; ${kustomizeHint}`;
   const isOneFile = own.location.path === peer.location.path;
   const isRedefined = (a: Fact): boolean =>
@@ -122,64 +143,64 @@ function findDeploymentCaveat(own: Fact, peer: Fact, selectors: readonly Fact[])
 }
 
 /** Explains why the ports don't show that a peer serves a workload's requests. The two might share only a metrics port. */
-function findPortCaveat(own: RoutingInfo, peer: RoutingInfo, targetPorts: readonly string[]): string | undefined {
+function findPortCaveat(own: PodRouting, peer: PodRouting, targetPorts: readonly string[]): string | undefined {
   // Declaring a numbered port is optional, but a Service skips pods that lack a named one.
   const ports = targetPorts.filter((port) => isNumbered(port) || own.ports.includes(port));
   if (ports.length === 0 || !ports.every((port) => own.ports.includes(port) && peer.ports.includes(port)))
     return "they don't both declare or probe the Service's target ports";
-  if (own.probedPorts!.some((port) => ports.includes(port))) return undefined;
+  if (own.probedPorts.some((port) => ports.includes(port))) return undefined;
   // Any port that the Service doesn't expose could be the main one, so the peer needs it too.
   const peerHasAllPorts =
     own.ports.filter(isNumbered).every((port) => peer.ports.includes(port)) &&
-    own.probedPorts!.filter(isNumbered).every((port) => peer.probedPorts!.includes(port));
+    own.probedPorts.filter(isNumbered).every((port) => peer.probedPorts.includes(port));
   return peerHasAllPorts ? undefined : "only one of them declares or probes a port that the Service doesn't expose";
 }
 
 /** Explains why two workloads aren't the same application. */
-function findApplicationCaveat(own: Fact, peer: Fact): string | undefined {
+function findApplicationCaveat(own: PodFact, peer: PodFact): string | undefined {
   if ([own, peer].some(({ workloadKind }) => workloadKind === "StatefulSet"))
     return "a StatefulSet's pods have their own data";
-  return String(own.routing!.images) === String(peer.routing!.images) ? undefined : "they run different images";
+  return String(own.routing.images) === String(peer.routing.images) ? undefined : "they run different images";
 }
 
 /** Explains why one application may have two roles, as it does with `shop work` or `ROLE=worker`. */
-function findConfigCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
-  if (own.routing!.config !== peer.routing!.config)
+function findConfigCaveat(own: PodFact, peer: PodFact, { patches }: Deployed): string | undefined {
+  if (own.routing.config !== peer.routing.config)
     return "their commands, environment variables, or volumes differ; if it's a canary, record a sign-off";
-  const isPatched = selectors.some(
+  const isPatched = patches.some(
     (patch) => patch.onlyReconfigures === true && [own, peer].some((target) => mayTarget(patch, target)),
   );
   return isPatched ? `a patch may change what one of them runs; ${kustomizeHint}` : undefined;
 }
 
-const listTargetPorts = (services: readonly Fact[]): readonly string[] =>
-  services.flatMap(({ routing }) => routing!.ports);
+const listTargetPorts = (services: readonly ServiceFact[]): readonly string[] =>
+  services.flatMap(({ routing }) => routing.ports);
 
 /** Explains why a peer may not handle a workload's requests, as a read replica can't handle its primary's. */
-function findRoleCaveat(own: Fact, peer: Fact, selectors: readonly Fact[]): string | undefined {
-  const services = selectors.filter((selector) => selects(selector, own));
+function findRoleCaveat(own: PodFact, peer: PodFact, deployed: Deployed): string | undefined {
+  const services = deployed.services.filter((service) => selects(service, own));
   if (!services.every((service) => selects(service, peer))) return "another Service only selects one of them";
-  if (services.every(({ routing }) => routing!.isHeadless === true))
+  if (services.every(({ routing }) => routing.isHeadless))
     return "a headless Service doesn't balance requests across them";
-  return findPortCaveat(own.routing!, peer.routing!, listTargetPorts(services));
+  return findPortCaveat(own.routing, peer.routing, listTargetPorts(services));
 }
 
-function comparePeer(own: Fact, pod: Fact, selectors: readonly Fact[]): PeerCandidate {
+function comparePeer(own: PodFact, pod: PodFact, deployed: Deployed): PeerCandidate {
   const caveat =
-    findDeploymentCaveat(own, pod, selectors) ?? findApplicationCaveat(own, pod) ?? findRoleCaveat(own, pod, selectors);
+    findDeploymentCaveat(own, pod, deployed) ?? findApplicationCaveat(own, pod) ?? findRoleCaveat(own, pod, deployed);
   if (caveat !== undefined) return { pod, caveat };
-  const configCaveat = findConfigCaveat(own, pod, selectors);
+  const configCaveat = findConfigCaveat(own, pod, deployed);
   return { pod, caveat: configCaveat, ...(configCaveat !== undefined && { mayReplace: true }) };
 }
 
 /** Whether changing one label in a Service's selector would move its traffic to a twin, as from blue to green. */
-export function couldSwitch(service: Fact, live: Fact, idle: Fact): boolean {
+export function couldSwitch(service: ServiceFact, live: PodFact, idle: PodFact): boolean {
   if (!selects(service, live) || !mayShareNamespace(service, idle)) return false;
-  const { labels } = idle.routing!;
-  const different = Object.entries(service.routing!.labels).filter(([key, value]) => labels[key] !== value);
-  const hasOtherValue = different.length === 1 && labels[different[0]![0]] !== undefined;
-  const sharesLabel = Object.entries(labels).some(([key, value]) => live.routing!.labels[key] === value);
-  const hasSameCommands = idle.routing!.commands === live.routing!.commands;
+  const { labels } = idle.routing;
+  const different = Object.entries(service.routing.labels).filter(([key, value]) => labels[key] !== value);
+  const hasOtherValue = different.length === 1 && different.every(([key]) => labels[key] !== undefined);
+  const sharesLabel = Object.entries(labels).some(([key, value]) => live.routing.labels[key] === value);
+  const hasSameCommands = idle.routing.commands === live.routing.commands;
   return hasOtherValue && sharesLabel && hasSameCommands && findApplicationCaveat(idle, live) === undefined;
 }
 
@@ -187,16 +208,41 @@ export function couldSwitch(service: Fact, live: Fact, idle: Fact): boolean {
  * Checks whether a workload that no Service selects is the idle side of a blue-green pair. One with replicas could be
  * a worker, so it has to serve the Service's ports with the live side's config.
  */
-function matchLiveSide(own: Fact, pod: Fact, selectors: readonly Fact[]): PeerCandidate | undefined {
-  const services = selectors.filter((service) => couldSwitch(service, pod, own));
-  if (services.length === 0 || findDeploymentCaveat(own, pod, selectors) !== undefined) return undefined;
+function matchLiveSide(own: PodFact, pod: PodFact, deployed: Deployed): PeerCandidate | undefined {
+  const services = deployed.services.filter((service) => couldSwitch(service, pod, own));
+  if (services.length === 0 || findDeploymentCaveat(own, pod, deployed) !== undefined) return undefined;
   const liveSide = { pod, caveat: undefined, isLiveSide: true } as const;
   if (own.replicas === 0) return liveSide;
-  const portCaveat = findPortCaveat(own.routing!, pod.routing!, listTargetPorts(services));
-  if ((portCaveat ?? findConfigCaveat(own, pod, selectors)) !== undefined) return undefined;
-  if (String(own.routing!.taggedImages) === String(pod.routing!.taggedImages)) return liveSide;
+  const portCaveat = findPortCaveat(own.routing, pod.routing, listTargetPorts(services));
+  if ((portCaveat ?? findConfigCaveat(own, pod, deployed)) !== undefined) return undefined;
+  if (String(own.routing.taggedImages) === String(pod.routing.taggedImages)) return liveSide;
   const caveat = "another image tag could also be a worker; if it's the idle side, record a sign-off";
   return { ...liveSide, caveat, mayReplace: true };
+}
+
+/** Lists the candidates for one of a workload's manifests. */
+function listCandidates(own: PodFact, selectors: readonly Fact[], pods: readonly PodFact[]): readonly PeerCandidate[] {
+  const deployed = findDeployedWith(own, selectors);
+  const services = deployed.services.filter((service) => selects(service, own));
+  // One workload can be listed twice, with and without its namespace.
+  const others = pods.filter((pod) => pod.service !== getName(own) && mayShareNamespace(pod, own));
+  if (services.length === 0) return others.flatMap((pod) => matchLiveSide(own, pod, deployed) ?? []);
+  return others
+    .filter((pod) => services.some((service) => selects(service, pod)))
+    .map((pod) => comparePeer(own, pod, deployed));
+}
+
+/** Combines the candidates for one peer into the least certain of the usable ones. Every manifest has to have one. */
+function combineCandidates(
+  candidates: readonly PeerCandidate[],
+  perManifest: readonly (readonly PeerCandidate[])[],
+): readonly PeerCandidate[] {
+  const usable = candidates.filter(({ caveat, mayReplace }) => caveat === undefined || mayReplace);
+  const [first] = usable;
+  if (first === undefined) return candidates.slice(0, 1);
+  if (!perManifest.every((found) => found.some((candidate) => usable.includes(candidate))))
+    return [{ ...first, mayReplace: undefined, caveat: "they aren't always deployed together" }];
+  return [usable.find(({ mayReplace }) => mayReplace) ?? first];
 }
 
 /**
@@ -205,25 +251,11 @@ function matchLiveSide(own: Fact, pod: Fact, selectors: readonly Fact[]): PeerCa
  * @param manifests The workload's replica count in each manifest or build. A peer has to be deployed with all of them.
  */
 export function listPeers(
-  manifests: readonly Fact[],
+  manifests: readonly PodFact[],
   selectors: readonly Fact[],
-  pods: readonly Fact[],
+  pods: readonly PodFact[],
 ): readonly PeerCandidate[] {
-  const perManifest = manifests.map((own): readonly PeerCandidate[] => {
-    const deployed = listDeployedWith(own, selectors);
-    const services = deployed.filter((selector) => selects(selector, own));
-    // One workload can be listed twice, with and without its namespace.
-    const others = pods.filter((pod) => pod.service !== getName(own) && mayShareNamespace(pod, own));
-    if (services.length === 0) return others.flatMap((pod) => matchLiveSide(own, pod, deployed) ?? []);
-    return others
-      .filter((pod) => services.some((service) => selects(service, pod)))
-      .map((pod) => comparePeer(own, pod, deployed));
-  });
-  return [...Map.groupBy(perManifest.flat(), ({ pod }) => formatWorkload(pod)).values()].map((candidates) => {
-    const usable = candidates.filter(({ caveat, mayReplace }) => caveat === undefined || mayReplace);
-    if (usable.length === 0) return candidates[0]!;
-    if (!perManifest.every((found) => found.some((candidate) => usable.includes(candidate))))
-      return { ...usable[0]!, mayReplace: undefined, caveat: "they aren't always deployed together" };
-    return usable.find(({ mayReplace }) => mayReplace) ?? usable[0]!;
-  });
+  const perManifest = manifests.map((own) => listCandidates(own, selectors, pods));
+  const byPeer = Map.groupBy(perManifest.flat(), ({ pod }) => formatWorkload(pod));
+  return [...byPeer.values()].flatMap((candidates) => combineCandidates(candidates, perManifest));
 }

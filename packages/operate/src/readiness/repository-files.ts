@@ -16,7 +16,7 @@ import { chooseBuilds } from "./kustomize/choose-builds.ts";
 import { isKustomization } from "./kustomize/builds.ts";
 import type { FileFacts } from "./facts.ts";
 import { readFacts } from "./facts.ts";
-import { couldSwitch, hasPodTemplate, isSelector, selects } from "./peers.ts";
+import { couldSwitch, describesPod, hasPodTemplate, isSelector, isService, selects } from "./peers.ts";
 import { isPipeline } from "./pipeline-facts.ts";
 import { formatWorkload, mayShareWorkload } from "./workloads.ts";
 
@@ -166,18 +166,19 @@ function readFiles(root: string, paths: readonly string[]) {
   );
   const pods = parsed.flatMap(({ facts }) => facts.filter(hasPodTemplate));
   const sharingPods = parsed
-    .flatMap(({ facts }) => facts.filter(isSelector))
-    .map((selector) => {
-      const selected = pods.filter((pod) => selects(selector, pod));
-      return [...selected, ...pods.filter((pod) => selected.some((live) => couldSwitch(selector, live, pod)))];
+    .flatMap(({ facts }) => facts.filter(isService))
+    .map((service) => {
+      const selected = pods.filter((pod) => selects(service, pod));
+      const idleSides = pods.filter((pod) => selected.some((live) => couldSwitch(service, live, pod)));
+      return [...selected, ...idleSides];
     })
     .filter((selected) => new Set(selected.map(({ service }) => service)).size > 1)
     .flat();
-  const unprobedPods = parsed.flatMap(({ facts }) => facts.filter(({ kind, routing }) => kind === "probe" && routing));
+  const unprobedPods = parsed.flatMap(({ facts }) => facts.filter(describesPod)).filter(({ kind }) => kind === "probe");
   const affectsResult = (selector: Fact): boolean =>
-    selector.isPatch === true
-      ? sharingPods.length > 0
-      : [...sharingPods, ...unprobedPods].some((pod) => selects(selector, pod));
+    isService(selector)
+      ? [...sharingPods, ...unprobedPods].some((pod) => selects(selector, pod))
+      : sharingPods.length > 0;
   return parsed.map((file) => ({
     ...file,
     // A Service only has to be listed if it can change a result.

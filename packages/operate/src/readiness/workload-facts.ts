@@ -84,13 +84,15 @@ function extractLimitFact(pod: Data): FactSubject {
 
 const mainContainerAnnotation = "kubectl.kubernetes.io/default-container";
 
+type Containers = readonly [Data, ...Data[]];
+
 const hasPorts = ({ ports }: Data): boolean => asList(ports).length > 0;
 
 /**
  * Lists the containers that may be the application, since a sidecar's probe says nothing about it. Declaring a port is
  * optional, so the first container with a port may be a metrics exporter.
  */
-function listMainCandidates(template: Data, containers: readonly Data[], names: readonly string[]): readonly Data[] {
+function listMainCandidates(template: Data, containers: Containers, names: readonly string[]): readonly Data[] {
   const declared = asData(asData(template["metadata"])["annotations"])[mainContainerAnnotation];
   const chosen = containers.find(({ name }) => declared !== undefined && name === declared);
   if (chosen !== undefined) return [chosen];
@@ -101,10 +103,10 @@ function listMainCandidates(template: Data, containers: readonly Data[], names: 
     ({ name, image }) => identifyContainer(asText(name), asText(image)) !== "tool",
   );
   const likely = named === undefined ? unidentified : [named];
-  return [containers.find(hasPorts) ?? containers[0]!, ...(likely.length === 0 ? containers : likely)];
+  return [containers.find(hasPorts) ?? containers[0], ...(likely.length === 0 ? containers : likely)];
 }
 
-function extractProbeFact(template: Data, containers: readonly Data[], names: readonly string[]): FactSubject {
+function extractProbeFact(template: Data, containers: Containers, names: readonly string[]): FactSubject {
   const hasProbe = ({ readinessProbe }: Data): boolean => isSet(readinessProbe);
   if (!containers.some(hasProbe)) {
     return containers.some(hasPorts)
@@ -120,8 +122,8 @@ function extractProbeFact(template: Data, containers: readonly Data[], names: re
 /** Reads a pod template's probes and limits. */
 function extractPodFacts(template: Data, names: readonly string[]): readonly FactSubject[] {
   const pod = asData(template["spec"]);
-  const containers = asList(pod["containers"]).map(asData);
-  return containers.length === 0 ? [] : [extractProbeFact(template, containers, names), extractLimitFact(pod)];
+  const [first, ...others] = asList(pod["containers"]).map(asData);
+  return first === undefined ? [] : [extractProbeFact(template, [first, ...others], names), extractLimitFact(pod)];
 }
 
 function extractReplicaFacts({ replicas }: Data, isComplete: boolean): readonly FactSubject[] {
