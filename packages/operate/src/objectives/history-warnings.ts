@@ -2,6 +2,7 @@ import type { Account } from "@fieldbook/schema/internal";
 import { accountFor, omitted, used } from "@fieldbook/schema/internal";
 import type { RuleGroup, ServiceObjective, SkippedSeries, TimeSeries } from "@fieldbook/slo";
 import { goodText, minutesText, seriesText, findUnusedSeries } from "@fieldbook/slo";
+import assert from "node:assert";
 import { classifyUnusedColumn } from "../input/unread.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import { nameSeries } from "./named-series.ts";
@@ -57,20 +58,25 @@ interface TableCaveat {
   readonly failsStrict: boolean;
 }
 
+type SeriesWithBlanks = RawSeries & Required<Pick<RawSeries, "blanks">>;
+
+const hasBlanks = (item: RawSeries): item is SeriesWithBlanks => item.blanks !== undefined;
+
 /**
  * Whether a series' blank cells may hide failures. A counter's next sample includes the events that it missed, and a
  * row with no numbers at all is a gap, which the report lists.
  *
  * @param rowTimes The times of the rows that have a number.
  */
-function mayHideFailures(item: RawSeries, replays: readonly Replay[], rowTimes: ReadonlySet<number>): boolean {
+function mayHideFailures(item: SeriesWithBlanks, replays: readonly Replay[], rowTimes: ReadonlySet<number>): boolean {
   const kind = replays.find(({ numbers }) => numbers !== undefined)?.numbers ?? detectKind(item);
-  const knownUntil = kind === "counters" ? item.times.at(-1)! : -Infinity;
-  return item.blanks!.some(({ time }) => time >= knownUntil && rowTimes.has(time));
+  const lastSample = item.times.at(-1);
+  assert(lastSample !== undefined, "SeriesBuilder gives an empty series one sample of zero.");
+  const knownUntil = kind === "counters" ? lastSample : -Infinity;
+  return item.blanks.some(({ time }) => time >= knownUntil && rowTimes.has(time));
 }
 
-function describeBlanks({ labels, blanks = [] }: RawSeries, failsStrict: boolean): TableCaveat {
-  const [first, rest] = [blanks[0]!, blanks.slice(1)];
+function describeBlanks({ labels, blanks: [first, ...rest] }: SeriesWithBlanks, failsStrict: boolean): TableCaveat {
   const lines = rest.map(({ path, line }) => (path === first.path ? String(line) : `${path}:${line}`));
   const others = rest.length === 0 ? "" : ` or on ${rest.length === 1 ? "line" : "lines"} ${formatExamples(lines)}`;
   const effect = failsStrict
@@ -93,7 +99,7 @@ function describeReading({ name, otherReading, assumesReset }: Replay): readonly
 export function listTableCaveats(backtest: Backtest): readonly TableCaveat[] {
   const unused = new Set(listUnused(backtest));
   const series = backtest.series.filter((item) => !unused.has(item));
-  const withBlanks = series.filter((item) => item.blanks !== undefined);
+  const withBlanks = series.filter(hasBlanks);
   const rowTimes = new Set(withBlanks.length === 0 ? [] : series.flatMap(({ times }) => Array.from(times)));
   const blanks = withBlanks
     .map((item) => describeBlanks(item, mayHideFailures(item, backtest.replays, rowTimes)))

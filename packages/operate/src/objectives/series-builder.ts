@@ -5,12 +5,14 @@ import type { FileLocation } from "@fieldbook/kernel";
 import type { Labels, SkippedSeries, TimeSeries } from "@fieldbook/slo";
 import { seriesText } from "@fieldbook/slo";
 
+type BlankCell = FileLocation & { readonly time: number };
+
 /** A series as it was read from a file. */
 export interface RawSeries extends TimeSeries {
   /** Whether its unit marks the values as per-second rates. */
   readonly isRate?: boolean;
   /** The table cells that should have had one of its samples, but have no number. */
-  readonly blanks?: readonly (FileLocation & { readonly time: number })[];
+  readonly blanks?: readonly [BlankCell, ...BlankCell[]];
 }
 
 /** Receives the samples for one series. */
@@ -140,9 +142,8 @@ export class SeriesBuilder {
       const { labels, times, location, isRate, step } = buffer;
       // An overlapping file may have the missing value.
       for (const time of times) buffer.blanks.delete(time);
-      const blanks = buffer.blanks.size > 0 && {
-        blanks: [...buffer.blanks].map(([time, cell]) => ({ ...cell, time })),
-      };
+      const [firstBlank, ...otherBlanks] = [...buffer.blanks].map(([time, cell]) => ({ ...cell, time }));
+      const blanks = firstBlank && { blanks: [firstBlank, ...otherBlanks] as const };
       if (times.length > 0)
         return [{ ...sortSamples(buffer), ...blanks, isRate, ...(step === undefined ? {} : { step }) }];
       if (!buffer.isExpected || start === Infinity) return [];

@@ -1,5 +1,9 @@
-/** Handles a table that could hold either counters or counts per row, by evaluating the SLO both ways. */
+/**
+ * Handles a table that could hold either counters or counts per row, by evaluating the SLO both ways. Each way is a
+ * reading. Errors of 300, 300, 0, 1, 2 are 603 errors as counts. As a counter that was reset, they're only 2.
+ */
 import type { BacktestProblem, BacktestResult } from "@fieldbook/slo";
+import assert from "node:assert";
 import type { NumberKind } from "./number-kinds.ts";
 import {
   anyColumnDropsAlone,
@@ -51,11 +55,10 @@ const listVerdicts = ({ byTarget }: Reading): readonly boolean[] =>
 const findAttained = ({ byTarget }: Reading): number =>
   Math.min(...byTarget.flat().map(({ result }) => result.budget.attained));
 
-const toOtherReading = (other: Reading, failsStrict = false): OtherReading => ({
-  numbers: other.numbers!,
-  attained: findAttained(other),
-  failsStrict,
-});
+function toOtherReading(other: Reading, failsStrict = false): OtherReading {
+  assert(other.numbers !== undefined, "A table's reading with a verdict has a kind of numbers.");
+  return { numbers: other.numbers, attained: findAttained(other), failsStrict };
+}
 
 /** Returns the worse of two readings, or undefined if their verdicts differ. */
 function chooseWorse<Result extends Reading>(first: Result, second: Result, failsStrict = false) {
@@ -67,7 +70,7 @@ function chooseWorse<Result extends Reading>(first: Result, second: Result, fail
   return { reading: worse, otherReading: toOtherReading(better, failsStrict) };
 }
 
-/** Keeps the counters' exit code, and notes whether counts would change the verdict. */
+/** Reports the table as counters, so that they decide the exit code, and records whether counts would change it. */
 function keepCounters<Result extends Reading>(
   asCounters: Result,
   asCounts: Result,
@@ -75,11 +78,14 @@ function keepCounters<Result extends Reading>(
 ): Choice<Result> {
   const needsWarning = failsStrict ? hasVerdict(asCounts) : listVerdicts(asCounts).includes(false);
   if (!needsWarning) return { reading: asCounters };
-  const missesTarget = asCounters.byTarget.some(
-    (results, index) =>
+  const missesTarget = asCounters.byTarget.some((results, index) => {
+    const countResults = asCounts.byTarget[index];
+    assert(countResults !== undefined, "A reading with a verdict has results for every target.");
+    return (
       results.every(({ problems }) => problems.length === 0) &&
-      asCounts.byTarget[index]!.some(({ result }) => result.budget.attained < result.target),
-  );
+      countResults.some(({ result }) => result.budget.attained < result.target)
+    );
+  });
   return {
     reading: asCounters,
     otherReading: { ...toOtherReading(asCounts, failsStrict), ...(missesTarget && { missesTarget }) },

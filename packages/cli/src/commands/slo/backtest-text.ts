@@ -3,6 +3,7 @@ import { goodText, minutesText, percentText, seriesText } from "@fieldbook/slo";
 import { computeWindowCoverage } from "@fieldbook/slo/internal";
 import { formatDuration, formatMinute } from "@fieldbook/operate";
 import type { Replay } from "@fieldbook/operate";
+import assert from "node:assert";
 import { describeNumberKind } from "../../number-kinds.ts";
 import { formatTable } from "../../table.ts";
 
@@ -44,9 +45,10 @@ function describeUnknown({ unknownReason }: Replay, title: string): string {
 }
 
 /** Explains why a table's results, which `--json` still includes, aren't a verdict. */
-function explainAmbiguousTable({ otherReading, results }: Replay): string | undefined {
+function explainAmbiguousTable({ otherReading, results: [first] }: Replay): string | undefined {
   if (otherReading?.missesTarget !== true) return undefined;
-  const [asCounters, asCounts] = [results[0]!.result.budget.attained, otherReading.attained].map(goodText);
+  assert(first !== undefined, "A table only has another reading if it has results.");
+  const [asCounters, asCounts] = [first.result.budget.attained, otherReading.attained].map(goodText);
   return `The table could hold counts per row (${asCounts} good) or counters (${asCounters}). Add --numbers to say which.`;
 }
 
