@@ -22,7 +22,7 @@ export interface Section {
     | "sources";
   /** Only set for a chapter. */
   readonly isLesson?: boolean;
-  /** A second anchor, such as "unit-load", that earlier releases had at this place. */
+  /** A second anchor, such as "unit-load", that keeps older links working. */
   readonly formerName?: string | undefined;
   readonly content: readonly ElementContent[];
 }

@@ -12,6 +12,7 @@ import {
 import type { Lesson } from "@fieldbook/site/internal";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element, ElementContent } from "hast";
+import assert from "node:assert";
 import { extractAnswerKey } from "./answer-key.ts";
 import { buildTakeawaysSection } from "./back-matter.ts";
 import { buildChapterSection } from "./chapter-section.ts";
@@ -84,7 +85,9 @@ function buildLessonSection(lesson: Lesson, book: SiteBook, rules: LinkRules, si
   const notesStart = section.content.findIndex((block) => isNote(block, rules));
   // The last page has no room for its questions, so they follow the last lesson's.
   const isLast = number === outlineShortBook(book).lessons.length;
-  const questions = renderPrintedRecall(findRecall(book, chapter.id)!, book, isLast ? planRecall(book).ending : []);
+  const recall = findRecall(book, chapter.id);
+  assert(recall !== undefined, "The recall plan has every lesson, even one with no questions.");
+  const questions = renderPrintedRecall(recall, book, isLast ? planRecall(book).ending : []);
   const content = [
     ...section.content.slice(0, notesStart),
     ...getChildren(toStaticTree(questions, rules)),

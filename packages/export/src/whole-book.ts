@@ -139,7 +139,7 @@ const toDrillName = (id: string): string => `on-call-${id}`;
 const toStepName = ({ kind, id }: SiteBook["course"]["steps"][number]): string =>
   kind === "drill" ? toDrillName(id) : toSectionName(id);
 
-/** Earlier releases had a page for each unit. Links to it now lead to the unit's first chapter or drill. */
+/** Returns the anchor that keeps links to a unit working, if this is the unit's first chapter or drill. */
 function findUnitAnchor({ name }: Section, { course }: SiteBook): string | undefined {
   const unit = course.units.find(({ steps }) => {
     const first = steps.find(({ kind }) => kind === "chapter" || kind === "drill");
@@ -154,6 +154,9 @@ function sortByName(names: readonly string[], sections: readonly Section[]): Sec
   return sections.toSorted((a, b) => getPosition(a) - getPosition(b));
 }
 
+/** Returns "a" for 0 and "z" for 25, and then "aa", "bb", and so on. */
+const toLetters = (index: number): string => String.fromCodePoint(97 + (index % 26)).repeat(1 + index / 26);
+
 /** Gives lessons their numbers from the site. The chapters under lesson 5 are 5a and 5b, and any others count on. */
 function numberChapters(chapters: readonly Chapter[], { course }: SiteBook): readonly NumberedChapter[] {
   const steps = course.steps.filter(({ kind }) => kind === "chapter");
@@ -162,7 +165,7 @@ function numberChapters(chapters: readonly Chapter[], { course }: SiteBook): rea
     if (number === undefined) continue;
     numbers.set(id, String(number));
     for (const [index, optional] of steps.filter(({ under }) => under === id).entries())
-      numbers.set(optional.id, number + String.fromCodePoint(97 + (index % 26)).repeat(1 + index / 26));
+      numbers.set(optional.id, number + toLetters(index));
   }
   const lessons = new Set(steps.flatMap(({ id, number }) => (number === undefined ? [] : id)));
   let last = lessons.size;

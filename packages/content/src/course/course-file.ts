@@ -160,7 +160,7 @@ export const toStepKey = (kind: StepKind, id: string): string => `${kind}:${id}`
 
 /** @throws ContentError if an entry doesn't name exactly one step */
 export function planSteps(
-  entries: readonly v.InferOutput<typeof startStepSchema>[],
+  entries: readonly (v.InferOutput<typeof startStepSchema> & Pick<PlannedStep, "under">)[],
   locate: Locate,
   ...keys: KeyPath
 ): readonly PlannedStep[] {
@@ -184,6 +184,7 @@ export function planSteps(
       isCore: entry.core,
       isSuggested: entry.suggested,
       isNew: entry.new,
+      under: entry.under,
       needs: entry.needs ?? [],
       location,
     };
@@ -202,18 +203,20 @@ export function planTracks(tracks: CourseChanges["tracks"] = {}, locate: Locate)
   };
 }
 
-/** Gives each optional chapter a lesson, by default the one above it. Practice goes with the chapter above it. */
+/**
+ * Gives each optional chapter a lesson, by default the one above it. Practice goes with the chapter above it. So in
+ * "lesson A, chapter B, lab C," B and C are both `under` A, and C is also `practiceFor` B.
+ */
 function planUnits(units: v.InferOutput<typeof courseSchema>["units"], locate: Locate): readonly PlannedUnit[] {
   let lastLesson: string | undefined;
   let lastChapter: string | undefined;
   let under: string | undefined;
   return units.map((unit, index) => ({
     ...unit,
-    steps: planSteps(unit.steps, locate, "units", index, "steps").map((step, position) => {
-      const declared = unit.steps[position]!.under;
+    steps: planSteps(unit.steps, locate, "units", index, "steps").map((step) => {
       if (step.kind === "chapter" && step.isCore === true) lastLesson = step.id;
-      if (step.kind === "chapter") [lastChapter, under] = [step.id, declared ?? lastLesson];
-      if (step.isCore === true || declared !== undefined) return { ...step, under: declared };
+      if (step.kind === "chapter") [lastChapter, under] = [step.id, step.under ?? lastLesson];
+      if (step.isCore === true || step.under !== undefined) return step;
       return { ...step, under, practiceFor: step.kind === "lab" || step.kind === "exercise" ? lastChapter : undefined };
     }),
     location: locate("units", index),

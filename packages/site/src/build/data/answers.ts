@@ -104,7 +104,7 @@ function formatUnitRenames(book: SiteBook, parts: readonly AnswerGroup[]): reado
     const headings = new Set(unit.answers.map(({ heading }) => heading));
     const countShared = ({ answers }: AnswerGroup): number =>
       answers.filter(({ heading }) => headings.has(heading)).length;
-    const targetPart = parts.toSorted((a, b) => countShared(b) - countShared(a))[0]!;
+    const targetPart = parts.reduce((best, part) => (countShared(part) > countShared(best) ? part : best));
     return `<!-- Renamed: ${slugify(unit.title)} ${slugify(targetPart.title)} -->`;
   });
 }

@@ -1,8 +1,16 @@
-/** The table of contents: parts, their lessons, and the optional steps under each lesson. */
+/**
+ * The table of contents. `course.yaml` lists steps in units, but readers see them regrouped:
+ *
+ *     Part 2               a part, which is one or more consecutive units
+ *       Lesson 5           an entry, which is any step at the top level
+ *         A chapter        optional steps, which are `under` that lesson
+ *         A lab
+ */
 import type { Chapter } from "@fieldbook/content";
 import type { PlannedPart } from "@fieldbook/content/internal";
+import assert from "node:assert";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
-import { appendixId, groupChapters, isLesson } from "./course.ts";
+import { appendixId, getFirstStep, groupChapters, isLesson } from "./course.ts";
 import type { ChapterGroup, Course, Step, Unit } from "./course.ts";
 import type { SiteBook } from "./site-book.ts";
 
@@ -47,14 +55,20 @@ interface UnitRun {
   readonly entries: Step[];
 }
 
-/** Returns the parts in this edition's order. A unit that's in none, such as an edition's own, is a part by itself. */
-export function outlineContents(course: Course): readonly ContentsPart[] {
+function groupUnits(course: Course): readonly UnitRun[] {
   const runs: UnitRun[] = [];
   for (const unit of course.units) {
     const [planned, entries] = [findPlannedPart(unit, course), listEntries(unit.steps)];
-    if (planned !== undefined && planned === runs.at(-1)?.planned) runs.at(-1)!.entries.push(...entries);
+    const last = runs.at(-1);
+    if (planned !== undefined && planned === last?.planned) last.entries.push(...entries);
     else if (entries.length > 0) runs.push({ planned, firstUnit: unit, entries: [...entries] });
   }
+  return runs;
+}
+
+/** Returns the parts in this edition's order. A unit that's in none, such as an edition's own, is a part by itself. */
+export function outlineContents(course: Course): readonly ContentsPart[] {
+  const runs = groupUnits(course);
   const numbered = runs.filter(({ entries }) => entries.some(isLesson));
   return runs.map((run, index) => {
     const { planned, firstUnit, entries } = run;
@@ -81,8 +95,11 @@ export const formatPartTitle = ({ label, title }: Pick<ContentsPart, "label" | "
 export const findEntry = ({ steps }: Course, step: Step): Step =>
   steps.find(({ kind, id }) => kind === "chapter" && id === step.under) ?? step;
 
-export const findPart = (course: Course, step: Step): ContentsPart =>
-  outlineContents(course).find(({ entries }) => entries.includes(findEntry(course, step)))!;
+export function findPart(course: Course, step: Step): ContentsPart {
+  const part = outlineContents(course).find(({ entries }) => entries.includes(findEntry(course, step)));
+  assert(part !== undefined, `Every step of the course is in a part, but ${step.key} isn't.`);
+  return part;
+}
 
 export const getEntryAnchor = ({ key }: Step): string => key.replaceAll(/[:/]/g, "-");
 
@@ -91,8 +108,8 @@ export const getContentsUrl = (course: Course, step: Step): string =>
   `/short-book/#${getEntryAnchor(findEntry(course, step))}`;
 
 /** Returns where an old link to a unit leads: its first entry, or else the lesson that its first step is under. */
-export const findUnitEntry = (course: Course, { steps }: Unit): Step =>
-  listEntries(steps)[0] ?? findEntry(course, steps[0]!);
+export const findUnitEntry = (course: Course, unit: Unit): Step =>
+  listEntries(unit.steps)[0] ?? findEntry(course, getFirstStep(unit));
 
 /** Groups the book's chapters as the contents do. The last group has the appendix. */
 export const groupChaptersByPart = (book: Pick<SiteBook, "parts" | "course">): readonly ChapterGroup[] =>

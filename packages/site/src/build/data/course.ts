@@ -15,6 +15,7 @@ import type { PlannedQuestion, ShortBookPlan } from "@fieldbook/content/internal
 import { exercises } from "@fieldbook/exercises/course";
 import { systems } from "@fieldbook/lab";
 import { suggestNames } from "@fieldbook/schema";
+import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { listDrills } from "./drill-files.ts";
@@ -64,6 +65,11 @@ export interface Unit {
 /** Whether a step is one of the short book's chapters. */
 export const isLesson = ({ kind, isCore }: Pick<Step, "kind" | "isCore">): boolean =>
   kind === "chapter" && isCore === true;
+
+export function getFirstStep({ id, steps: [first] }: Unit): Step {
+  assert(first !== undefined, `The course has no empty units, but ${id} has no steps.`);
+  return first;
+}
 
 export const listRequiredSteps = ({ steps }: Unit): readonly Step[] =>
   steps.filter(({ isOptional }) => isOptional !== true);
@@ -201,7 +207,8 @@ type PlannedStep = PlannedUnit["steps"][number];
  */
 function findLesson(step: PlannedStep, plan: CoursePlan): PlannedStep | undefined {
   if (isLesson(step)) return step;
-  const unit = plan.units.find((other) => other.steps.includes(step))!;
+  const unit = plan.units.find((other) => other.steps.includes(step));
+  assert(unit !== undefined, "The step comes from one of the plan's units.");
   const steps = unit.isOwn === true ? unit.steps : plan.units.flatMap((other) => other.steps);
   const chapter = steps.find(({ kind, id }) => kind === "chapter" && id === step.practiceFor);
   const findPrevious = (list: readonly PlannedStep[]) => list.slice(0, list.indexOf(step)).findLast(isLesson);
@@ -312,7 +319,7 @@ export interface ChapterGroup extends Omit<Part, "toCome"> {
   readonly unit?: Unit;
 }
 
-/** Groups the book's chapters by unit, as earlier releases listed them. Today's lists use `groupChaptersByPart`. */
+/** Groups the book's chapters by unit, for unit reviews and old links. To list them, use `groupChaptersByPart`. */
 export const groupChaptersByUnit = (book: CourseBook): readonly ChapterGroup[] =>
   groupChapters(
     book,
@@ -345,13 +352,19 @@ export function groupChapters(
 
 export const listCoreChapterSteps = ({ steps }: Course): readonly Step[] => steps.filter(isLesson);
 
-/** Lists the short book's chapters, in order. */
-export function listCoreChapters({ parts, course }: CourseBook): readonly Chapter[] {
+/** Lists the short book's chapters with their steps, in order. */
+export function listCoreChaptersWithSteps({ parts, course }: CourseBook): readonly { chapter: Chapter; step: Step }[] {
   const chapters = parts.flatMap((part) => part.chapters);
-  return listCoreChapterSteps(course).flatMap((step) => chapters.find(({ id }) => id === step.id) ?? []);
+  return listCoreChapterSteps(course).flatMap((step) => {
+    const chapter = chapters.find(({ id }) => id === step.id);
+    return chapter === undefined ? [] : { chapter, step };
+  });
 }
 
-/** Earlier releases grouped chapters by subject. This keeps links to a subject working: they lead to its first chapter. */
+export const listCoreChapters = (book: CourseBook): readonly Chapter[] =>
+  listCoreChaptersWithSteps(book).map(({ chapter }) => chapter);
+
+/** Keeps links to a subject, such as `#physics`, working. They lead to its first chapter. */
 export function renderPartAnchor({ parts }: Pick<Book, "parts">, chapter: Chapter, prefix = ""): string {
   const part = parts.find(({ chapters }) => chapters[0]?.id === chapter.id);
   return part === undefined ? "" : `<span id="${prefix}${part.id}"></span>`;

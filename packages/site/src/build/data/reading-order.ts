@@ -44,7 +44,8 @@ export function findStepAfter(course: Course, from: Step): Step | undefined {
 }
 
 export function findStepAfterUnit(course: Course, { steps }: Unit): Step | undefined {
-  const next = course.steps.slice(course.steps.indexOf(steps.at(-1)!) + 1).find(({ isCore }) => isCore === true);
+  const lastIndex = course.steps.findLastIndex((step) => steps.includes(step));
+  const next = course.steps.slice(lastIndex + 1).find(({ isCore }) => isCore === true);
   return skipTrackSteps(course, next);
 }
 

@@ -1,4 +1,9 @@
-/** Which questions a reader is asked above each Next. */
+/**
+ * Plans each lesson's recall: the questions that a reader is asked above its Next link.
+ *
+ * Lesson 8 asks its own first question, and an earlier question from its source lesson, which is lesson 5. If the
+ * reader got one of the questions from lesson 5 wrong, the browser asks that one again instead.
+ */
 import { hasOriginalSections } from "@fieldbook/content";
 import type { HeadingBlock, TextBlock } from "@fieldbook/content";
 import type { QuestionGrading } from "@fieldbook/content/internal";
@@ -64,8 +69,8 @@ function listLessonsInReadingOrder(book: SiteBook): readonly Lesson[] {
 const getSourceIndex = (index: number): number => Math.max(Math.floor((index - 1) / 2), index - lessonsBack);
 
 function buildPlan(book: SiteBook): RecallPlan {
-  const order = listLessonsInReadingOrder(book);
-  const byLesson = order.map((lesson) => listQuestions(lesson, book));
+  const order = listLessonsInReadingOrder(book).map((lesson) => ({ lesson, questions: listQuestions(lesson, book) }));
+  const byLesson = order.map(({ questions }) => questions);
   const asked = byLesson.flatMap(([own]) => own ?? []);
   const countAsked = (question: LessonQuestion): number => asked.filter((other) => other === question).length;
 
@@ -79,13 +84,15 @@ function buildPlan(book: SiteBook): RecallPlan {
     return question;
   }
 
+  // The entries after the last lesson's are for the book's last page.
   const earlier = Array.from({ length: order.length + lessonsBack - 1 }, (_, index) => takeEarlier(index));
-  const lessons = order.map((lesson, index): LessonRecall => {
+  const lessons = order.map(({ lesson, questions }, index): LessonRecall => {
     const source = getSourceIndex(index);
+    const sourceQuestions = byLesson[source];
     // Lessons 2 and 3 both ask about lesson 1. Only lesson 3 repeats a missed question, or it'd come up twice in a row.
-    const repeatsMisses = source >= 0 && source !== getSourceIndex(index + 1);
-    const ifMissed = repeatsMisses ? [...byLesson[source]!, earlier[source]].flatMap((question) => question ?? []) : [];
-    return { lesson, questions: byLesson[index]!, earlier: earlier[index], ifMissed };
+    const repeatsMisses = sourceQuestions !== undefined && source !== getSourceIndex(index + 1);
+    const ifMissed = repeatsMisses ? [...sourceQuestions, earlier[source]].flatMap((question) => question ?? []) : [];
+    return { lesson, questions, earlier: earlier[index], ifMissed };
   });
   return { lessons, ending: [...new Set(earlier.slice(order.length))].flatMap((question) => question ?? []) };
 }

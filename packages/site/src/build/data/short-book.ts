@@ -3,7 +3,7 @@ import type { Chapter } from "@fieldbook/content";
 import type { PlannedBridge } from "@fieldbook/content/internal";
 import { outlineContents } from "./contents.ts";
 import type { ContentsPart } from "./contents.ts";
-import { listCoreChapters, listCoreChapterSteps } from "./course.ts";
+import { listCoreChaptersWithSteps } from "./course.ts";
 import type { Course, Step } from "./course.ts";
 import type { SiteBook } from "./site-book.ts";
 
@@ -29,12 +29,13 @@ function findBridge({ shortBook }: Course, from: Chapter, to: Chapter | undefine
 
 /** Returns the short book in this edition's order. */
 export function outlineShortBook(book: Pick<SiteBook, "parts" | "course">): ShortBook {
-  const chapters = listCoreChapters(book);
-  const steps = listCoreChapterSteps(book.course);
-  const lessons = chapters.map((chapter, index): Lesson => {
-    const step = steps.find(({ id }) => id === chapter.id)!;
-    return { number: index + 1, chapter, step, bridge: findBridge(book.course, chapter, chapters[index + 1]) };
-  });
+  const core = listCoreChaptersWithSteps(book);
+  const lessons = core.map(({ chapter, step }, index): Lesson => ({
+    number: index + 1,
+    chapter,
+    step,
+    bridge: findBridge(book.course, chapter, core[index + 1]?.chapter),
+  }));
   const parts = outlineContents(book.course)
     .map((part) => ({ ...part, lessons: lessons.filter(({ step }) => part.entries.includes(step)) }))
     .filter((part) => part.lessons.length > 0);

@@ -70,15 +70,15 @@ const parents: Readonly<Record<string, NavigationLink>> = {
   versions: about,
 };
 
+const findParent = (id: string): NavigationLink | undefined => parents[id] ?? parents[id.split("/")[0]!];
+
 /** The pages that belong to a tab without being under its URL. */
 const toolSections = new Set(["playground", "check", "databases", "alerts", "consistency-map"]);
 
 function renderSiteLinks({ id }: Page, { hasPages }: Navigation): string {
   const tabs = [...(hasPages === true ? [pagesLink] : []), ...mainLinks];
   const [section = ""] = id.split("/");
-  const sectionUrl = toolSections.has(section)
-    ? "/tools/"
-    : ((parents[id] ?? parents[section])?.url.split("#")[0] ?? `/${section}/`);
+  const sectionUrl = toolSections.has(section) ? "/tools/" : (findParent(id)?.url.split("#")[0] ?? `/${section}/`);
   const links = tabs.map(({ title, url }) => {
     const current = url === `/${id}/` ? ' aria-current="page"' : url === sectionUrl ? ' aria-current="true"' : "";
     return `<a href="${url}"${current}>${title}</a>`;
@@ -89,7 +89,7 @@ function renderSiteLinks({ id }: Page, { hasPages }: Navigation): string {
 /** Chapters and landing pages render their own titles. */
 function renderTitle({ id, title, eyebrow, chapter, landing }: Page): string {
   if (chapter !== undefined || landing === true) return "";
-  const parent = parents[id] ?? parents[id.split("/")[0]!];
+  const parent = findParent(id);
   const above = parent === undefined ? escapeHtml(eyebrow ?? "") : `<a href="${parent.url}">${parent.title}</a>`;
   const up = above === "" ? "" : `<p class="eyebrow">${above}</p>`;
   return `<header class="page-header">${up}<h1 id="_top">${escapeHtml(title)}</h1></header>`;

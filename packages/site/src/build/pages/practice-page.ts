@@ -48,19 +48,21 @@ function listInvestigations(book: SiteBook): readonly string[] {
 }
 
 function renderFewMinutesGroup(book: SiteBook): string {
-  const ids = Object.keys(puzzles).filter((id) => findCardChapter(book, id) !== undefined);
-  const first = ids.includes(featuredPuzzle) ? featuredPuzzle : ids[0];
+  const available = Object.entries(puzzles)
+    .map(([id, { title, setup }]) => ({ id, title, setup }))
+    .filter(({ id }) => findCardChapter(book, id) !== undefined);
+  const first = available.find(({ id }) => id === featuredPuzzle) ?? available[0];
   const start =
     first &&
     renderStart({
-      url: getPuzzleUrl(first),
+      url: getPuzzleUrl(first.id),
       note: "a puzzle, with no typing",
-      title: puzzles[first]!.title,
-      text: `You’re the network. ${escapeHtml(puzzles[first]!.setup)} Decide which messages arrive.`,
+      title: first.title,
+      text: `You’re the network. ${escapeHtml(first.setup)} Decide which messages arrive.`,
       action: "Play the puzzle",
-      picture: drawOpening(first).toString(),
+      picture: drawOpening(first.id).toString(),
     });
-  const items = ids.map((id) => renderItem(getPuzzleUrl(id), escapeHtml(puzzles[id]!.title), "", { puzzle: id }));
+  const items = available.map(({ id, title }) => renderItem(getPuzzleUrl(id), escapeHtml(title), "", { puzzle: id }));
   return `<h2 id="start">A few minutes</h2>${start ?? ""}
 ${renderList("puzzles", "Puzzles", "Deliver, delay, and drop messages until something goes wrong.", items)}
 ${renderList("incidents", "Investigations", "Some requests are slow. Use a heatmap to find what they have in common, and choose one fix.", listInvestigations(book))}`;

@@ -37,7 +37,7 @@ export function buildRetiredRedirects(book: SiteBook): Readonly<Record<string, s
   return files;
 }
 
-/** Returns the files that redirect the reviews of the handbook's units, by path. Their guesses are now in chapters. */
+/** Returns the files that redirect the reviews of the handbook's units, by path. A guess leads to its chapter. */
 export function buildUnitRedirects(book: SiteBook): Readonly<Record<string, string>> {
   const guesses = new Map(
     listChaptersInOrder(book).flatMap((chapter) =>

@@ -1,5 +1,6 @@
 /** The questions that are asked outside the Practice tab. */
 import { renderAskedQuestion } from "@fieldbook/content";
+import { getAskedAnchor } from "../../features/recall/recall-data.ts";
 import type { Candidate, Substitutes } from "../../features/recall/recall-data.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { planRecall } from "../data/recall.ts";
@@ -11,7 +12,7 @@ import { renderOptions } from "./render-options.ts";
 type Medium = "page" | "paper";
 
 function renderQuestion({ lesson, block, grading, section }: LessonQuestion, book: SiteBook, medium: Medium): string {
-  const placement = { id: `asked-${grading.id}`, section: { id: section.id, label: labels.reread(section.text) } };
+  const placement = { id: getAskedAnchor(grading), section: { id: section.id, label: labels.reread(section.text) } };
   return renderAskedQuestion(block, lesson.chapter, placement, { ...renderOptions(book), medium });
 }
 

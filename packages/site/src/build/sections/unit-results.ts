@@ -7,7 +7,7 @@ import type { Chapter } from "@fieldbook/content";
 import type { UnitData, UnitGuess } from "../../features/results/unit-data.ts";
 import { featuredPuzzle, listCueIds } from "../data/card-chapters.ts";
 import { findPart, formatPartTitle } from "../data/contents.ts";
-import { listRequiredSteps } from "../data/course.ts";
+import { getFirstStep, listRequiredSteps } from "../data/course.ts";
 import type { Step, Unit } from "../data/course.ts";
 import { readDrills } from "../data/drills.ts";
 import { findStepAfterUnit } from "../data/reading-order.ts";
@@ -112,7 +112,7 @@ export function renderUnitResults(unit: Unit, chapters: readonly Chapter[], book
     `<div class="pills"><a class="pill" href="${next.url}">Keep going · ${formatStepLabel(next)}: ${escapeHtml(next.title)}</a></div>`;
   const { first, rest } = listCards(unit, chapters, data, book);
   return `<div class="gallery landing not-content" data-unit-end="${escapeHtml(JSON.stringify(data))}">
-<p class="unit-status"><span class="when-finished">✓ Complete · </span>${escapeHtml(formatPartTitle(findPart(book.course, unit.steps[0]!)))}</p>
+<p class="unit-status"><span class="when-finished">✓ Complete · </span>${escapeHtml(formatPartTitle(findPart(book.course, getFirstStep(unit))))}</p>
 <h1 id="_top">${escapeHtml(unit.title)}</h1><p class="gallery-lead">${escapeHtml(unit.goal)}</p>${onward ?? ""}
 <div class="unit-remaining needs-script"><b>Still to do</b><ul>${remaining.join("")}</ul></div>
 <div id="results"><div class="picks picks-wide">${first.join("\n")}</div>

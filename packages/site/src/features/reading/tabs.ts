@@ -43,7 +43,8 @@ function markOpenTab(): void {
 /** Opens a tab without navigating, which would scroll away from the match. A link into the tab also fires this. */
 function openMatchedTab(tab: HTMLElement): void {
   const target = document.querySelector(":target");
-  const isLinked = tab.contains(target) && new URL(`#${target!.id}`, location.href).hash === location.hash;
+  const isLinked =
+    target !== null && tab.contains(target) && new URL(`#${target.id}`, location.href).hash === location.hash;
   foundTab = isLinked ? undefined : tab;
   if (!isLinked) history.replaceState(history.state, "", `#${tab.id}`);
   markOpenTab();

@@ -4,6 +4,7 @@ import { attachGrading } from "../practice/question.ts";
 import { findSubstitute } from "./choose-questions.ts";
 import { keepChoice } from "./keep-choice.ts";
 import { refresherUrl } from "../course/resume-data.ts";
+import { getAskedAnchor } from "./recall-data.ts";
 import type { Substitutes } from "./recall-data.ts";
 
 /** Fetches a question from the page that has them all. Returns nothing if that fails, as when the reader is offline. */
@@ -25,7 +26,7 @@ async function substitute(recall: HTMLElement): Promise<void> {
   const substitutes = JSON.parse(recall.dataset["substitutes"]!) as Substitutes;
   const [anchor = currentAnchor] = keepChoice(() => {
     const better = findSubstitute(current.dataset["asksAgain"]!, substitutes);
-    return [better === undefined ? currentAnchor : `asked-${better.id}`];
+    return [better === undefined ? currentAnchor : getAskedAnchor(better)];
   });
   if (anchor === currentAnchor) return;
   const item = await fetchQuestion(anchor);

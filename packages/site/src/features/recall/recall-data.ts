@@ -1,5 +1,8 @@
 import type { QuestionGrading } from "@fieldbook/content/internal";
 
+/** Returns the anchor of a question that's asked outside its Practice tab. */
+export const getAskedAnchor = ({ id }: QuestionGrading): string => `asked-${id}`;
+
 /** A question without its text, which is enough to choose one. */
 export interface Candidate extends QuestionGrading {
   /** The key of its lesson's step. */
