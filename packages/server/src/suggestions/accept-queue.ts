@@ -16,6 +16,7 @@ import type { Store } from "../data/store.ts";
 import { readPost } from "../threads/read-threads.ts";
 import { ThreadError } from "../threads/thread-error.ts";
 import { reply } from "../threads/write-threads.ts";
+import { hasBranchPerSuggestion } from "./accept-settings.ts";
 import { pushEdit } from "./push-edit.ts";
 import type { AcceptedEdit, Outcome, PushSettings } from "./push-edit.ts";
 
@@ -121,7 +122,7 @@ export class AcceptQueue {
     const editor = isAtLeast(user, "editor") ? user : undefined;
     const outcome = await this.#push(pending, editor);
     if (outcome.state === "pushed") writeFileSync(this.#getStateFile("pushed", pending.postId), "");
-    const body = describeOutcome(outcome, this.#settings.branch.endsWith("/"));
+    const body = describeOutcome(outcome, hasBranchPerSuggestion(this.#settings));
     await reply(
       this.#store,
       editor ?? suggestionsAuthor,

@@ -14,6 +14,9 @@ export interface AcceptSettings {
   readonly build: BuildEdition;
 }
 
+/** Whether each suggestion gets its own branch, which someone has to merge. */
+export const hasBranchPerSuggestion = ({ branch }: AcceptSettings): boolean => branch.endsWith("/");
+
 export const acceptSettingDescriptions: readonly SettingDescription[] = [
   {
     name: "FIELDBOOK_ACCEPT_BRANCH",

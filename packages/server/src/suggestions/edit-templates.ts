@@ -78,5 +78,7 @@ export async function renderEditSection(
       : renderNote(markup`An editor can accept the suggestion here.`);
   };
   const parts = await Promise.all(suggested.map(renderPost));
-  return markup`${[...new Map(parts.map((part) => [part.text, part])).values()]}`;
+  // Several posts can get the same note.
+  const distinct = new Map(parts.map((part) => [part.text, part]));
+  return markup`${[...distinct.values()]}`;
 }

@@ -35,7 +35,9 @@ export async function runGit(
     detached: true,
   });
   // Stop the whole process group, because ssh would otherwise keep the pipes open.
-  const stop = (): void => void (child.exitCode === null && child.signalCode === null && process.kill(-child.pid!));
+  const stop = (): void => {
+    if (child.pid !== undefined && child.exitCode === null && child.signalCode === null) process.kill(-child.pid);
+  };
   const timer = setTimeout(stop, timeoutMs);
   signal.addEventListener("abort", stop);
   // Git may exit without reading its input, and its exit code says why.

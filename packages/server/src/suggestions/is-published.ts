@@ -29,15 +29,20 @@ interface Run {
   readonly end: number;
 }
 
-/** Returns each run of whole sentences with this text, so "Wait 3" never matches "Wait 30". An empty text matches every gap. */
-function findRuns(sentences: readonly Sentence[], text: string): readonly Run[] {
-  return Array.from({ length: sentences.length + 1 }, (_, start) => start).flatMap((start) => {
-    let [end, rest] = [start, text === "" ? "" : `${text} `];
-    for (; rest !== "" && end < sentences.length && rest.startsWith(`${sentences[end]!.text} `); end += 1)
-      rest = rest.slice(sentences[end]!.text.length + 1);
-    return rest === "" ? [{ start, end }] : [];
-  });
+/** Returns the run of whole sentences from `start` that has exactly this text, so "Wait 3" never matches "Wait 30". */
+function matchRun(sentences: readonly Sentence[], start: number, text: string): Run | undefined {
+  let [end, rest] = [start, text === "" ? "" : `${text} `];
+  for (; rest !== ""; end += 1) {
+    const sentence = sentences[end];
+    if (sentence === undefined || !rest.startsWith(`${sentence.text} `)) return undefined;
+    rest = rest.slice(sentence.text.length + 1);
+  }
+  return { start, end };
 }
+
+/** Returns each run with this text. An empty text matches before, between, and after the sentences. */
+const findRuns = (sentences: readonly Sentence[], text: string): readonly Run[] =>
+  Array.from({ length: sentences.length + 1 }, (_, start) => matchRun(sentences, start, text) ?? []).flat();
 
 /** An anchor's prefix or suffix is at most 200 characters, so it never spans more sentences than this. */
 const maxContextSentences = 100;
@@ -45,6 +50,12 @@ const maxContextSentences = 100;
 /**
  * Whether the suggested text is where the quote was. It has to be between the same neighbors, or else next to one of
  * them or at the thread's location, with the quote gone from there.
+ *
+ * For example, a thread on "Drain it. Wait 3 s. Check." suggests "Wait 5 s." for the middle sentence:
+ *
+ *     Drain it. Wait 5 s. Check.              Published: it's in place, between the prefix and the suffix.
+ *     Drain it. Wait 5 s. Retry.              Published: it's nearby, next to one of them.
+ *     Drain it. Wait 3 s. Check. Wait 5 s.    Not published: the quote is still in place.
  */
 export function isPublished(
   { blocks }: AnchorChapter,

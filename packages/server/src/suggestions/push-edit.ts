@@ -8,6 +8,7 @@ import { isUserError, UserError } from "@fieldbook/kernel";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { readPublishedText } from "../anchors/published-text.ts";
+import { hasBranchPerSuggestion } from "./accept-settings.ts";
 import type { AcceptSettings } from "./accept-settings.ts";
 import { loadEdits } from "./edit-planner.ts";
 import type { ApplicableEdit } from "./edit-planner.ts";
@@ -84,13 +85,14 @@ async function findParent(clone: EditionClone, branch: string): Promise<string> 
 async function pushWithRetries(accepted: AcceptedEdit, credit: Credit, settings: PushSettings, signal: AbortSignal) {
   const { applyEdit } = await loadEdits();
   const clone = await EditionClone.open(join(settings.workDir, "clone"), settings.editionDir, signal);
-  const branch = settings.branch.endsWith("/") ? settings.branch + accepted.postId : settings.branch;
+  const branch = hasBranchPerSuggestion(settings) ? settings.branch + accepted.postId : settings.branch;
   let rejected: { readonly parent: string; readonly error: GitError } | undefined;
   for (let attempt = 1; ; attempt += 1) {
     await clone.fetch();
     const earlier = await clone.findCommit(formatTrailer(accepted));
     if (earlier !== undefined) return { commit: earlier, branch, warnings: [] };
     const parent = await findParent(clone, branch);
+    // If the branch hasn't moved, the push didn't lose a race, so it would be rejected again.
     if (rejected !== undefined && (rejected.parent === parent || attempt > maxAttempts)) throw rejected.error;
     const text = await clone.readFile(parent, accepted.file);
     if (text === undefined)

@@ -10,8 +10,11 @@ import { findQuote } from "../threads/suggestions.ts";
 /** A place in the published text that has exactly the words that a suggestion replaces. */
 export type QuoteLocation = Pick<EditTarget, "chapter" | "block" | "quote">;
 
+const findBlock = (text: PublishedText, chapter: string, blockId: string | null | undefined) =>
+  text.chapters.find(({ id }) => id === chapter)?.blocks.find(({ id }) => id === blockId);
+
 function findAt(text: PublishedText, chapter: string, blockId: string | null, start: number, quote: string) {
-  const block = text.chapters.find(({ id }) => id === chapter)?.blocks.find(({ id }) => id === blockId);
+  const block = findBlock(text, chapter, blockId);
   if (block?.text.startsWith(quote, start) !== true) return undefined;
   return { chapter, block, quote: { start, end: start + quote.length } };
 }
@@ -20,9 +23,9 @@ function findAt(text: PublishedText, chapter: string, blockId: string | null, st
 export function locateAnchor(text: PublishedText, anchor: Anchor): QuoteLocation | undefined {
   const [fragment, quote] = [fragmentOf(anchor), quoteOf(anchor)];
   const chapter = chapterOfSource(anchor.source);
-  const block = findAt(text, chapter, fragment?.value ?? null, 0, "")?.block;
+  const block = findBlock(text, chapter, fragment?.value);
   if (block === undefined || quote === undefined) return undefined;
-  // An anchor counts code points.
+  // An anchor counts code points, but a string's offsets count UTF-16 code units.
   const { length: start } = Array.from(block.text)
     .slice(0, fragment?.refinedBy?.start ?? 0)
     .join("");
