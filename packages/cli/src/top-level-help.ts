@@ -25,10 +25,15 @@ const fullExamples = `Examples:
   # See whether your alerts would have caught past incidents
   fieldbook slo backtest payments.yaml --history metrics`;
 
+function formatCommand(program: Command, name: string): string {
+  const command = program.commands.find((item) => item.name() === name);
+  if (command === undefined) throw new Error(`The short help lists "${name}", which isn't a command.`);
+  return `  ${name.padEnd(10)}${command.description()}`;
+}
+
 function formatShortHelp(program: Command): string {
-  const summaries = new Map(program.commands.map((command) => [command.name(), command.description()]));
   const groups = Object.entries(handbookCommands).map(([heading, names]) =>
-    [heading, ...names.map((name) => `  ${name.padEnd(10)}${summaries.get(name)!}`)].join("\n"),
+    [heading, ...names.map((name) => formatCommand(program, name))].join("\n"),
   );
   const sections = [
     `Usage: fieldbook <command> [options]\n${program.description()}`,

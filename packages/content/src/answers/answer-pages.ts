@@ -88,8 +88,9 @@ function buildPages(chapters: readonly Chapter[]): readonly AnswerPage[] {
 function oncePerBook<Result extends object>(compute: (book: Chapters) => Result): (book: Chapters) => Result {
   const results = new WeakMap<Chapters["parts"], Result>();
   return (book) => {
-    if (!results.has(book.parts)) results.set(book.parts, compute(book));
-    return results.get(book.parts)!;
+    const result = results.get(book.parts) ?? compute(book);
+    results.set(book.parts, result);
+    return result;
   };
 }
 

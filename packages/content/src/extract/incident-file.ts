@@ -75,8 +75,9 @@ const joinText = (blocks: readonly Nodes[]): string => toSingleLine(blocks.map(t
 function readHints(nodes: readonly RootContent[]): readonly IncidentHint[] {
   const groups: Nodes[][] = [];
   for (const node of nodes.filter(({ type }) => type !== "heading")) {
+    const last = groups.at(-1);
     if (node.type === "list") groups.push(...node.children.map((item) => [item]));
-    else if (node.type === "code" && groups.length > 0) groups.at(-1)!.push(node);
+    else if (node.type === "code" && last !== undefined) last.push(node);
     else groups.push([node]);
   }
   return groups

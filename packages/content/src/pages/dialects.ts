@@ -110,8 +110,10 @@ class Translator {
     const toBlock = (html: string): string => `\n\n${margin}${html.replaceAll("\n", `\n${margin}`)}\n\n${margin}`;
     const text = line.trim();
     const [, marker, name = "", title, tab] = admonitionLine.exec(text) ?? [];
-    if (marker !== undefined || tab !== undefined) {
-      this.#write(toBlock(marker === undefined ? openDetails(tab!) : openAdmonition(marker, name, title)));
+    const tabOpening = tab === undefined ? undefined : openDetails(tab);
+    const opening = marker === undefined ? tabOpening : openAdmonition(marker, name, title);
+    if (opening !== undefined) {
+      this.#write(toBlock(opening));
       this.#indented.push({ indent, close: toBlock(marker === "!!!" ? "</blockquote>" : "</details>") });
       return;
     }

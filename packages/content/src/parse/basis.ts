@@ -12,11 +12,11 @@ export const basisQualifier = "(the handbook's text only)";
 export const isBasis = ({ kind, text }: Pick<Block, "kind" | "text">): boolean =>
   kind === "paragraph" && text.startsWith("Basis:");
 
-/** Whether a block is the line above a runbook's first step that says that we haven't run it. */
+/** Whether a block is the handbook's notice that nobody has run the steps below it. */
 const isUnrunNotice = ({ text, override }: Block): boolean =>
   override === undefined && text.startsWith("We haven't run these steps");
 
-/** Whether the steps below that line are still there, and all ours. An edition's steps above it don't count. */
+/** Whether the notice still has steps below it, all the handbook's. An edition's steps above it don't count. */
 function precedesOurSteps(notice: Block, blocks: readonly Block[]): boolean {
   const steps = blocks
     .slice(blocks.indexOf(notice))
@@ -27,7 +27,7 @@ function precedesOurSteps(notice: Block, blocks: readonly Block[]): boolean {
   return steps.length > 0 && steps.every(({ override }) => override === undefined);
 }
 
-/** Rewords that line once an edition has changed the steps below it, since the company may well have run its own. */
+/** Replaces "We haven't run these steps" once an edition has changed them, since the company may have run its own. */
 export function reviseUnrunNotices(blocks: readonly Block[]): readonly Block[] {
   const edited = blocks.filter((block) => block.kind === "paragraph" && block.content.data?.editScope === "steps");
   return blocks.map((block) => {

@@ -24,14 +24,21 @@ export const listPages = ({ pages }: Docs) =>
     return { id, title: sections[0]!.title, ...(company !== undefined && { company }) };
   });
 
-/** Returns `CHAPTER#ANCHOR` for an answer's page, such as "answers/a-manual-failover", or for a heading on it. */
-function findAnswerId(pages: Docs["pages"], path: string, anchor: string): string | undefined {
+interface FoundAnswer {
+  /** `CHAPTER#ANCHOR` */
+  readonly id: string;
+  /** All of that chapter's sections. */
+  readonly sections: readonly Section[];
+}
+
+/** Finds an answer's page, such as "answers/a-manual-failover", or a heading on it. */
+function findAnswer(pages: Docs["pages"], path: string, anchor: string): FoundAnswer | undefined {
   for (const [page, markdown] of pages) {
     const heading = findRenamedId(markdown, path);
     if (heading === undefined) continue;
     const sections = splitMarkdown(page, markdown);
     const isSubsection = sections.some(({ id, depth }) => id === `${page}#${anchor}` && depth > 3);
-    return `${page}#${isSubsection ? anchor : heading}`;
+    return { id: `${page}#${isSubsection ? anchor : heading}`, sections };
   }
   return undefined;
 }
@@ -39,23 +46,24 @@ function findAnswerId(pages: Docs["pages"], path: string, anchor: string): strin
 /** Returns the new location of an answer that the index no longer lists, because it was merged into another. */
 function findUnlistedAnswer(pages: Docs["pages"], anchor: string): string | undefined {
   const isListed = splitMarkdown("answers", pages.get("answers")!).some(({ id }) => id === `answers#${anchor}`);
-  return isListed ? undefined : findAnswerId(pages, `answers/${anchor}`, "");
+  return isListed ? undefined : findAnswer(pages, `answers/${anchor}`, "")?.id;
 }
 
-/** Returns the section at index `start`, followed by its subsections. */
-function withSubsections(sections: readonly Section[], start: number): readonly Section[] {
-  const end = sections.findIndex(({ depth }, index) => index > start && depth <= sections[start]!.depth);
-  return sections.slice(start, end < 0 ? undefined : end);
+/** Returns one of a page's sections, followed by its subsections. */
+function withSubsections(sections: readonly Section[], first: Section): readonly Section[] {
+  const rest = sections.slice(sections.indexOf(first) + 1);
+  const end = rest.findIndex(({ depth }) => depth <= first.depth);
+  return [first, ...rest.slice(0, end < 0 ? undefined : end)];
 }
 
 /** Returns the triage page's section followed by its subsections, or nothing if an edition hides it. */
 function findTriage({ pages }: Docs): readonly Section[] {
-  const id = findAnswerId(pages, triageAnswerId, "");
-  if (id === undefined) return [];
-  const sections = splitMarkdown(getPageId(id), pages.get(getPageId(id))!);
+  const found = findAnswer(pages, triageAnswerId, "");
+  if (found === undefined) return [];
+  const { id, sections } = found;
   // A hidden answer's ID leads to the closest heading that's left.
-  const start = sections.findIndex((section) => section.id === id && section.isAnswer);
-  return start < 0 ? [] : withSubsections(sections, start);
+  const triage = sections.find((section) => section.id === id && section.isAnswer);
+  return triage === undefined ? [] : withSubsections(sections, triage);
 }
 
 /** Returns the triage table and the list of emergencies, unless an edition hides them. */
@@ -99,7 +107,7 @@ export function parseId({ pages }: Docs, input: string): string | undefined {
   // A URL may have any prefix, and an ID any depth, from "answers" to "pages/db/runbooks/failover".
   const suffixes = segments.map((_, start) => segments.slice(start).join("/"));
   const known = suffixes.map((suffix) => findPageId(pages, suffix)).find((id) => id !== undefined);
-  if (known === undefined && name.startsWith("answers/")) return findAnswerId(pages, name, anchor) ?? name;
+  if (known === undefined && name.startsWith("answers/")) return findAnswer(pages, name, anchor)?.id ?? name;
   const merged = known === "answers" && anchor !== "" ? findUnlistedAnswer(pages, anchor) : undefined;
   if (merged !== undefined) return merged;
   const isInKnownDir = (id: string): boolean =>
@@ -131,11 +139,12 @@ function findSections(docs: Docs, id: string): { intro: Section; sections: reado
   const intro = sections[0]!;
   const current = findRenamedId(source, anchor) ?? anchor;
   if (current === topAnchor) return { intro, sections };
-  const start = sections.findIndex((section) => section.id === `${page}#${current}`);
+  const first = sections.find((section) => section.id === `${page}#${current}`);
   // A heading that was once a section may now be the page's title.
-  if (start < 0 && anchor === slugify(intro.heading)) return { intro, sections };
-  if (start < 0) throw new UserError(`${page} has no section "${anchor}". Its sections are:${formatIds(sections)}`);
-  return { intro, sections: withSubsections(sections, start) };
+  if (first === undefined && anchor === slugify(intro.heading)) return { intro, sections };
+  if (first === undefined)
+    throw new UserError(`${page} has no section "${anchor}". Its sections are:${formatIds(sections)}`);
+  return { intro, sections: withSubsections(sections, first) };
 }
 
 /** Returns the company that wrote or changed a page or section, if any. */

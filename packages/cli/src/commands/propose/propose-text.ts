@@ -11,6 +11,7 @@ import {
   withLocation,
 } from "@fieldbook/content/edits";
 import { parseAnswerFile } from "@fieldbook/content/internal/answer-file";
+import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readTextFile } from "../../files.ts";
@@ -69,7 +70,9 @@ function editHandbookFile(fileText: string, match: Match, proposal: Proposal) {
   if (match.block.answers !== undefined) return editAnswerTitle(fileText, match, proposal);
   const options = { allowsMarkup: true, editsHandbook: true };
   const { edit, ...notes } = withLocation(match, () => planEdit({ ...match, fileText }, proposal.suggestion, options));
-  return { ...notes, after: applyEdit(edit, fileText).get(match.source.file)! };
+  const after = applyEdit(edit, fileText).get(match.source.file);
+  assert(after !== undefined, "An edit to the handbook changes the block's own file, and is never an override.");
+  return { ...notes, after };
 }
 
 /** Prints where the edit is, and how to apply its patch. */
