@@ -5,7 +5,7 @@
  *   the same application.
  * - If it selects `app: shop, color: blue`, then `shop-blue` is the live side and `shop-green` is the idle side.
  *
- * A caveat is a reason to doubt that, such as "they run different images."
+ * A caveat is a reason that a peer may not count, such as "they run different images."
  */
 import type { Data } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
