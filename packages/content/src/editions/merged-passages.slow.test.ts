@@ -180,6 +180,18 @@ describe.each([keptChapter, "physics/reads"])("an answer that was merged out of 
   });
 
   it.each([
+    { hide: `${keptChapter}#cache-setup` },
+    { hide: cache },
+    { replace: `${keptChapter}#cache-setup`, text: "Use Redis." },
+  ])("keeps its own page when %j removes the title that a base edition gave the merged page", (entry) => {
+    pinLayers([[{ replace: cache, text: "### Cache setup\n\nUse RAM." }]], [[kafka, entry]]);
+    const before = listPages();
+    expect(before).toEqual({ ...bystander, ...onOwnPage });
+    merge(home);
+    expect(listPages()).toEqual(before);
+  });
+
+  it.each([
     [
       queue,
       /edition\.yaml:5: "Which queue\?" was merged .* hides none of the handbook's text.*"hide: operate\/series#cache"/,

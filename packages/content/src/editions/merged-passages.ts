@@ -25,7 +25,7 @@ import type { Vocabulary } from "../parse/inline.ts";
 import type { ChapterDraft, DraftNode } from "../parse/parse-chapter.ts";
 import { addFormerTitle, flattenHeadings, startsSection } from "./former-section.ts";
 import { findMerge, findMergedHeading, hasHeading, placeInFormerChapter } from "./merged-answers.ts";
-import { listHeadingIds } from "./overlay-answer.ts";
+import { keepsQuestion, listHeadingIds } from "./overlay-answer.ts";
 import type { Override } from "./override.ts";
 import { removesBlock } from "./patch.ts";
 import type { Patch } from "./patch.ts";
@@ -160,11 +160,18 @@ const isDisplaced = ({ merge, nodes, override }: Patch, { pagePatch }: MergedPag
 
 const keepOriginal = (patch: Patch): Patch => ({ ...patch, override: { ...patch.override, keepsOriginal: true } });
 
+/** Whether a patch leaves a page without a title, and so without a page to put passages on. */
+function removesTitle(patch: Patch, { headingIndex }: MergedPage): boolean {
+  if (patch.blockIndex !== headingIndex || !removesBlock(patch)) return false;
+  const [first] = patch.nodes;
+  return first === undefined || !(startsSection(first) || keepsQuestion(patch.answer, patch.nodes));
+}
+
 /** Returns new patches for a page's displaced and inherited passages, one merged-away answer at a time. */
 function placePassages(displaced: readonly Patch[], page: MergedPage, base: Base): readonly Patch[] {
   const inherited = listInheritedPassages(page, base).flatMap((passage) => patchInheritedPassage(passage, page) ?? []);
   const byAnswer = Map.groupBy([...displaced, ...inherited].map(keepOriginal), ({ merge }) => merge?.from.fragment);
-  const isHidden = page.pagePatch?.action === "hide";
+  const isHidden = page.patches.some((patch) => removesTitle(patch, page));
   return [...byAnswer.values()].flatMap((group) => (isHidden ? placeOnOwnPage(group, base) : placeFirst(group, page)));
 }
 
