@@ -104,3 +104,8 @@ it.each([
   const shortBook = { ...plan, rules: [{ ...plan.rules[0]!, ...change }] };
   expect(() => renderTakeaways({ ...book, course: { ...book.course, shortBook } })).toThrow(message);
 });
+
+it("doesn't ask a missed question again in two lessons in a row", () => {
+  expect(lessons[2]!.ifMissed).toContain(lessons[0]!.questions[0]);
+  expect(lessons[1]!.ifMissed).toEqual([]);
+});
