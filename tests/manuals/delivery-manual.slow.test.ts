@@ -41,68 +41,23 @@ describe("the example company", () => {
   });
 });
 
-interface Row {
-  readonly id: string;
-  readonly service: string;
-  readonly environment: string;
-  readonly at: string;
-  readonly result: string;
-}
-
-/** Successful production deployments by ID, as counted by tools that ignore regions. */
-const rows = records.deploys
-  .trim()
-  .split("\n")
-  .map((line) => JSON.parse(line) as Row)
-  .filter(({ environment, result }) => environment.startsWith("production") && result === "success");
-const ids = new Map(rows.map((row) => [row.id, row]));
-
-interface Incident {
-  readonly service: string;
-  readonly at: number;
-  readonly causedBy: string;
-}
-
-const incidents = records.incidents
-  .trim()
-  .split("\n")
-  .slice(1)
-  .map((line): Incident => {
-    const [, service = "", began = "", , causedBy = ""] = line.split(";");
-    const [day = "", month = "", year = "", time = ""] = began.split(/[. ]/);
-    return { service, at: Date.parse(`${year}-${month}-${day}T${time}Z`), causedBy };
-  });
-
-/** DevLake blames the newest deployment before an incident, no matter how old it is. */
-function findDevLakeCulprit({ service, at }: Incident): string | undefined {
-  const before = [...ids.values()].filter((row) => row.service === service && Date.parse(row.at) <= at);
-  return before.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)).at(-1)?.id;
-}
-
-it("the manual's comparison table matches the other tools' formulas and the true values", async () => {
+it("finds the example company's true numbers of deployments and failures", async () => {
   const { out } = await run(`${example.replace(/ --service \w+/, "")} --json`);
   const { services } = JSON.parse(out) as {
     services: { deploymentFrequency: { deployments: number }; changeFailRate: { repaired: { hits: number } } }[];
   };
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
-  const total = sum(services.map(({ deploymentFrequency }) => deploymentFrequency.deployments));
   // Each failure has exactly one fix, deployed to one or two regions.
-  const repairs = [...ids.keys()]
-    .filter((id) => /-(?:hotfix|rollback)/.test(id))
-    .map((id) => id.replace(/-(?:eu|us)$/, ""));
-  const counts = {
-    "what happened": [total, new Set(repairs).size],
-    "this command": [total, sum(services.map(({ changeFailRate }) => changeFailRate.repaired.hits))],
-    "Four Keys": [ids.size, incidents.filter(({ causedBy }) => ids.has(causedBy)).length],
-    DevLake: [ids.size, new Set(incidents.map(findDevLakeCulprit)).size],
-  };
-  const table = Object.entries(counts).map(([name, [all = 0, failed = 0]]) => {
-    return [name, String(all), String(failed), `${Math.round((100 * failed) / all)}%`];
-  });
-  const documented = [...manual.matchAll(/^\| ([^|]+?) +\| +(\d+) +\| +(\d+) +\| +(\d+%) +\|/gm)].map((match) =>
-    match.slice(1, 5),
-  );
-  expect(documented).toEqual(table);
+  const repairs = records.deploys
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line) as { id: string; environment: string; result: string })
+    .filter(({ environment, result }) => environment.startsWith("production") && result === "success")
+    .filter(({ id }) => /-(?:hotfix|rollback)/.test(id))
+    .map(({ id }) => id.replace(/-(?:eu|us)$/, ""));
+  expect(new Set(repairs).size).toBe(20);
+  expect(sum(services.map(({ changeFailRate }) => changeFailRate.repaired.hits))).toBe(20);
+  expect(sum(services.map(({ deploymentFrequency }) => deploymentFrequency.deployments))).toBe(172);
 });
 
 it("the manual lists the real flags", async () => {

@@ -22,9 +22,7 @@ it("the manual covers every experiment and check", () => {
 });
 
 it("every config in the manual is valid", () => {
-  const configs = [...manual.matchAll(/```yaml\n(.*?)```/gs)]
-    .map(([, text]) => text!)
-    .filter((text) => !text.includes("runs-on:"));
+  const configs = [...manual.matchAll(/```yaml\n(.*?)```/gs)].map(([, text]) => text!);
   const flags = { command: ["./shop"], request: ["GET /"], dependency: ["API_URL"] };
   expect(configs.length).toBeGreaterThan(4);
   for (const text of configs) expect(() => resolveConfig({ path: "faults.yaml", text }, flags)).not.toThrow();

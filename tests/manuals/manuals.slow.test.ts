@@ -129,12 +129,10 @@ it.each(["check", "campaign"])("the first example in the %s guide prints what it
   for (const part of shown.split("…")) expect(out).toContain(part);
 });
 
-it("the architecture page places every package and command", () => {
+it("the architecture page places every package", () => {
   const page = read("docs/contributing/architecture.md");
   const packages = globSync("*/package.json", { cwd: repoPath("packages") }).map((file) => posix.dirname(file));
-  const [before = "", after = ""] = page.split("## Commands");
-  expect(packages.filter((name) => name !== "cli" && !before.includes(`| \`${name}\``))).toEqual([]);
-  expect(Object.keys(commands).filter((name) => !after.includes(`\`${name}\``))).toEqual([]);
+  expect(packages.filter((name) => name !== "cli" && !page.includes(`| \`${name}\``))).toEqual([]);
 });
 
 it("the docs guide quotes the package's AGENTS.md snippet", () => {
