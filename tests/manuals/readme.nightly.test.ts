@@ -2,24 +2,14 @@
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { listMissingPackages } from "@fieldbook/rehearse";
 import { freePort, runProgram } from "@fieldbook/trials";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { repoPath, root } from "../../tools/shared/paths.mjs";
 import { sourceFiles } from "../../tools/shared/source-files.mjs";
-
-const readme = readFileSync(repoPath("README.md"), "utf8");
-const commands = [...readme.matchAll(/^```sh\n(.*?)^```/gms)]
-  .flatMap(([, block]) =>
-    block!
-      .replaceAll(/\\\n\s*/g, "")
-      .trim()
-      .split("\n"),
-  )
-  .map((line) => line.replace(/\s+#.*/, ""));
+import { commands, findCommand } from "./readme-blocks.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "fieldbook-readme-"));
 const clone = join(directory, "fieldbook");
@@ -32,18 +22,8 @@ const env = {
     .join(delimiter),
   PORT: String(port),
   FIELDBOOK_DATA: join(directory, "data"),
-  XDG_STATE_HOME: join(directory, "state"),
   npm_config_prefer_offline: "true",
 };
-
-function findCommand(prefix: string): string {
-  const command = commands.find((candidate) => candidate.startsWith(prefix));
-  if (command === undefined) throw new Error(`The README has no command that starts with "${prefix}".`);
-  return command;
-}
-
-const findOutput = (command: string): string =>
-  /^```text\n(.*?)^```/ms.exec(readme.slice(readme.indexOf(command)))![1]!;
 
 const runShell = (command: string, cwd = clone) => runProgram("sh", ["-c", command], { cwd, env, timeout: 300 });
 
@@ -84,23 +64,6 @@ it("serves the handbook", async () => {
   await stopServer();
 });
 
-const canRehearse = process.platform === "linux" && listMissingPackages(["redis-server"]).length === 0;
-
-/** Removes what differs between runs: counts, the timeline's bars, and line wrapping. */
-const normalize = (text: string): string => text.replaceAll(/\d\d+|[▁-█·]/g, "").replaceAll(/\s+/g, " ");
-
-it.skipIf(!canRehearse)("prints the rehearsal's debrief as shown", { timeout: 300_000 }, async () => {
-  // There's no terminal here.
-  const started = await runShell(`${findCommand("npx fieldbook rehearse")} --detach`);
-  expect(started.exitCode, started.stderr).toBe(0);
-  const send = (line: string) => runShell(`npx fieldbook rehearse ${/--in \w+/.exec(started.stdout)![0]} '${line}'`);
-  await send(/If you type `(.+?)`/.exec(readme)![1]!);
-  const { exitCode, stdout, stderr } = await send("exit");
-  expect(exitCode, stderr).toBe(1);
-  for (const part of findOutput("npx fieldbook rehearse").split("…"))
-    expect(normalize(stdout)).toContain(normalize(part));
-});
-
 it("creates an edition that passes its check", { timeout: 300_000 }, async () => {
   for (const command of [findCommand("npx fieldbook edition new"), "npm test --prefix ours"]) {
     const { exitCode, stdout, stderr } = await runShell(command);
@@ -120,7 +83,7 @@ it("runs the test commands", { timeout: 600_000 }, async () => {
   }
 });
 
-it("has no shell block that neither this file nor package.slow.test.ts runs", () => {
+it("has no shell block that neither the README's tests nor package.slow.test.ts runs", () => {
   expect(commands.map((command) => command.split(" ").slice(0, 3).join(" "))).toEqual([
     "npm start",
     "npm test",
