@@ -273,6 +273,12 @@ it("adds GitHub's anchors without taking over a released one", () => {
   expect(ids).toBe("what-s-affected whats-affected section 復旧 verify verify-2 verify-1 verify-3");
 });
 
+it("keeps a renamed heading's old URL working, unless the ID is taken or isn't a slug", () => {
+  const { html } = publish("# A\n\n## Checks {#before}\n\n## Steps {#checks}\n\n## End {#forms.length}");
+  const ids = [...html.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id);
+  expect(ids.filter((id) => ["before", "checks", "forms.length"].includes(id!))).toEqual(["checks", "before"]);
+});
+
 it.each([
   "javascript://a/%0Aalert(1)",
   "javascript:alert('https://a.example')",

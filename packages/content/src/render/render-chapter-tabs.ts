@@ -1,6 +1,7 @@
 import type { AnswerPage } from "../answers/answer-pages.ts";
 import type { Block, Chapter } from "../chapter.ts";
-import { createManualIds } from "../parse/block-ids.ts";
+import { authorIdPrefix } from "../pages/embedded-html.ts";
+import { createManualIds, slugify } from "../parse/block-ids.ts";
 import { sourcesHeading } from "../parse/book-lint.ts";
 import { tabsBySection } from "../parse/tab-sections.ts";
 import type { Tab } from "../parse/tab-sections.ts";
@@ -80,13 +81,28 @@ export function renderChapterTabs(
   };
 }
 
-/** Adds GitHub's anchor for each heading as an alias, unless the page already uses that ID. */
-function withGitHubAnchors(page: Chapter): Chapter {
+/**
+ * Returns each heading's `{#id}` with its current ID. The page has those IDs with a prefix, but a link from elsewhere
+ * doesn't. Only a slug counts, so an author can't create an ID that a heading's text couldn't.
+ */
+function listExplicitAnchors({ blocks }: Chapter): readonly (readonly [alias: string, id: string])[] {
+  return blocks.flatMap((block) => {
+    const first = block.kind === "heading" ? block.content[0] : undefined;
+    const id = first?.type === "htmlElement" ? first.properties["id"] : undefined;
+    if (typeof id !== "string" || !id.startsWith(authorIdPrefix)) return [];
+    const alias = id.slice(authorIdPrefix.length);
+    return slugify(alias) === alias ? [[alias, block.id] as const] : [];
+  });
+}
+
+/** Adds each heading's `{#id}` and its anchor on GitHub as aliases, unless the page already uses that ID. */
+function withHeadingAliases(page: Chapter): Chapter {
   const takeId = createManualIds();
   const taken = new Set(["", "sources", "_top", ...page.blocks.map(({ id }) => id)]);
   // On GitHub, the title is the first heading.
   takeId(page.title);
-  const aliases = listHeadings(page.blocks).map((heading) => [takeId(heading.text), heading.slug] as const);
+  const onGitHub = listHeadings(page.blocks).map((heading) => [takeId(heading.text), heading.slug] as const);
+  const aliases = [...listExplicitAnchors(page), ...onGitHub];
   return { ...page, formerIds: new Map([...aliases.filter(([alias]) => !taken.has(alias)), ...page.formerIds]) };
 }
 
@@ -97,7 +113,7 @@ function withGitHubAnchors(page: Chapter): Chapter {
  */
 export function renderOrdinaryPage(page: Chapter, options: RenderOptions, file = `${page.id}.md`): RenderedChapter {
   const citations = new CitationNumbers(page.sources);
-  const withAnchors = withGitHubAnchors(page);
+  const withAnchors = withHeadingAliases(page);
   const render = (blocks: readonly Block[]) => renderBlocks(blocks, withAnchors, { ...options, isVerbatim: true });
   const root = element("div", {}, renderIncidentPage(page.blocks, file, render));
   citations.rewrite(root);
