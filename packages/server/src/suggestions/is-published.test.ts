@@ -34,3 +34,13 @@ it("goes by the thread's location if the text on both sides has changed too", ()
   const at = (start: number, end: number) => ({ block: chapter.blocks[0]!.id, start, end });
   expect([at(11, 20), at(0, 10)].map((location) => isPublished(chapter, suggestion, location))).toEqual([true, false]);
 });
+
+it.each([
+  ["New start. Drain it. Check. New ending.", true],
+  ["New start. Drain it. Wait 9 s. Check. New ending.", false],
+  ["New start. Drain it. Wait 3 s. Check.\n\nWest. Drain it. Check.", false],
+  ["New start. Check. New ending.", false],
+])("decides whether a sentence was deleted from %j, although other edits changed its context", (text, expected) => {
+  const suggestion = { prefix: "Start. Drain it. ", before: "Wait 3 s.", after: "", suffix: " Check. End." };
+  expect(isPublished(toChapter(text), suggestion, nowhere)).toBe(expected);
+});

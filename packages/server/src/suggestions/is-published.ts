@@ -89,7 +89,17 @@ export function isPublished(
   if (oldRuns.some(isInPlace)) return false;
   if (newRuns.some(isInPlace)) return true;
   // What's left after a deletion was already there, so only the text on both sides shows that the rest is gone.
-  if (after === "" || ` ${before} `.includes(` ${after} `)) return false;
+  if (after === "" || ` ${before} `.includes(` ${after} `)) {
+    // Another edit may have changed the context, so the closest sentence on each side is enough.
+    const hasSameNeighbors = (run: Run): boolean => {
+      const [previous, next] = [sentences[run.start - 1]?.text, sentences[run.end]?.text];
+      return (
+        (followsPrefix(run) || (previous !== undefined && ` ${prefix}`.endsWith(` ${previous}`))) &&
+        (precedesSuffix(run) || (next !== undefined && `${suffix} `.startsWith(`${next} `)))
+      );
+    };
+    return oldRuns.length === 0 && newRuns.some(hasSameNeighbors);
+  }
   const isNearby = (run: Run): boolean =>
     followsPrefix(run) ||
     precedesSuffix(run) ||
