@@ -31,7 +31,7 @@ export interface EditOptions {
  * The characters to escape, from the fewest to all. The first attempt that reads back correctly is used. The first set
  * is always escaped, because parsing one block can't show what it means: `[^1]` is a footnote if the page defines it.
  */
-const escapeAttempts = [/[[{]|<(?=\S)/g, /[\\`*_[\]{<&~|]/g, /[!-/:-@[-`{-~]/g];
+const escapeAttempts = [/[[{]|<(?=\S)/g, /[\\`*[\]{<&~|]|\b_|_\b/g, /[!-/:-@[-`{-~]/g];
 
 /** A changed number no longer comes from its claim or source. */
 const isQuotedNumber = (node: Nodes): boolean =>

@@ -18,3 +18,9 @@ export function withLocation<Result>(location: SourceLocation, action: () => Res
     throw error instanceof EditError ? new ContentError(location, error.message, "Edit the file by hand.") : error;
   }
 }
+
+export const createChangedTextError = (): EditError =>
+  new EditError(
+    "The text has changed in Git since this page was published. " +
+      "If that was an edit to another part of the same paragraph, list, or table, try again once the page shows it.",
+  );

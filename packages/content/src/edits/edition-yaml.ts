@@ -5,7 +5,7 @@ import { isMap, isScalar, isSeq, parseDocument, stringify } from "yaml";
 import type { Document, Node, Range } from "yaml";
 import { findLineStart } from "./added-text.ts";
 import type { LineRange } from "./block-source.ts";
-import { EditError } from "./edit-error.ts";
+import { createChangedTextError, EditError } from "./edit-error.ts";
 import { createLineChange, sliceLines } from "./file-lines.ts";
 import type { LineChange } from "./file-lines.ts";
 
@@ -107,7 +107,7 @@ export function addOverride(text: string, entry: OverrideEntry): string {
   const items = isSeq(blocks) ? blocks.items : [];
   const target = entry["replace"] ?? entry["hide"];
   if (items.some((item) => isMap(item) && (item.get("replace") ?? item.get("hide")) === target))
-    throw new EditError("The edition has changed this text in Git since this page was published.");
+    throw createChangedTextError();
   const edited = insertEntry(text.endsWith("\n") ? text : `${text}\n`, blocks, formatEntry(entry));
   document.set("blocks", document.createNode([...items, entry]));
   if (!hasData(edited, document)) throw new EditError(unsupportedLayout);

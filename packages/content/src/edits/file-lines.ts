@@ -1,7 +1,7 @@
 /** Replaces whole lines of a file, and leaves its other bytes alone, including its line endings. */
 import { measureCommonEnds } from "../anchors/word-diff.ts";
 import type { LineRange } from "./block-source.ts";
-import { EditError } from "./edit-error.ts";
+import { createChangedTextError } from "./edit-error.ts";
 
 /**
  * A change to consecutive lines. Its texts use "\n", whatever the file does.
@@ -69,7 +69,6 @@ export function applyLineChange(original: string, { context, before, after }: Li
   const [start, secondStart] = findLines(text, context, before);
   // A change that only adds lines above or below would still match after it has been made.
   const isApplied = `\n${after}`.includes(`\n${before}`) && findLines(text, context, after).length > 0;
-  if (start === undefined || secondStart !== undefined || isApplied)
-    throw new EditError("The text has changed in Git since this page was published.");
+  if (start === undefined || secondStart !== undefined || isApplied) throw createChangedTextError();
   return restoreLineEndings(original, text.slice(0, start) + after + text.slice(start + before.length));
 }

@@ -114,6 +114,11 @@ describe("a suggestion for an edition's page", () => {
     expect(() => editPage(markdown, quote, suggestion)).toThrow(message);
   });
 
+  it("doesn't escape a URL because of its underscore", () => {
+    const suggestion = "Ask `ops`, or see https://example.org/pay_rules.";
+    expect(editPage("Ask.", "Ask.", suggestion)).toBe(suggestion.replaceAll("`", "\\`"));
+  });
+
   it("starts from a row with a tab between its cells", () => {
     writeEdition("", { "pages/gateway.md": table });
     expect(draftSuggestion(find("Cap it Platform May 15"))).toBe("Cap it\tPlatform\tMay 15");
@@ -234,7 +239,7 @@ describe("a suggestion for the handbook's text", () => {
     writeEdition("");
     const [first, rival] = [plan(quote, "Failures are linked."), plan(quote, "Failures are rare.")];
     apply(first);
-    expect(() => apply(rival)).toThrow("has changed this text");
+    expect(() => apply(rival)).toThrow("has changed in Git");
     apply(plan("Failures are linked.", "Failures are correlated."));
     expect(parse(read("edition.yaml"))).toMatchObject({ blocks: [{ text: "Failures are correlated.\n" }] });
   });
