@@ -57,6 +57,23 @@ it.each([
   expect(assemble().overrides).toMatchObject([{ state: "base gone" }]);
 });
 
+it.each([
+  ["replace", "Ours.", "Steps|Ours.|Last."],
+  ["after", "Ours.", "Steps|Ours.|Last."],
+  ["hide", undefined, "Steps|Last."],
+])("builds, and reports an unpinned %s entry, when a released block was cut", (action, text, order) => {
+  editBase(page, sentence, "### Steps\n\nLast.");
+  const blockId = `b-${hashContent("paragraph", "Red green blue.")}`;
+  writeEdition(stringify({ blocks: [{ [action]: `operate/series#${blockId}`, why: "Ours.", text }] }));
+  expect(catchContentError(assemble).message).toContain("Unknown block");
+  write("released-sections.json", JSON.stringify({ "operate/series": { steps: blockId } }), paths.book);
+  expect(listTexts().join("|")).toContain(order);
+  pin();
+  const { overrides, warnings } = assemble();
+  expect(overrides).toMatchObject([{ state: "base gone" }]);
+  expect(warnings.map(({ problem }) => problem)).toEqual([expect.stringContaining("The base no longer has")]);
+});
+
 it("builds when two replaced blocks were merged into one", () => {
   const [first, second] = ["Red green blue.", "North south east."];
   replaceBlocks(`${first}\n\n${second}`, first, second);
