@@ -1,6 +1,7 @@
 import type { Account } from "@fieldbook/schema/internal";
 import { formatAccount } from "@fieldbook/schema/internal";
 import type { PrometheusRelease, RuleGroup } from "@fieldbook/slo";
+import { withConstantLabels } from "@fieldbook/slo/internal";
 import type { Replay, RuleReplay, ThousandsSeparator } from "@fieldbook/operate";
 import { accountForSeries, listTableCaveats } from "@fieldbook/operate/internal";
 import type { ExitCode, ExitStatus } from "../../command-line.ts";
@@ -98,9 +99,14 @@ export async function runBacktest(
   const allHaveServices = selected.length > 0 && services.length === selected.length && rules === undefined;
   const unmatched = allHaveServices ? findUnmatchedServices(incidents ?? [], services, names) : [];
   if (unmatched.length > 0) terminal.err(`fieldbook: ${describeUnmatched(unmatched, services)}\n`);
+  const rulesCode = rules && getRulesExitCode(rules, isStrict);
+  // A label with the value can leave an alert unknown. That only changes the exit code under --strict.
+  const constant = rulesCode === 2 && !isStrict ? withConstantLabels(groups) : undefined;
   const codes = [
     ...(selected.length === 0 ? [] : [getObjectivesExitCode(replays)]),
-    ...(rules === undefined ? [] : [getRulesExitCode(rules, isStrict)]),
+    constant === undefined
+      ? (rulesCode ?? 0)
+      : getRulesExitCode(operate.replayRules(constant, series, settings), false),
   ];
   if (failsStrict) codes.push(2);
   status.code = combineExitCodes(codes);

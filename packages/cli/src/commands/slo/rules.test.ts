@@ -43,6 +43,23 @@ it.each([
   expect(out).not.toContain("Warning");
 });
 
+it.each([
+  ["no incidents", undefined, 0],
+  ["an incident while its condition holds", 10, 0],
+  ["an incident that it misses anyway", 50, 1],
+])("is unknown if a label prints a changing value, and keeps its exit code with %s", async (_, minute, expected) => {
+  const at = (index: number): number => 1_796_083_200 + 60 * index;
+  const climbing = Array.from({ length: 90 }, (__, index) => [at(index), String(index < 20 ? 10 + index : 0)]);
+  const metrics = writeHistory("heat.json", [{ metric: { __name__: "heat" }, values: climbing }]);
+  const file = [{ alert: "Hot", expr: "heat > 5", for: "5m", labels: { value: "{{ $value }}" } }];
+  const times = minute === undefined ? [] : [minute, minute + 5].map((index) => new Date(1_000 * at(index)).toJSON());
+  const incidents = writeTempFile("incidents.csv", `title,started_at,resolved_at\nFire,${times.join()}\n`);
+  const args = minute === undefined ? [] : ["--incidents", incidents];
+  const { code, out } = await backtest(file, metrics, ...args);
+  expect([code, out]).toEqual([expected, expect.stringMatching(/\? Hot: .*"for" starts over/)]);
+  expect((await backtest(file, metrics, ...args, "--strict")).code).toBe(2);
+});
+
 const logRule = { alert: "Panics", expr: 'sum(count_over_time({app="shop"} |= "panic" [5m])) > 0' };
 
 it.each([
