@@ -126,8 +126,10 @@ describe.skipIf(!canRun)("runbooks (needs Linux and their servers)", { timeout: 
     expect(await type("cloud status db1")).toBe("db1: running");
   });
 
-  it("failover keeps the rows that refer to the outbox", async () => {
+  it.each([true, false])("failover keeps the rows that refer to the outbox (resend_outbox: %s)", async (isDefined) => {
     const { follow, type } = await start(failover, "behind");
+    // An edition's settings from 0.8.0 don't have it.
+    if (!isDefined) await type("unset -f resend_outbox");
     expect(await follow({ until: "resend-outbox" })).toBe("finished");
     await type(`psql -h $NEW -c 'CREATE TABLE deliveries (event uuid REFERENCES outbox ON DELETE CASCADE)' \\
       -c 'INSERT INTO deliveries SELECT id FROM outbox'`);
