@@ -74,6 +74,16 @@ it.each([
   expect(warnings.map(({ problem }) => problem)).toEqual([expect.stringContaining("The base no longer has")]);
 });
 
+it("keeps an unpinned entry's section, and warns, when the base adds an answer with the same ID", () => {
+  editBase(page, "## Limits", "## In production\n\n## Limits");
+  const entry = { after: "operate/series#in-production", why: "Ours.", text: "### Which color?\n\nOurs." };
+  writeEdition(stringify({ blocks: [entry] }));
+  write("answers/which-color.md", "---\ntitle: Which color?\n---\n\nRed.\n", paths.book);
+  editBase(page, "## Limits", '::answer{id="which-color"}\n\n## Limits');
+  expect(listTexts().join("|")).toContain("Which color?|Ours.|Which color?|Red.");
+  expect(assemble().warnings.map(({ problem }) => problem)).toContainEqual(expect.stringContaining('"which-color"'));
+});
+
 it("builds when two replaced blocks were merged into one", () => {
   const [first, second] = ["Red green blue.", "North south east."];
   replaceBlocks(`${first}\n\n${second}`, first, second);
