@@ -278,11 +278,7 @@ function checkIdleSide(check: CheckResult, candidates: readonly CheckedPeer[]): 
   if (possiblyLive === undefined) return undefined;
   const { workload, caveat } = possiblyLive;
   assert(caveat !== undefined, "A live side without a caveat has already decided the result.");
-  return {
-    ...check,
-    result: "unknown",
-    says: `${check.says}, and may be idle while ${workload} serves, but ${caveat}`,
-  };
+  return { ...check, says: `${check.says}, and may be idle while ${workload} serves, but ${caveat}` };
 }
 
 /** Checks a workload's replica count. If it's too low, it adds the replicas of workloads behind the same Service. */

@@ -88,7 +88,7 @@ export interface PeerCandidate {
   readonly pod: PodFact;
   /** The reason that it may not replace the other workload. Undefined if the files show that it does. */
   readonly caveat: string | undefined;
-  /** Set if the files can't show whether it's a worker, which makes the result unknown instead of failed. */
+  /** Set if the files can't show whether it's a worker, which makes a canary's result unknown instead of failed. */
   readonly mayReplace?: true | undefined;
   /** Set if this is the live side of a blue-green pair, and the workload being checked is the idle side. */
   readonly isLiveSide?: true;
@@ -216,7 +216,7 @@ function matchLiveSide(own: PodFact, pod: PodFact, deployed: Deployed): PeerCand
   const portCaveat = findPortCaveat(own.routing, pod.routing, listTargetPorts(services));
   if ((portCaveat ?? findConfigCaveat(own, pod, deployed)) !== undefined) return undefined;
   if (String(own.routing.taggedImages) === String(pod.routing.taggedImages)) return liveSide;
-  const caveat = "another image tag could also be a worker; if it's the idle side, record a sign-off";
+  const caveat = "another image tag could also be a worker; if it's the idle side, scale it to zero or record a waiver";
   return { ...liveSide, caveat, mayReplace: true };
 }
 

@@ -179,7 +179,7 @@ describe("workloads behind one Service", () => {
     ["no replicas and other settings", [blue, green(0, "env: [{ name: COLOR }]"), toBlue], "passed"],
     ["no replicas and a worker's command", [blue, green(0, "command: [work]"), toBlue], "unknown"],
     ["one replica", [blue, green(1), toBlue], "passed"],
-    ["one replica of another tag, as a worker could", [blue, withImage("web:2", green(1)), toBlue], "unknown"],
+    ["one replica of another tag, as a worker could", [blue, withImage("web:2", green(1)), toBlue], "failed"],
     ["one replica and no port", [blue, workload("web", 1, ""), toBlue], "failed"],
     ["three replicas, and one on the live side", [workload("web", 1), blue, service("app: web, track: web")], "failed"],
     ["one replica on both sides", [workload("blue", 1), green(1), toBlue], "failed"],
