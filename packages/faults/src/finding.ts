@@ -18,6 +18,8 @@ export interface Facts {
   readonly failedRequests?: number;
   readonly connections?: number;
   readonly soft?: boolean;
+  /** Set if the service cut off its response in time, which may or may not be a timeout. */
+  readonly truncated?: true;
   /** The position of the hung TCP write, from 1. */
   readonly write?: number;
   /** The request rate, after scaling it to the service's capacity. */

@@ -59,6 +59,14 @@ it("checks a later write whose failure is hidden by a slow fallback", async () =
   expect(await hangWrites(service)).toMatchObject({ result: "failed", facts: { write: 2 } });
 });
 
+it("checks a later write after one whose timeout truncates the response", async () => {
+  const service: Service = async ({ link }) => {
+    if ((await link.call({ timeout: 500 })).status !== 200) return "truncated";
+    return (await link.call()).status;
+  };
+  expect(await hangWrites(service)).toMatchObject({ result: "failed", facts: { write: 2 } });
+});
+
 it("ignores a write that starts after the response", async () => {
   const service: Service = async ({ link }) => {
     const { status } = await link.call({ timeout: 500 });

@@ -32,7 +32,9 @@ export async function hangEachWrite(trial: Trial, conditions: () => Conditions):
     if (write > 1 && isFastSuccess(exchange.request, trial.baseline)) continue;
     const verdict = checkHang(exchange, conditions())[0]!;
     verdicts.set(write, verdict);
-    if (verdict.result === "failed" || verdict.result === "unknown") return [combineWrites(verdicts)];
+    // A truncated response still ends the request, and a later write may have no timeout at all.
+    const isInconclusive = verdict.result === "unknown" && verdict.facts?.truncated !== true;
+    if (verdict.result === "failed" || isInconclusive) return [combineWrites(verdicts)];
   }
   const summary = `The first ${maxWrites} writes have a timeout, but the request makes more.`;
   throw new Inconclusive(summary, "Use a request that makes fewer queries.", false);

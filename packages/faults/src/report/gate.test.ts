@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import type { Acceptance } from "../config/config.ts";
 import type { Result, Run } from "../finding.ts";
-import { createFinding, makeRun } from "../records.fixture.ts";
+import { call, createConditions, createFinding, makeRun, request } from "../records.fixture.ts";
+import { checkHang } from "../verdicts/timeouts.ts";
 import { applyGate, getExitCode, readBaseline, reportFormat } from "./gate.ts";
 
 it.each<[Result[], number, number]>([
@@ -14,6 +15,12 @@ it.each<[Result[], number, number]>([
 ])("the results %j exit with %i, or %i if strict", (results, code, strictCode) => {
   const report = applyGate(makeRun(results.map((result) => createFinding("timeout", result))), { accept: [] });
   expect([getExitCode(report, false), getExitCode(report, true)]).toEqual([code, strictCode]);
+});
+
+it("exits with 0 if the only result is a truncated response, or 2 if strict", () => {
+  const [verdict] = checkHang({ request: request("truncated", 500), calls: [call(0, 500)] }, createConditions({}));
+  const report = applyGate(makeRun([{ ...verdict!, id: "timeout" }]), { accept: [] });
+  expect([verdict!.result, getExitCode(report, false), getExitCode(report, true)]).toEqual(["unknown", 0, 2]);
 });
 
 it.each<[Partial<Acceptance>[], number]>([

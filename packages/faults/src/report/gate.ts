@@ -86,6 +86,8 @@ export function applyGate(run: Run, { accept, baseline, handbook }: Gate): Repor
 /** Returns 1 for a blocking failure, and 2 if nothing could be checked. With `strict`, any unknown result gives 2. */
 export function getExitCode({ findings }: Report, strict: boolean): 0 | 1 | 2 {
   if (findings.some(({ blocking }) => blocking)) return 1;
-  const unknown = findings.filter(({ result }) => result === "unknown").length;
-  return unknown === findings.length || (strict && unknown > 0) ? 2 : 0;
+  const unknown = findings.filter(({ result }) => result === "unknown");
+  // A truncated response was checked, and callers didn't wait too long for it.
+  const unchecked = unknown.filter(({ facts }) => facts?.truncated !== true);
+  return unchecked.length === findings.length || (strict && unknown.length > 0) ? 2 : 0;
 }

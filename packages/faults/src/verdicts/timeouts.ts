@@ -87,9 +87,10 @@ function checkLimit(
   }
   const isInTime = deadline === undefined || responseMs <= deadline;
   // A worker that's killed after it sends its headers truncates the response.
-  if (request.outcome === "closed" || (request.outcome === "truncated" && isInTime)) {
+  const truncated = request.outcome === "truncated" && isInTime;
+  if (request.outcome === "closed" || truncated) {
     const hint = "The server may have killed its worker instead of timing out the call. Check the service's log.";
-    return { check, result: "unknown", summary, hint, facts };
+    return { check, result: "unknown", summary, hint, facts: { ...facts, ...(truncated && { truncated }) } };
   }
   if (isInTime) return { check, result: "passed", summary, facts };
   const late = `${summary} Callers only wait ${formatTime(deadline)}.`;
