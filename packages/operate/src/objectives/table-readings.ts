@@ -120,7 +120,11 @@ export function chooseReading<Result extends Reading>(
   const passes = hasVerdict(detected) && !listVerdicts(detected).includes(false);
   // Errors of 300, 300, 0, 1, 2 next to a rising total could be a restart or the end of an outage.
   if (mayBeRisingCounts(columns)) return passes ? chooseWorse(detected, readAs("counts"), true) : undefined;
-  if (hasDrops(columns)) return passes ? chooseWorse(detected, readAs("counts")) : { reading: detected };
+  if (hasDrops(columns)) {
+    if (!passes) return { reading: detected };
+    const asCounts = readAs("counts");
+    return chooseWorse(detected, asCounts) ?? keepCounters(detected, asCounts, true);
+  }
   // Every healthy counter only rises, and real counts almost never do, so the exit code stays a pass.
   return listVerdicts(detected).includes(true) ? keepCounters(detected, readAs("counts")) : { reading: detected };
 }

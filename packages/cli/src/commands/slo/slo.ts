@@ -46,7 +46,7 @@ export function addSlo(program: Command, terminal: Terminal, exitStatus: ExitSta
     .option("--skip-unread", skipUnreadHelp)
     .option(
       "--strict",
-      "fail on an alert that only seems dead from its metrics' names, a rule that doesn't parse, a blank cell that may hide failures, or errors that drop while the total rises",
+      "fail on an alert that only seems dead from its metrics' names, a rule that doesn't parse, a label that may keep an alert pending, a blank cell that may hide failures, or a drop that may not be a counter's reset",
     )
     .option("--json", "print the results as JSON")
     .action(async (files: readonly string[], options: BacktestOptions) => {

@@ -165,7 +165,6 @@ describe("a table that could hold counts or counters", () => {
   });
 
   it.each<[string, Record<string, Column>]>([
-    ["an outage in rising traffic", { total: rising, errors: outage }],
     ["an outage and a dip in traffic", { total: (minute) => 20_000 + 50 * (minute % 100), errors: outage }],
     [
       "an outage and a row with no traffic",
@@ -185,6 +184,15 @@ describe("a table that could hold counts or counters", () => {
       { total: (minute) => (minute < 100 ? rising(minute) : 0), errors: (minute) => (minute < 100 ? 500 : 0) },
     ],
     ["an outage in the first of two load tests", { total: (minute) => 1_000 * ((minute % 60) + 1), errors: outage }],
+  ])("is unknown with %s, which only changes the exit code under --strict", async (_, columns) => {
+    const { code, out } = await backtest(columns, "counter: true");
+    expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*Add --numbers/)]);
+    expect(out).not.toMatch(/measured|No problems found/);
+    expect((await backtest(columns, "counter: true", "--strict")).code).toBe(2);
+  });
+
+  it.each<[string, Record<string, Column>]>([
+    ["an outage in rising traffic", { total: rising, errors: outage }],
     ["an outage with more errors than requests", { total: rising, errors: (minute) => (minute < 40 ? 30_000 : 0) }],
     ["counters that reset every 2 minutes", crashLoop(2)],
     ["counters that reset every 3 minutes", crashLoop(3)],
