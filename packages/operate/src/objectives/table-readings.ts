@@ -83,7 +83,7 @@ function keepCounters<Result extends Reading>(
     assert(countResults !== undefined, "A reading with a verdict has results for every target.");
     return (
       results.every(({ problems }) => problems.length === 0) &&
-      countResults.some(({ result }) => result.budget.attained < result.target)
+      countResults.some(({ problems }) => problems.some(({ kind }) => kind === "budget-overspent"))
     );
   });
   return {
@@ -123,6 +123,7 @@ export function chooseReading<Result extends Reading>(
   if (hasDrops(columns)) {
     if (!passes) return { reading: detected };
     const asCounts = readAs("counts");
+    // Healthy counters that restart in their last row look like this too, so only --strict changes the exit code.
     return chooseWorse(detected, asCounts) ?? keepCounters(detected, asCounts, true);
   }
   // Every healthy counter only rises, and real counts almost never do, so the exit code stays a pass.

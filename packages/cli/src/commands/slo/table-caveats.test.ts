@@ -6,8 +6,7 @@ type Column = (minute: number) => number | string;
 
 const source = (name: string): string => `{ metricSource: { type: Prometheus, spec: { query: sum(${name}) } } }`;
 
-function backtest(columns: Readonly<Record<string, Column>>, declaration: string, ...flags: string[]) {
-  const slo = `apiVersion: openslo/v1
+const formatSlo = (declaration: string, window = "30d"): string => `apiVersion: openslo/v1
 kind: SLO
 metadata: { name: checkout }
 spec:
@@ -15,9 +14,14 @@ spec:
   indicator:
     spec:
       ratioMetric: { bad: ${source("app_errors")}, total: ${source("lb_requests")}, ${declaration} }
-  timeWindow: [{ duration: 30d }]
+  timeWindow: [{ duration: ${window} }]
   objectives: [{ target: 0.999 }]`;
-  const rows = Array.from({ length: 120 }, (_, minute) => [
+
+const backtest = (columns: Readonly<Record<string, Column>>, declaration: string, ...flags: string[]) =>
+  backtestSlo(formatSlo(declaration), 120, columns, ...flags);
+
+function backtestSlo(slo: string, minutes: number, columns: Readonly<Record<string, Column>>, ...flags: string[]) {
+  const rows = Array.from({ length: minutes }, (_, minute) => [
     1_796_083_200 + 60 * minute,
     ...Object.values(columns).map((get) => get(minute)),
   ]);
@@ -200,6 +204,18 @@ describe("a table that could hold counts or counters", () => {
   ])("needs --numbers with %s", async (_, columns) => {
     const { code, out } = await backtest(columns, "counter: true");
     expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
+  });
+
+  it("is unknown if counts would meet the target overall, but overspend one window's budget", async () => {
+    const slo = formatSlo("", "1d");
+    const columns = {
+      total: (minute: number) => (minute === 2_879 ? 70 : 2_000_000 + 1_000 * minute),
+      errors: (minute: number) => (minute < 10 ? 600_000 : 0),
+    };
+    const asCounts = await backtestSlo(slo, 2_880, columns, "--numbers", "counts");
+    expect([asCounts.code, asCounts.out]).toEqual([1, expect.stringContaining("measured: 99.939%")]);
+    const { code, out } = await backtestSlo(slo, 2_880, columns);
+    expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*Add --numbers/)]);
   });
 
   it("shows the worse result if it passes either way", async () => {
