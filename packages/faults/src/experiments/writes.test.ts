@@ -67,6 +67,15 @@ it("checks a later write after one whose timeout truncates the response", async 
   expect(await hangWrites(service)).toMatchObject({ result: "failed", facts: { write: 2 } });
 });
 
+it("reports a later write that couldn't be judged instead of a truncated response", async () => {
+  const service: Service = async ({ link }) => {
+    if ((await link.call({ timeout: 900 })).status !== 200) return "truncated";
+    return (await link.call({ timeout: 500 })).status === 200 ? 200 : "closed";
+  };
+  const { result, facts } = await hangWrites(service);
+  expect([result, facts?.write, facts?.truncated]).toEqual(["unknown", 2, undefined]);
+});
+
 it("ignores a write that starts after the response", async () => {
   const service: Service = async ({ link }) => {
     const { status } = await link.call({ timeout: 500 });

@@ -155,8 +155,13 @@ export function reportWorkerExit({ check, facts }: Verdict, isRecycling: boolean
 /** Picks the worst verdict, or the slowest pass. `verdicts` is keyed by the position of the hung TCP write. */
 export function combineWrites(verdicts: ReadonlyMap<number, Verdict>): Verdict {
   const rank = ({ result }: Verdict): number => ["failed", "unknown", "passed", "noted"].indexOf(result);
+  // A truncated response doesn't change the exit code, so it mustn't hide an unknown result that can.
+  const rankTruncated = ({ facts }: Verdict): number => Number(facts?.truncated === true);
   const [write, worst] = [...verdicts].toSorted(
-    ([, a], [, b]) => rank(a) - rank(b) || (b.facts?.responseMs ?? 0) - (a.facts?.responseMs ?? 0),
+    ([, a], [, b]) =>
+      rank(a) - rank(b) ||
+      rankTruncated(a) - rankTruncated(b) ||
+      (b.facts?.responseMs ?? 0) - (a.facts?.responseMs ?? 0),
   )[0]!;
   if (verdicts.size === 1) return worst;
   const note =
