@@ -40,6 +40,9 @@ it.each([
   ["New start. Drain it. Wait 9 s. Check. New ending.", false],
   ["New start. Drain it. Wait 3 s. Check.\n\nWest. Drain it. Check.", false],
   ["New start. Check. New ending.", false],
+  ["New start. Drain it. Wait 9 s. Check.\n\nWest. Drain it. Check.", false],
+  ["New start. Drain it. Wait 3 s. Check.\n\nWest. Drain it. Check. End.", false],
+  ["New start. Drain it. Wait 9 s. Check.\n\nWest. Drain it. Check. End.", false],
 ])("decides whether a sentence was deleted from %j, although other edits changed its context", (text, expected) => {
   const suggestion = { prefix: "Start. Drain it. ", before: "Wait 3 s.", after: "", suffix: " Check. End." };
   expect(isPublished(toChapter(text), suggestion, nowhere)).toBe(expected);

@@ -90,12 +90,15 @@ export function isPublished(
   if (newRuns.some(isInPlace)) return true;
   // What's left after a deletion was already there, so only the text on both sides shows that the rest is gone.
   if (after === "" || ` ${before} `.includes(` ${after} `)) {
-    // Another edit may have changed the context, so the closest sentence on each side is enough.
+    // Another edit may have changed the context, so the closest sentence on each side is enough. It has to be unique
+    // on the page, or a parallel section that never had the quote would match.
+    const isUnique = (text: string | undefined): text is string =>
+      sentences.filter((sentence) => sentence.text === text).length === 1;
     const hasSameNeighbors = (run: Run): boolean => {
       const [previous, next] = [sentences[run.start - 1]?.text, sentences[run.end]?.text];
       return (
-        (followsPrefix(run) || (previous !== undefined && ` ${prefix}`.endsWith(` ${previous}`))) &&
-        (precedesSuffix(run) || (next !== undefined && `${suffix} `.startsWith(`${next} `)))
+        (followsPrefix(run) || (isUnique(previous) && ` ${prefix}`.endsWith(` ${previous}`))) &&
+        (precedesSuffix(run) || (isUnique(next) && `${suffix} `.startsWith(`${next} `)))
       );
     };
     return oldRuns.length === 0 && newRuns.some(hasSameNeighbors);
