@@ -279,6 +279,11 @@ it("keeps a renamed heading's old URL working, unless the ID is taken or isn't a
   expect(ids.filter((id) => ["before", "checks", "forms.length"].includes(id!))).toEqual(["checks", "before"]);
 });
 
+it.each(["user-content-one", "step-one"])("doesn't repeat another heading's anchor for {#%s}", (id) => {
+  const { html } = publish(`# A\n\n## Step {#one}\n\n## End {#${id}}`);
+  expect(html.split(` id="${id}"`)).toHaveLength(2);
+});
+
 it.each([
   "javascript://a/%0Aalert(1)",
   "javascript:alert('https://a.example')",

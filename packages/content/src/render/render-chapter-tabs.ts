@@ -81,24 +81,30 @@ export function renderChapterTabs(
   };
 }
 
+/** Returns the IDs of the elements inside a heading. Its `{#id}` comes first, with `authorIdPrefix`. */
+function listInnerIds(block: Block): readonly string[] {
+  const ids =
+    block.kind === "heading" ? block.content.map((node) => node.type === "htmlElement" && node.properties["id"]) : [];
+  return ids.filter((id) => typeof id === "string");
+}
+
 /**
- * Returns each heading's `{#id}` with its current ID. The page has those IDs with a prefix, but a link from elsewhere
- * doesn't. Only a slug counts, so an author can't create an ID that a heading's text couldn't.
+ * Returns each heading's `{#id}` as it was written, with the heading's current ID, because a bookmark doesn't have
+ * `authorIdPrefix`. Only a slug counts, so an author can't create an ID that a heading's text couldn't.
  */
 function listExplicitAnchors({ blocks }: Chapter): readonly (readonly [alias: string, id: string])[] {
   return blocks.flatMap((block) => {
-    const first = block.kind === "heading" ? block.content[0] : undefined;
-    const id = first?.type === "htmlElement" ? first.properties["id"] : undefined;
-    if (typeof id !== "string" || !id.startsWith(authorIdPrefix)) return [];
+    const [id] = listInnerIds(block);
+    if (id?.startsWith(authorIdPrefix) !== true) return [];
     const alias = id.slice(authorIdPrefix.length);
-    return slugify(alias) === alias ? [[alias, block.id] as const] : [];
+    return slugify(alias) === alias && !alias.startsWith(authorIdPrefix) ? [[alias, block.id] as const] : [];
   });
 }
 
 /** Adds each heading's `{#id}` and its anchor on GitHub as aliases, unless the page already uses that ID. */
 function withHeadingAliases(page: Chapter): Chapter {
   const takeId = createManualIds();
-  const taken = new Set(["", "sources", "_top", ...page.blocks.map(({ id }) => id)]);
+  const taken = new Set(["", "sources", "_top", ...page.blocks.flatMap((block) => [block.id, ...listInnerIds(block)])]);
   // On GitHub, the title is the first heading.
   takeId(page.title);
   const onGitHub = listHeadings(page.blocks).map((heading) => [takeId(heading.text), heading.slug] as const);
