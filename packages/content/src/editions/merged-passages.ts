@@ -160,7 +160,7 @@ const isDisplaced = ({ merge, nodes, override }: Patch, { pagePatch }: MergedPag
 
 const keepOriginal = (patch: Patch): Patch => ({ ...patch, override: { ...patch.override, keepsOriginal: true } });
 
-/** Whether a patch leaves a page without a title, and so without a page to put passages on. */
+/** Whether a patch removes the merged page's title. An answer with no title has no page to put passages on. */
 function removesTitle(patch: Patch, { headingIndex }: MergedPage): boolean {
   if (patch.blockIndex !== headingIndex || !removesBlock(patch)) return false;
   const [first] = patch.nodes;

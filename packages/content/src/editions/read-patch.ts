@@ -163,9 +163,9 @@ export function readPatches(
   const merge = findMerge(id, chapters, vocabulary);
   const target = { action, home, blockId, pin: entry.pin, pinnedText: base.text(entry.pin), rewordedHashes, merge };
   const { found, answer, isMergedPage } = findSuccessor(target, chapters, vocabulary);
-  const isUnknown = found === undefined && target.pinnedText === undefined && merge === undefined;
+  const isMissing = found === undefined && target.pinnedText === undefined && merge === undefined;
   // Without a pin, only the released IDs can tell a block that we cut or edited from a typo.
-  if (isUnknown && findReleasedHeading(page, blockId, vocabulary) === undefined) {
+  if (isMissing && findReleasedHeading(page, blockId, vocabulary) === undefined) {
     const ids = home.blocks.map((item) => item.id);
     const problem = `Unknown block "${id}" in the base.`;
     throw new ContentError(plan.locationOf("blocks", index, action), problem, suggestNames(blockId, ids));
@@ -191,7 +191,7 @@ export function readPatches(
     why: entry.why,
     place: location,
     entry: ["blocks", index],
-    ...(isUnknown && entry.pin === undefined ? { state: "base gone" } : base.checkPin(entry.pin, current, location)),
+    ...(isMissing && entry.pin === undefined ? { state: "base gone" } : base.checkPin(entry.pin, current, location)),
     now: current,
     ours: text?.trim(),
     ...(hasMoved && { movedTo: `${found.chapter.id}#${found.block.id}` }),

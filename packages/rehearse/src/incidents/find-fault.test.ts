@@ -1,4 +1,4 @@
-// The complications that look for their fault somewhere other than where their incident does.
+// Tests the complications that replace their incident's check for whether the fault is still present.
 import { expect, it } from "vitest";
 import { findFault } from "../diagnosis.ts";
 import { failure } from "../grade.fixture.ts";
@@ -14,7 +14,7 @@ import { lostDisk } from "./lost-disk.ts";
 /** Lists the complications whose fault is still present, given the servers' replies. */
 async function listPresent(incident: AnyIncident, replies: Replies, lastError = ""): Promise<readonly string[]> {
   const shop = createShop(replies);
-  // The four incidents' systems are a shop, have one, or have only its sandbox and client.
+  // One object serves all four incidents: each reads the shop's fields, `system.shop`, or `system.client`.
   const system = Object.assign(shop, { shop, client: { lastError } });
   const present: string[] = [];
   for (const seed of incident.complications.keys()) {

@@ -24,7 +24,7 @@ export const findValueLabel = ({ labels, wait }: AlertingRule): string | undefin
 /** Returns the rules with a constant in place of each label that uses the value, or undefined if no alert has such a label. */
 export function withConstantLabels(groups: readonly RuleGroup[]): readonly RuleGroup[] | undefined {
   if (!groups.some(({ rules }) => rules.some((rule) => rule.kind === "alert" && printsValue(rule)))) return undefined;
-  // It's still a template, so that a severity stays unclear.
+  // The constant is a template too, so a templated `severity` label still isn't read as a known severity.
   const toConstant = ([name, text]: [string, string]) => [name, valueTemplate.test(text) ? "{{ 0 }}" : text] as const;
   return groups.map((group) => ({
     ...group,

@@ -99,15 +99,14 @@ export async function runBacktest(
   const allHaveServices = selected.length > 0 && services.length === selected.length && rules === undefined;
   const unmatched = allHaveServices ? findUnmatchedServices(incidents ?? [], services, names) : [];
   if (unmatched.length > 0) terminal.err(`fieldbook: ${describeUnmatched(unmatched, services)}\n`);
-  const rulesCode = rules && getRulesExitCode(rules, isStrict);
-  // A label with the value can leave an alert unknown. That only changes the exit code under --strict.
-  const constant = rulesCode === 2 && !isStrict ? withConstantLabels(groups) : undefined;
-  const codes = [
-    ...(selected.length === 0 ? [] : [getObjectivesExitCode(replays)]),
-    constant === undefined
-      ? (rulesCode ?? 0)
-      : getRulesExitCode(operate.replayRules(constant, series, settings), false),
-  ];
+  const codes = selected.length === 0 ? [] : [getObjectivesExitCode(replays)];
+  if (rules !== undefined) {
+    const code = getRulesExitCode(rules, isStrict);
+    // A label that prints `$value` can leave an alert unknown. Without --strict, the exit code ignores that label.
+    const constantLabelGroups = code === 2 && !isStrict ? withConstantLabels(groups) : undefined;
+    if (constantLabelGroups === undefined) codes.push(code);
+    else codes.push(getRulesExitCode(operate.replayRules(constantLabelGroups, series, settings), false));
+  }
   if (failsStrict) codes.push(2);
   status.code = combineExitCodes(codes);
 }
