@@ -84,6 +84,12 @@ it("keeps an unpinned entry's section, and warns, when the base adds an answer w
   expect(assemble().warnings.map(({ problem }) => problem)).toContainEqual(expect.stringContaining('"which-color"'));
 });
 
+it("still rejects an unpinned entry that repeats a claim", () => {
+  const entry = { before: "operate/series#limits", why: "Ours.", text: '::claim{id="twenty"}' };
+  writeEdition(stringify({ blocks: [entry] }));
+  expect(catchContentError(assemble).message).toContain("is used twice");
+});
+
 it("builds when two replaced blocks were merged into one", () => {
   const [first, second] = ["Red green blue.", "North south east."];
   replaceBlocks(`${first}\n\n${second}`, first, second);

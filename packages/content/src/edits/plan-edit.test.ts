@@ -119,6 +119,10 @@ describe("a suggestion for an edition's page", () => {
     expect(editPage("Ask.", "Ask.", suggestion)).toBe(suggestion.replaceAll("`", "\\`"));
   });
 
+  it("escapes underscores that would add emphasis, and no other punctuation", () => {
+    expect(editPage("Ask.", "Ask.", "Ask _ops_, then wait.")).toBe("Ask \\_ops\\_, then wait.");
+  });
+
   it("starts from a row with a tab between its cells", () => {
     writeEdition("", { "pages/gateway.md": table });
     expect(draftSuggestion(find("Cap it Platform May 15"))).toBe("Cap it\tPlatform\tMay 15");

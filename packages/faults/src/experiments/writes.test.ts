@@ -67,7 +67,7 @@ it("checks a later write after one whose timeout truncates the response", async 
   expect(await hangWrites(service)).toMatchObject({ result: "failed", facts: { write: 2 } });
 });
 
-it("reports a later write that couldn't be judged instead of a truncated response", async () => {
+it("reports a later write that couldn't be checked instead of a truncated response", async () => {
   const service: Service = async ({ link }) => {
     if ((await link.call({ timeout: 900 })).status !== 200) return "truncated";
     return (await link.call({ timeout: 500 })).status === 200 ? 200 : "closed";

@@ -40,6 +40,7 @@ it.each([
   ["New start. Drain it. Wait 9 s. Check. New ending.", false],
   ["New start. Drain it. Wait 3 s. Check.\n\nWest. Drain it. Check.", false],
   ["New start. Check. New ending.", false],
+  ["New start. Drain it. Check. Wait 3 s. New ending.", false],
   ["New start. Drain it. Wait 9 s. Check.\n\nWest. Drain it. Check.", false],
   ["New start. Drain it. Wait 3 s. Check.\n\nWest. Drain it. Check. End.", false],
   ["New start. Drain it. Wait 9 s. Check.\n\nWest. Drain it. Check. End.", false],
