@@ -34,8 +34,8 @@ export interface OtherReading {
   readonly attained: number;
   /** Whether `--strict` requires `--numbers`. */
   readonly failsStrict: boolean;
-  /** Set if the SLO passes as counters but misses its target as counts, so that neither can be reported as the result. */
-  readonly missesTarget?: true;
+  /** Set if the SLO passes as counters but not as counts, so that neither can be reported as the result. */
+  readonly failsAsCounts?: true;
 }
 
 interface Choice<Result> {
@@ -78,7 +78,7 @@ function keepCounters<Result extends Reading>(
 ): Choice<Result> {
   const needsWarning = failsStrict ? hasVerdict(asCounts) : listVerdicts(asCounts).includes(false);
   if (!needsWarning) return { reading: asCounters };
-  const missesTarget = asCounters.byTarget.some((results, index) => {
+  const failsAsCounts = asCounters.byTarget.some((results, index) => {
     const countResults = asCounts.byTarget[index];
     assert(countResults !== undefined, "A reading with a verdict has results for every target.");
     return (
@@ -88,7 +88,7 @@ function keepCounters<Result extends Reading>(
   });
   return {
     reading: asCounters,
-    otherReading: { ...toOtherReading(asCounts, failsStrict), ...(missesTarget && { missesTarget }) },
+    otherReading: { ...toOtherReading(asCounts, failsStrict), ...(failsAsCounts && { failsAsCounts }) },
   };
 }
 
@@ -123,8 +123,9 @@ export function chooseReading<Result extends Reading>(
   if (hasDrops(columns)) {
     if (!passes) return { reading: detected };
     const asCounts = readAs("counts");
+    const worse = chooseWorse(detected, asCounts);
     // Healthy counters that restart in their last row look like this too, so only --strict changes the exit code.
-    return chooseWorse(detected, asCounts) ?? keepCounters(detected, asCounts, true);
+    return worse ?? { reading: detected, otherReading: { ...toOtherReading(asCounts, true), failsAsCounts: true } };
   }
   // Every healthy counter only rises, and real counts almost never do, so the exit code stays a pass.
   return listVerdicts(detected).includes(true) ? keepCounters(detected, readAs("counts")) : { reading: detected };

@@ -46,7 +46,7 @@ function describeUnknown({ unknownReason }: Replay, title: string): string {
 
 /** Explains why a table's results, which `--json` still includes, aren't a verdict. */
 function explainAmbiguousTable({ otherReading, results: [first] }: Replay): string | undefined {
-  if (otherReading?.missesTarget !== true) return undefined;
+  if (otherReading?.failsAsCounts !== true) return undefined;
   assert(first !== undefined, "A table only has another reading if it has results.");
   const [asCounters, asCounts] = [first.result.budget.attained, otherReading.attained].map(goodText);
   return `The table could hold counts per row (${asCounts} good) or counters (${asCounters}). Add --numbers to say which.`;

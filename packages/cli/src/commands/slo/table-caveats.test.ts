@@ -218,6 +218,19 @@ describe("a table that could hold counts or counters", () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*Add --numbers/)]);
   });
 
+  it("is unknown if both columns drop, and only counts would miss an incident", async () => {
+    const columns = {
+      total: (minute: number) => (minute === 2_879 ? 70 : 90_000_000 + 1_000 * minute),
+      errors: (minute: number) => (minute === 2_879 ? 0 : 150 * Math.min(10, Math.max(0, minute - 600))),
+    };
+    const incidents = "title,started_at,resolved_at\nFire,2026-12-01T10:00Z,2026-12-01T10:10Z";
+    const flags = ["--incidents", writeTempFile("incidents.csv", incidents)];
+    const run = (...others: string[]) => backtestSlo(formatSlo(""), 2_880, columns, ...flags, ...others);
+    expect([(await run("--numbers", "counters")).code, (await run("--numbers", "counts")).code]).toEqual([0, 1]);
+    const { code, out } = await run();
+    expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*Add --numbers/)]);
+  });
+
   it("shows the worse result if it passes either way", async () => {
     const columns = { total: rising, errors: (minute: number) => (minute < 40 ? 30 : 0) };
     const { code, out } = await backtest(columns, "counter: true");
