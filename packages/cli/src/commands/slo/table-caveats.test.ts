@@ -231,6 +231,27 @@ describe("a table that could hold counts or counters", () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*Add --numbers/)]);
   });
 
+  describe("if both columns drop in the last row", () => {
+    const withFinalDrop = (errors: Column): Record<string, Column> => ({
+      total: (minute) => (minute === 119 ? 70 : 200_000 + 5_000 * minute),
+      errors: (minute) => (minute === 119 ? 0 : errors(minute)),
+    });
+
+    it("shows each reading's own percentage if only counts would fail", async () => {
+      const columns = withFinalDrop((minute) => 7_500 + minute);
+      const { out } = await backtest(columns, "");
+      expect(out).toContain("counts per row (98.5% good) or counters (99.98%)");
+    });
+
+    it.each<[string, Column]>([
+      ["counts would pass too", (minute) => minute],
+      ["counts would have more errors than requests", (minute) => 5_000_000 + minute],
+    ])("passes, even under --strict, if %s", async (_, errors) => {
+      const { code, out } = await backtest(withFinalDrop(errors), "", "--strict");
+      expect([code, out]).toEqual([0, expect.stringMatching(/measured: 99\.98%.*No problems found/s)]);
+    });
+  });
+
   it("shows the worse result if it passes either way", async () => {
     const columns = { total: rising, errors: (minute: number) => (minute < 40 ? 30 : 0) };
     const { code, out } = await backtest(columns, "counter: true");
