@@ -34,8 +34,8 @@ export interface OtherReading {
   readonly attained: number;
   /** Whether `--strict` requires `--numbers`. */
   readonly failsStrict: boolean;
-  /** Set if the SLO passes as counters but not as counts, so that neither can be reported as the result. */
-  readonly failsAsCounts?: true;
+  /** The problems that counts have at a target that passes as counters. With any, the result is unknown. */
+  readonly hiddenProblems?: readonly BacktestProblem["kind"][];
 }
 
 interface Choice<Result> {
@@ -52,6 +52,9 @@ const hasVerdict = ({ byTarget }: Reading): boolean => byTarget.length > 0;
 const listVerdicts = ({ byTarget }: Reading): readonly boolean[] =>
   byTarget.flat().map(({ problems }) => problems.length === 0);
 
+const haveSameVerdicts = (first: Reading, second: Reading): boolean =>
+  String(listVerdicts(first)) === String(listVerdicts(second));
+
 const findAttained = ({ byTarget }: Reading): number =>
   Math.min(...byTarget.flat().map(({ result }) => result.budget.attained));
 
@@ -65,12 +68,12 @@ function chooseWorse<Result extends Reading>(first: Result, second: Result, fail
   // A reading with impossible numbers, such as more errors than requests, can't be the right one. But
   // errors that drop alone are too suspicious to pass on that evidence.
   if (!hasVerdict(second)) return failsStrict ? undefined : { reading: first };
-  if (String(listVerdicts(first)) !== String(listVerdicts(second))) return undefined;
+  if (!haveSameVerdicts(first, second)) return undefined;
   const [worse, better] = findAttained(second) < findAttained(first) - 1e-9 ? [second, first] : [first, second];
   return { reading: worse, otherReading: toOtherReading(better, failsStrict) };
 }
 
-/** Reports the table as counters, so that they decide the exit code, and records whether counts would change it. */
+/** Reports the table as counters, so that they decide the exit code, and records any way that counts would differ. */
 function keepCounters<Result extends Reading>(
   asCounters: Result,
   asCounts: Result,
@@ -78,18 +81,10 @@ function keepCounters<Result extends Reading>(
 ): Choice<Result> {
   const needsWarning = failsStrict ? hasVerdict(asCounts) : listVerdicts(asCounts).includes(false);
   if (!needsWarning) return { reading: asCounters };
-  const failsAsCounts = asCounters.byTarget.some((results, index) => {
-    const countResults = asCounts.byTarget[index];
-    assert(countResults !== undefined, "A reading with a verdict has results for every target.");
-    return (
-      results.every(({ problems }) => problems.length === 0) &&
-      countResults.some(({ problems }) => problems.some(({ kind }) => kind === "budget-overspent"))
-    );
-  });
-  return {
-    reading: asCounters,
-    otherReading: { ...toOtherReading(asCounts, failsStrict), ...(failsAsCounts && { failsAsCounts }) },
-  };
+  const passesAsCounters = listVerdicts(asCounters);
+  const problems = asCounts.byTarget.flat().flatMap((item, index) => (passesAsCounters[index] ? item.problems : []));
+  const hiddenProblems = [...new Set(problems.map(({ kind }) => kind))];
+  return { reading: asCounters, otherReading: { ...toOtherReading(asCounts, failsStrict), hiddenProblems } };
 }
 
 /**
@@ -117,15 +112,14 @@ export function chooseReading<Result extends Reading>(
     const choice = keepCounters(detected, readAs("counts"), mayBeRisingCounts(columns));
     return { ...choice, assumesReset: anyColumnDropsAlone(columns) };
   }
-  const passes = hasVerdict(detected) && !listVerdicts(detected).includes(false);
+  const allTargetsPass = hasVerdict(detected) && !listVerdicts(detected).includes(false);
   // Errors of 300, 300, 0, 1, 2 next to a rising total could be a restart or the end of an outage.
-  if (mayBeRisingCounts(columns)) return passes ? chooseWorse(detected, readAs("counts"), true) : undefined;
-  if (hasDrops(columns)) {
-    if (!passes) return { reading: detected };
+  if (mayBeRisingCounts(columns)) return allTargetsPass ? chooseWorse(detected, readAs("counts"), true) : undefined;
+  if (hasDrops(columns) && hasVerdict(detected)) {
     const asCounts = readAs("counts");
-    const worse = chooseWorse(detected, asCounts);
     // Healthy counters that restart in their last row look like this too, so only --strict changes the exit code.
-    return worse ?? { reading: detected, otherReading: { ...toOtherReading(asCounts, true), failsAsCounts: true } };
+    if (!haveSameVerdicts(detected, asCounts)) return keepCounters(detected, asCounts, true);
+    return allTargetsPass ? chooseWorse(detected, asCounts) : { reading: detected };
   }
   // Every healthy counter only rises, and real counts almost never do, so the exit code stays a pass.
   return listVerdicts(detected).includes(true) ? keepCounters(detected, readAs("counts")) : { reading: detected };

@@ -16,6 +16,8 @@ const formatRounded = (value: number): string => String(Math.round(value * 10) /
 
 const formatBurnRate = (rate: number): string => `${Number(rate.toPrecision(3))}×`;
 
+const formatProblemKind = (kind: string): string => kind.replaceAll("-", " ");
+
 const hasBound = (incidents: BacktestResult["incidents"]): boolean =>
   incidents.some(({ isPageAfterBound }) => isPageAfterBound === true);
 
@@ -46,10 +48,12 @@ function describeUnknown({ unknownReason }: Replay, title: string): string {
 
 /** Explains why a table's results, which `--json` still includes, aren't a verdict. */
 function explainAmbiguousTable({ otherReading, results: [first] }: Replay): string | undefined {
-  if (otherReading?.failsAsCounts !== true) return undefined;
+  const problems = otherReading?.hiddenProblems ?? [];
+  if (otherReading === undefined || problems.length === 0) return undefined;
   assert(first !== undefined, "A table only has another reading if it has results.");
   const [asCounters, asCounts] = [first.result.budget.attained, otherReading.attained].map(goodText);
-  return `The table could hold counts per row (${asCounts} good) or counters (${asCounters}). Add --numbers to say which.`;
+  const kinds = problems.map(formatProblemKind).join(", ");
+  return `The table could hold counts per row (${asCounts} good) or counters (${asCounters}). Counts would fail (${kinds}). Add --numbers to say which.`;
 }
 
 function describe(replay: Replay, release: PrometheusRelease, summary: string): string {
@@ -120,7 +124,7 @@ function formatComparisonTable({ results, hasIncidents }: Replay): readonly stri
           ]
         : []),
       [
-        ...new Set(issues.map(({ kind }) => kind.replaceAll("-", " "))),
+        ...new Set(issues.map(({ kind }) => formatProblemKind(kind))),
         ...(listUnknowns(result).length > 0 ? ["partly unknown"] : []),
       ].join(", ") || "none",
     ];

@@ -218,17 +218,28 @@ describe("a table that could hold counts or counters", () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*Add --numbers/)]);
   });
 
-  it("is unknown if both columns drop, and only counts would miss an incident", async () => {
-    const columns = {
-      total: (minute: number) => (minute === 2_879 ? 70 : 90_000_000 + 1_000 * minute),
-      errors: (minute: number) => (minute === 2_879 ? 0 : 150 * Math.min(10, Math.max(0, minute - 600))),
-    };
+  describe("is unknown if only counts would miss an incident", () => {
+    const total: Column = (minute) => 90_000_000 + 1_000 * minute;
+    const errors: Column = (minute) => 150 * Math.min(10, Math.max(0, minute - 600));
     const incidents = "title,started_at,resolved_at\nFire,2026-12-01T10:00Z,2026-12-01T10:10Z";
-    const flags = ["--incidents", writeTempFile("incidents.csv", incidents)];
-    const run = (...others: string[]) => backtestSlo(formatSlo(""), 2_880, columns, ...flags, ...others);
-    expect([(await run("--numbers", "counters")).code, (await run("--numbers", "counts")).code]).toEqual([0, 1]);
-    const { code, out } = await run();
-    expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*Add --numbers/)]);
+
+    it.each<[string, Record<string, Column>]>([
+      ["nothing drops", { total, errors }],
+      ["the errors restart", { total, errors: (minute) => (minute < 2_000 ? errors(minute) : Number(minute > 2_100)) }],
+      [
+        "both columns drop",
+        {
+          total: (minute) => (minute === 2_879 ? 70 : total(minute)),
+          errors: (minute) => (minute === 2_879 ? 0 : errors(minute)),
+        },
+      ],
+    ])("and %s", async (_, columns) => {
+      const flags = ["--incidents", writeTempFile("incidents.csv", incidents)];
+      const run = (...others: string[]) => backtestSlo(formatSlo("counter: true"), 2_880, columns, ...flags, ...others);
+      expect([(await run("--numbers", "counters")).code, (await run("--numbers", "counts")).code]).toEqual([0, 1]);
+      const { code, out } = await run();
+      expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*incident missed.*Add --numbers/)]);
+    });
   });
 
   describe("if both columns drop in the last row", () => {
@@ -241,6 +252,21 @@ describe("a table that could hold counts or counters", () => {
       const columns = withFinalDrop((minute) => 7_500 + minute);
       const { out } = await backtest(columns, "");
       expect(out).toContain("counts per row (98.5% good) or counters (99.98%)");
+    });
+
+    it("is unknown if only counts would fail one target, and another target fails either way", async () => {
+      const columns = withFinalDrop((minute) => 7_500 + minute);
+      const targets = ["--objective", "99.9", "--objective", "99.999"];
+      const { code, out } = await backtest(columns, "", ...targets);
+      expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*budget overspent/)]);
+      expect((await backtest(columns, "", ...targets, "--strict")).code).toBe(2);
+    });
+
+    it("fails with a warning if only counters would fail", async () => {
+      const columns = withFinalDrop((minute) => (minute < 118 ? 0 : 5_000));
+      expect((await backtest(columns, "", "--numbers", "counts")).code).toBe(0);
+      const { code, out } = await backtest(columns, "");
+      expect([code, out]).toEqual([1, expect.stringContaining("The table could also hold counts")]);
     });
 
     it.each<[string, Column]>([
