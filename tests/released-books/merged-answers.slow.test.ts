@@ -77,8 +77,9 @@ it("forwards a merged page's URL and docs IDs", { timeout: 300_000 }, async () =
   for (const { page, fragment, target } of halves.filter(({ isKept }) => !isKept)) {
     expect(redirects[`answers/${fragment}/index.html`]).toContain(`url=../..${page.url}"`);
     for (const id of [`answers/${fragment}`, `answers/${fragment}.md`, target]) expect(read(id)).toBe(read(page.id));
-    expect(await readSource(fragment)).toBe(await readSource(page.id));
-    expect(await readSource(fragment)).not.toContain("\nmerged:");
+    const source = await readSource(fragment);
+    expect(source).toBe(await readSource(page.id));
+    expect(source).not.toContain("\nmerged:");
   }
 });
 
