@@ -262,6 +262,22 @@ describe("a table that could hold counts or counters", () => {
       expect((await backtest(columns, "", ...targets, "--strict")).code).toBe(2);
     });
 
+    it("is unknown if only counts would fail two later targets, and names their problem once", async () => {
+      const columns = withFinalDrop((minute) => 7_500 + minute);
+      const targets = ["--objective", "99.999", "--objective", "99.9", "--objective", "99.5"];
+      const { code, out } = await backtest(columns, "", ...targets);
+      expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*would fail \(budget overspent\)/)]);
+    });
+
+    it("shows the result for counts if both readings pass and counts are worse", async () => {
+      const columns = withFinalDrop((minute) => 300 + minute);
+      const { code, out } = await backtest(columns, "");
+      expect([code, out]).toEqual([
+        0,
+        expect.stringMatching(/measured: 99\.927%.*could also hold counters.* 99\.98%/s),
+      ]);
+    });
+
     it("fails with a warning if only counters would fail", async () => {
       const columns = withFinalDrop((minute) => (minute < 118 ? 0 : 5_000));
       expect((await backtest(columns, "", "--numbers", "counts")).code).toBe(0);
