@@ -1,5 +1,4 @@
 import type {
-  BacktestProblem,
   BacktestResult,
   Measured,
   MissingEvents,
@@ -17,15 +16,9 @@ import { partitionIncidents } from "./known-incidents.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import type { NumberKind } from "./number-kinds.ts";
 import { namedSeries, nameSeries } from "./named-series.ts";
-import type { Reading, OtherReading } from "./table-readings.ts";
+import type { CountsOnlyFailure, OtherReading, Reading, TargetResult } from "./table-readings.ts";
 import { chooseReading } from "./table-readings.ts";
 import { toTimeSlices } from "./time-slices.ts";
-
-/** The backtest result for one target. */
-export interface TargetResult {
-  readonly result: BacktestResult;
-  readonly problems: readonly BacktestProblem[];
-}
 
 /** An SLO's backtest results, one per target. */
 export interface Replay {
@@ -38,6 +31,7 @@ export interface Replay {
   readonly assumesReset?: boolean;
   /** Set if a table could hold another kind of numbers. */
   readonly otherReading?: OtherReading;
+  readonly countsOnlyFailure?: CountsOnlyFailure;
   readonly results: readonly TargetResult[];
   /** Error selectors that match no series. */
   readonly emptySelectors: readonly string[];
@@ -228,7 +222,9 @@ export function replay(
     const first = readAs(options.numbers);
     const choice =
       options.numbers === undefined ? chooseReading(first, readAs, objective.hasCounters === true) : { reading: first };
-    const { reading, ...notes } = choice ?? { reading: { ...ambiguousTable, numbers: first.numbers, byTarget: [] } };
+    const { reading, countsOnlyFailures, ...notes } = choice ?? {
+      reading: { ...ambiguousTable, numbers: first.numbers, byTarget: [] },
+    };
     const { measured, numbers, emptySelectors, unknownReason, byTarget } = reading;
     const common = {
       name: objective.name,
@@ -240,7 +236,11 @@ export function replay(
       ...notes,
     };
     if (measured.length === 0) return [{ ...common, results: [] }];
-    return measured.map((_, index) => ({ ...common, results: byTarget.map((results) => results[index]!) }));
+    return measured.map((_, index) => ({
+      ...common,
+      countsOnlyFailure: countsOnlyFailures?.[index],
+      results: byTarget.map((results) => results[index]!),
+    }));
   });
 }
 

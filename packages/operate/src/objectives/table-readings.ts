@@ -2,7 +2,8 @@
  * Handles a table that could hold either counters or counts per row, by evaluating the SLO both ways. Each way is a
  * reading. Errors of 300, 300, 0, 1, 2 are 603 errors as counts. As a counter that was reset, they're only 2.
  */
-import type { BacktestProblem, BacktestResult } from "@fieldbook/slo";
+import type { BacktestProblem, BacktestResult, Labels } from "@fieldbook/slo";
+import { seriesText } from "@fieldbook/slo";
 import assert from "node:assert";
 import type { NumberKind } from "./number-kinds.ts";
 import {
@@ -15,16 +16,19 @@ import {
 } from "./number-kinds.ts";
 import type { RawSeries } from "./series-builder.ts";
 
+/** The backtest result for one target. */
+export interface TargetResult {
+  readonly result: BacktestResult;
+  readonly problems: readonly BacktestProblem[];
+}
+
 /** An SLO's results for one interpretation of a history. */
 export interface Reading {
   readonly numbers: NumberKind | undefined;
   /** A table's columns, as exported. */
   readonly columns?: readonly RawSeries[];
   /** For each target, the results of each label set. Empty if the verdict is unknown. */
-  readonly byTarget: readonly (readonly {
-    readonly result: BacktestResult;
-    readonly problems: readonly BacktestProblem[];
-  }[])[];
+  readonly byTarget: readonly (readonly TargetResult[])[];
 }
 
 /** The other possible reading of a table. */
@@ -34,14 +38,22 @@ export interface OtherReading {
   readonly attained: number;
   /** Whether `--strict` requires `--numbers`. */
   readonly failsStrict: boolean;
-  /** The problems that counts have at a target that passes as counters. With any, the result is unknown. */
-  readonly hiddenProblems?: readonly BacktestProblem["kind"][];
+}
+
+/** A failure that only appears when a table is read as counts. It turns a pass into unknown. */
+export interface CountsOnlyFailure {
+  readonly labels: Labels;
+  /** The fraction of good events as counts, from 0 to 1. */
+  readonly attained: number;
+  readonly problemKinds: readonly BacktestProblem["kind"][];
 }
 
 interface Choice<Result> {
   readonly reading: Result;
   readonly assumesReset?: boolean;
   readonly otherReading?: OtherReading;
+  /** One entry for each of the reading's label sets. */
+  readonly countsOnlyFailures?: readonly (CountsOnlyFailure | undefined)[];
 }
 
 const sum = ({ values }: RawSeries): number => values.reduce((total, value) => total + value, 0);
@@ -73,7 +85,38 @@ function chooseWorse<Result extends Reading>(first: Result, second: Result, fail
   return { reading: worse, otherReading: toOtherReading(better, failsStrict) };
 }
 
-/** Reports the table as counters, so that they decide the exit code, and records any way that counts would differ. */
+const getLabelKey = ({ result }: TargetResult): string => seriesText(result.labels);
+
+/** For each label set at one target, returns the failed result as counts that would overturn its pass as counters. */
+function matchCountsOnlyFailures(asCounters: readonly TargetResult[], asCounts: readonly TargetResult[]) {
+  const failures = asCounts.filter(({ problems }) => problems.length > 0);
+  const failuresByKey = new Map(failures.map((item) => [getLabelKey(item), item]));
+  // A constant series has no events as a counter, so it has no result to overturn. Its failure applies to the others.
+  const counterKeys = new Set(asCounters.map(getLabelKey));
+  const unmatched = failures.find((item) => !counterKeys.has(getLabelKey(item)));
+  return asCounters.map((item) =>
+    item.problems.length === 0 ? (failuresByKey.get(getLabelKey(item)) ?? unmatched) : undefined,
+  );
+}
+
+function listCountsOnlyFailures(asCounters: Reading, asCounts: Reading): readonly (CountsOnlyFailure | undefined)[] {
+  const byTarget = asCounters.byTarget.map((results, target) =>
+    matchCountsOnlyFailures(results, asCounts.byTarget[target] ?? []),
+  );
+  const [labelSets = []] = byTarget;
+  return labelSets.map((_, index) => {
+    const failures = byTarget.flatMap((matches) => matches[index] ?? []);
+    const [first] = failures;
+    if (first === undefined) return undefined;
+    const problems = failures
+      .filter((item) => getLabelKey(item) === getLabelKey(first))
+      .flatMap((item) => item.problems);
+    const problemKinds = [...new Set(problems.map(({ kind }) => kind))];
+    return { labels: first.result.labels, attained: first.result.budget.attained, problemKinds };
+  });
+}
+
+/** Reports the table as counters, so that they decide the exit code, and records the passes that counts would overturn. */
 function keepCounters<Result extends Reading>(
   asCounters: Result,
   asCounts: Result,
@@ -81,10 +124,11 @@ function keepCounters<Result extends Reading>(
 ): Choice<Result> {
   const needsWarning = failsStrict ? hasVerdict(asCounts) : listVerdicts(asCounts).includes(false);
   if (!needsWarning) return { reading: asCounters };
-  const passesAsCounters = listVerdicts(asCounters);
-  const problems = asCounts.byTarget.flat().flatMap((item, index) => (passesAsCounters[index] ? item.problems : []));
-  const hiddenProblems = [...new Set(problems.map(({ kind }) => kind))];
-  return { reading: asCounters, otherReading: { ...toOtherReading(asCounts, failsStrict), hiddenProblems } };
+  return {
+    reading: asCounters,
+    otherReading: toOtherReading(asCounts, failsStrict),
+    countsOnlyFailures: listCountsOnlyFailures(asCounters, asCounts),
+  };
 }
 
 /**
@@ -117,7 +161,7 @@ export function chooseReading<Result extends Reading>(
   if (mayBeRisingCounts(columns)) return allTargetsPass ? chooseWorse(detected, readAs("counts"), true) : undefined;
   if (hasDrops(columns) && hasVerdict(detected)) {
     const asCounts = readAs("counts");
-    // Healthy counters that restart in their last row look like this too, so only --strict changes the exit code.
+    // The verdicts also differ for healthy counters that restart in their last row, so only --strict exits 2.
     if (!haveSameVerdicts(detected, asCounts)) return keepCounters(detected, asCounts, true);
     return allTargetsPass ? chooseWorse(detected, asCounts) : { reading: detected };
   }

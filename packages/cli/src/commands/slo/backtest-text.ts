@@ -3,7 +3,6 @@ import { goodText, minutesText, percentText, seriesText } from "@fieldbook/slo";
 import { computeWindowCoverage } from "@fieldbook/slo/internal";
 import { formatDuration, formatMinute } from "@fieldbook/operate";
 import type { Replay } from "@fieldbook/operate";
-import assert from "node:assert";
 import { describeNumberKind } from "../../number-kinds.ts";
 import { formatTable } from "../../table.ts";
 
@@ -47,13 +46,13 @@ function describeUnknown({ unknownReason }: Replay, title: string): string {
 }
 
 /** Explains why a table's results, which `--json` still includes, aren't a verdict. */
-function explainAmbiguousTable({ otherReading, results: [first] }: Replay): string | undefined {
-  const problems = otherReading?.hiddenProblems ?? [];
-  if (otherReading === undefined || problems.length === 0) return undefined;
-  assert(first !== undefined, "A table only has another reading if it has results.");
-  const [asCounters, asCounts] = [first.result.budget.attained, otherReading.attained].map(goodText);
-  const kinds = problems.map(formatProblemKind).join(", ");
-  return `The table could hold counts per row (${asCounts} good) or counters (${asCounters}). Counts would fail (${kinds}). Add --numbers to say which.`;
+function explainAmbiguousTable({ countsOnlyFailure, results: [first] }: Replay): string | undefined {
+  if (countsOnlyFailure === undefined || first === undefined) return undefined;
+  const { labels, attained, problemKinds } = countsOnlyFailure;
+  const readings = `counts per row (${goodText(attained)} good) or counters (${goodText(first.result.budget.attained)})`;
+  const scope = Object.keys(labels).length === 0 ? "" : ` for ${seriesText(labels)}`;
+  const kinds = problemKinds.map(formatProblemKind).join(", ");
+  return `The table could hold ${readings}. Counts would fail${scope} (${kinds}). Add --numbers counts or --numbers counters.`;
 }
 
 function describe(replay: Replay, release: PrometheusRelease, summary: string): string {
