@@ -107,19 +107,19 @@ slos:
       constantErrors: [() => 1_000, () => 500],
     } satisfies Record<string, readonly [Column, Column]>;
 
-    async function backtestRoutes(...names: (keyof typeof routes)[]) {
+    async function backtestRoutes(names: readonly (keyof typeof routes)[], ...flags: string[]) {
       const columns = names.flatMap((name): [string, Column][] => [
         [`"{route=""${name}"",code=""200""}"`, routes[name][0]],
         [`"{route=""${name}"",code=""500""}"`, routes[name][1]],
       ]);
-      const { code, out } = await backtestSlo(slo, 120, Object.fromEntries(columns));
+      const { code, out } = await backtestSlo(slo, 120, Object.fromEntries(columns), ...flags);
       const reports = out.split(/^(?=\S.* \{route="\w+"\}(?:: unknown)?$)/m);
       const getReport = (name: string) => reports.find((text) => text.split("\n")[0]?.includes(`"${name}"`));
       return { code, getReport };
     }
 
     it("is only unknown for the route that counts would fail", async () => {
-      const { code, getReport } = await backtestRoutes("constant", "failing", "failsAsCounts", "healthy");
+      const { code, getReport } = await backtestRoutes(["constant", "failing", "failsAsCounts", "healthy"]);
       expect(code).toBe(1);
       expect(getReport("failing")).toContain("✕");
       expect(getReport("failsAsCounts")).toMatch(/: unknown\n.*counts per row \(98\.5% good\)/);
@@ -127,9 +127,29 @@ slos:
     });
 
     it("is unknown if counts would fail a route that has no result as counters", async () => {
-      const { code, getReport } = await backtestRoutes("healthy", "constantErrors");
+      const { code, getReport } = await backtestRoutes(["healthy", "constantErrors"]);
       expect(code).toBe(0);
       expect(getReport("healthy")).toMatch(/: unknown\n.*would fail for \{route="constantErrors"\}/);
+    });
+
+    it("names a route's own failure as counts, even if a constant route fails too", async () => {
+      const { getReport } = await backtestRoutes(["constantErrors", "failsAsCounts"]);
+      expect(getReport("failsAsCounts")).toContain('would fail for {route="failsAsCounts"}');
+    });
+
+    it("only lists the named route's problems if another route fails at another target", async () => {
+      // Nothing pages at 97%. The missed incident goes to the first route, which as counts is the constant one.
+      const incidents = "title,started_at,resolved_at\nFire,2026-12-01T01:00Z,2026-12-01T01:10Z";
+      const flags = [
+        "--incidents",
+        writeTempFile("incidents.csv", incidents),
+        "--objective",
+        "99.9",
+        "--objective",
+        "97",
+      ];
+      const { getReport } = await backtestRoutes(["constant", "failing", "failsAsCounts"], ...flags);
+      expect(getReport("failsAsCounts")).toContain('would fail for {route="failsAsCounts"} (budget overspent).');
     });
   });
 
