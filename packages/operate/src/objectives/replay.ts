@@ -16,7 +16,7 @@ import { partitionIncidents } from "./known-incidents.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import type { NumberKind } from "./number-kinds.ts";
 import { namedSeries, nameSeries } from "./named-series.ts";
-import type { CountsOnlyFailure, OtherReading, Reading, TargetResult } from "./table-readings.ts";
+import type { OtherFailure, OtherReading, Reading, TargetResult } from "./table-readings.ts";
 import { chooseReading } from "./table-readings.ts";
 import { toTimeSlices } from "./time-slices.ts";
 
@@ -31,7 +31,8 @@ export interface Replay {
   readonly assumesReset?: boolean;
   /** Set if a table could hold another kind of numbers. */
   readonly otherReading?: OtherReading;
-  readonly countsOnlyFailure?: CountsOnlyFailure;
+  /** Set if the other reading would overturn a pass, which makes the verdict unknown. */
+  readonly otherFailure?: OtherFailure;
   readonly results: readonly TargetResult[];
   /** Error selectors that match no series. */
   readonly emptySelectors: readonly string[];
@@ -222,7 +223,7 @@ export function replay(
     const first = readAs(options.numbers);
     const choice =
       options.numbers === undefined ? chooseReading(first, readAs, objective.hasCounters === true) : { reading: first };
-    const { reading, countsOnlyFailures, ...notes } = choice ?? {
+    const { reading, otherFailures, ...notes } = choice ?? {
       reading: { ...ambiguousTable, numbers: first.numbers, byTarget: [] },
     };
     const { measured, numbers, emptySelectors, unknownReason, byTarget } = reading;
@@ -238,7 +239,7 @@ export function replay(
     if (measured.length === 0) return [{ ...common, results: [] }];
     return measured.map((_, index) => ({
       ...common,
-      countsOnlyFailure: countsOnlyFailures?.[index],
+      otherFailure: otherFailures?.[index],
       results: byTarget.map((results) => results[index]!),
     }));
   });

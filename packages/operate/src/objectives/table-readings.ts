@@ -12,6 +12,7 @@ import {
   hasClearReset,
   hasDrops,
   isSawtooth,
+  mayBeIdleCounters,
   mayBeRisingCounts,
 } from "./number-kinds.ts";
 import type { RawSeries } from "./series-builder.ts";
@@ -40,10 +41,11 @@ export interface OtherReading {
   readonly failsStrict: boolean;
 }
 
-/** A failure that only appears when a table is read as counts. It turns a pass into unknown. */
-export interface CountsOnlyFailure {
+/** A failure that only appears in a table's other reading. */
+export interface OtherFailure {
+  /** The label set that fails. It can be one that the reported reading has no result for. */
   readonly labels: Labels;
-  /** The fraction of good events as counts, from 0 to 1. */
+  /** The fraction of good events, from 0 to 1. */
   readonly attained: number;
   readonly problemKinds: readonly BacktestProblem["kind"][];
 }
@@ -53,7 +55,7 @@ interface Choice<Result> {
   readonly assumesReset?: boolean;
   readonly otherReading?: OtherReading;
   /** One entry for each of the reading's label sets. */
-  readonly countsOnlyFailures?: readonly (CountsOnlyFailure | undefined)[];
+  readonly otherFailures?: readonly (OtherFailure | undefined)[];
 }
 
 const sum = ({ values }: RawSeries): number => values.reduce((total, value) => total + value, 0);
@@ -87,27 +89,26 @@ function chooseWorse<Result extends Reading>(first: Result, second: Result, fail
 
 const getLabelKey = ({ result }: TargetResult): string => seriesText(result.labels);
 
-/** For each label set at one target, returns the failed result as counts that would overturn its pass as counters. */
-function matchCountsOnlyFailures(asCounters: readonly TargetResult[], asCounts: readonly TargetResult[]) {
-  const failures = asCounts.filter(({ problems }) => problems.length > 0);
+/** For each label set at one target, returns the other reading's failed result that would overturn its pass. */
+function matchFailures(reported: readonly TargetResult[], other: readonly TargetResult[]) {
+  const failures = other.filter(({ problems }) => problems.length > 0);
   const failuresByKey = new Map(failures.map((item) => [getLabelKey(item), item]));
-  // A constant series has no events as a counter, so it has no result to overturn. Its failure applies to the others.
-  const counterKeys = new Set(asCounters.map(getLabelKey));
-  const unmatched = failures.find((item) => !counterKeys.has(getLabelKey(item)));
-  return asCounters.map((item) =>
-    item.problems.length === 0 ? (failuresByKey.get(getLabelKey(item)) ?? unmatched) : undefined,
+  // As a counter, a constant series has no events and no result. If it fails as counts, it overturns every pass.
+  const reportedKeys = new Set(reported.map(getLabelKey));
+  const unreportedFailure = failures.find((item) => !reportedKeys.has(getLabelKey(item)));
+  return reported.map((item) =>
+    item.problems.length === 0 ? (failuresByKey.get(getLabelKey(item)) ?? unreportedFailure) : undefined,
   );
 }
 
-function listCountsOnlyFailures(asCounters: Reading, asCounts: Reading): readonly (CountsOnlyFailure | undefined)[] {
-  const byTarget = asCounters.byTarget.map((results, target) =>
-    matchCountsOnlyFailures(results, asCounts.byTarget[target] ?? []),
-  );
-  const [labelSets = []] = byTarget;
-  return labelSets.map((_, index) => {
+/** For each label set, returns the failure that would overturn its pass at any target. */
+function listOtherFailures(reported: Reading, other: Reading): readonly (OtherFailure | undefined)[] {
+  const byTarget = reported.byTarget.map((results, target) => matchFailures(results, other.byTarget[target] ?? []));
+  return (reported.byTarget[0] ?? []).map((_, index) => {
     const failures = byTarget.flatMap((matches) => matches[index] ?? []);
     const [first] = failures;
     if (first === undefined) return undefined;
+    // The message names one label set, so it only lists that set's problems.
     const problems = failures
       .filter((item) => getLabelKey(item) === getLabelKey(first))
       .flatMap((item) => item.problems);
@@ -116,19 +117,19 @@ function listCountsOnlyFailures(asCounters: Reading, asCounts: Reading): readonl
   });
 }
 
-/** Reports the table as counters, so that they decide the exit code, and records the passes that counts would overturn. */
-function keepCounters<Result extends Reading>(
-  asCounters: Result,
-  asCounts: Result,
-  failsStrict = false,
-): Choice<Result> {
-  const needsWarning = failsStrict ? hasVerdict(asCounts) : listVerdicts(asCounts).includes(false);
-  if (!needsWarning) return { reading: asCounters };
+/** Lets the detected reading decide the exit code, and records the passes that the other one would overturn. */
+function keepDetected<Result extends Reading>(detected: Result, other: Result, failsStrict: boolean): Choice<Result> {
+  if (!hasVerdict(other)) return { reading: detected };
   return {
-    reading: asCounters,
-    otherReading: toOtherReading(asCounts, failsStrict),
-    countsOnlyFailures: listCountsOnlyFailures(asCounters, asCounts),
+    reading: detected,
+    otherReading: toOtherReading(other, failsStrict),
+    otherFailures: listOtherFailures(detected, other),
   };
+}
+
+/** Keeps the detected reading, and only mentions the other one if it fails. */
+function keepLikely<Result extends Reading>(detected: Result, other: Result): Choice<Result> {
+  return listVerdicts(other).includes(false) ? keepDetected(detected, other, false) : { reading: detected };
 }
 
 /**
@@ -147,13 +148,15 @@ export function chooseReading<Result extends Reading>(
   const { columns, numbers } = detected;
   if (columns === undefined) return { reading: detected };
   if (numbers !== "counters") {
+    if (!hasVerdict(detected)) return { reading: detected };
     const total = columns.reduce((max, item) => (sum(item) > sum(max) ? item : max));
-    const mayBeCounters = hasVerdict(detected) && total.isRate !== true && isSawtooth(total);
-    return mayBeCounters ? chooseWorse(detected, readAs("counters")) : { reading: detected };
+    if (total.isRate !== true && isSawtooth(total)) return chooseWorse(detected, readAs("counters"));
+    return mayBeIdleCounters(columns) ? keepLikely(detected, readAs("counters")) : { reading: detected };
   }
   if (hasClearReset(columns)) return { reading: detected, ...(anyColumnDropsAlone(columns) && { assumesReset: true }) };
   if (hasCounters && hasDrops(columns) && dropsFitRestarts(columns)) {
-    const choice = keepCounters(detected, readAs("counts"), mayBeRisingCounts(columns));
+    const asCounts = readAs("counts");
+    const choice = mayBeRisingCounts(columns) ? keepDetected(detected, asCounts, true) : keepLikely(detected, asCounts);
     return { ...choice, assumesReset: anyColumnDropsAlone(columns) };
   }
   const allTargetsPass = hasVerdict(detected) && !listVerdicts(detected).includes(false);
@@ -161,10 +164,10 @@ export function chooseReading<Result extends Reading>(
   if (mayBeRisingCounts(columns)) return allTargetsPass ? chooseWorse(detected, readAs("counts"), true) : undefined;
   if (hasDrops(columns) && hasVerdict(detected)) {
     const asCounts = readAs("counts");
-    // The verdicts also differ for healthy counters that restart in their last row, so only --strict exits 2.
-    if (!haveSameVerdicts(detected, asCounts)) return keepCounters(detected, asCounts, true);
+    // Healthy counters that restart in their last row can fail as counts, so a pass only exits 2 under --strict.
+    if (!haveSameVerdicts(detected, asCounts)) return keepDetected(detected, asCounts, allTargetsPass);
     return allTargetsPass ? chooseWorse(detected, asCounts) : { reading: detected };
   }
   // Every healthy counter only rises, and real counts almost never do, so the exit code stays a pass.
-  return listVerdicts(detected).includes(true) ? keepCounters(detected, readAs("counts")) : { reading: detected };
+  return listVerdicts(detected).includes(true) ? keepLikely(detected, readAs("counts")) : { reading: detected };
 }

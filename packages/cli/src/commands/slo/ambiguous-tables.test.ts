@@ -105,6 +105,8 @@ slos:
       // As counters, a constant route has no events, so it has no result.
       constant: [() => 1_000, () => 0],
       constantErrors: [() => 1_000, () => 500],
+      idle: [() => 200_000_000, () => 0],
+      failsAsCounters: [(minute) => 90_000_000 + 1_000 * minute, (minute) => 9_000 + 100 * minute],
     } satisfies Record<string, readonly [Column, Column]>;
 
     async function backtestRoutes(names: readonly (keyof typeof routes)[], ...flags: string[]) {
@@ -122,7 +124,7 @@ slos:
       const { code, getReport } = await backtestRoutes(["constant", "failing", "failsAsCounts", "healthy"]);
       expect(code).toBe(1);
       expect(getReport("failing")).toContain("✕");
-      expect(getReport("failsAsCounts")).toMatch(/: unknown\n.*counts per row \(98\.5% good\)/);
+      expect(getReport("failsAsCounts")).toMatch(/: unknown\n.*As counts, .*\(98\.5% good/);
       expect(getReport("healthy")).toContain("No problems found");
     });
 
@@ -130,6 +132,17 @@ slos:
       const { code, getReport } = await backtestRoutes(["healthy", "constantErrors"]);
       expect(code).toBe(0);
       expect(getReport("healthy")).toMatch(/: unknown\n.*would fail for \{route="constantErrors"\}/);
+    });
+
+    it("is unknown if an idle route is the largest, and counters would fail another route", async () => {
+      const { code, getReport } = await backtestRoutes(["idle", "failsAsCounters"]);
+      expect(code).toBe(0);
+      expect(getReport("failsAsCounters")).toMatch(/: unknown\n.*As counters, it would fail .*\(90\.9% good/);
+    });
+
+    it("passes if an idle route is the largest, and counters would pass too", async () => {
+      const { code, getReport } = await backtestRoutes(["idle", "healthy"]);
+      expect([code, getReport("healthy")]).toEqual([0, expect.stringContaining("No problems found")]);
     });
 
     it("names a route's own failure as counts, even if a constant route fails too", async () => {
@@ -149,7 +162,9 @@ slos:
         "97",
       ];
       const { getReport } = await backtestRoutes(["constant", "failing", "failsAsCounts"], ...flags);
-      expect(getReport("failsAsCounts")).toContain('would fail for {route="failsAsCounts"} (budget overspent).');
+      expect(getReport("failsAsCounts")).toContain(
+        'would fail for {route="failsAsCounts"} (98.5% good, budget overspent).',
+      );
     });
   });
 
@@ -159,10 +174,10 @@ slos:
       errors: (minute) => (minute === 119 ? 0 : errors(minute)),
     });
 
-    it("shows each reading's own percentage if only counts would fail", async () => {
+    it("shows the percentage for counts if only counts would fail", async () => {
       const columns = withFinalDrop((minute) => 7_500 + minute);
       const { out } = await backtest(columns, "");
-      expect(out).toContain("counts per row (98.5% good) or counters (99.98%)");
+      expect(out).toContain("counters or counts. As counts, it would fail (98.5% good, budget overspent).");
     });
 
     it("is unknown if only counts would fail one target, and another target fails either way", async () => {
@@ -170,14 +185,14 @@ slos:
       const targets = ["--objective", "99.9", "--objective", "99.999"];
       const { code, out } = await backtest(columns, "", ...targets);
       expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*budget overspent/)]);
-      expect((await backtest(columns, "", ...targets, "--strict")).code).toBe(2);
+      expect((await backtest(columns, "", ...targets, "--strict")).code).toBe(0);
     });
 
     it("is unknown if only counts would fail two later targets, and names their problem once", async () => {
       const columns = withFinalDrop((minute) => 7_500 + minute);
       const targets = ["--objective", "99.999", "--objective", "99.9", "--objective", "99.5"];
       const { code, out } = await backtest(columns, "", ...targets);
-      expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*would fail \(budget overspent\)/)]);
+      expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*good, budget overspent\)/)]);
     });
 
     it("shows the result for counts if both readings pass and counts are worse", async () => {
@@ -216,8 +231,7 @@ slos:
     async (flags) => {
       const columns = { total: rising, errors: (minute: number) => 500 + Number(minute > 60) };
       const { code, out } = await backtest(columns, "", ...flags.split(" "));
-      const question =
-        /^checkout: unknown\nThe table could hold counts per row \(97\.8\d*% good\) or counters .*--numbers/;
+      const question = /^checkout: unknown\nThe table could hold counters or counts\. .*\(97\.8\d*% good.*--numbers/;
       expect([code, out]).toEqual([0, expect.stringMatching(question)]);
       expect(out).not.toMatch(/measured|No problems found/);
     },

@@ -46,13 +46,13 @@ function describeUnknown({ unknownReason }: Replay, title: string): string {
 }
 
 /** Explains why a table's results, which `--json` still includes, aren't a verdict. */
-function explainAmbiguousTable({ countsOnlyFailure, results: [first] }: Replay): string | undefined {
-  if (countsOnlyFailure === undefined || first === undefined) return undefined;
-  const { labels, attained, problemKinds } = countsOnlyFailure;
-  const readings = `counts per row (${goodText(attained)} good) or counters (${goodText(first.result.budget.attained)})`;
+function explainAmbiguousTable({ numbers, otherReading, otherFailure }: Replay): string | undefined {
+  if (otherReading === undefined || otherFailure === undefined) return undefined;
+  const { labels, attained, problemKinds } = otherFailure;
   const scope = Object.keys(labels).length === 0 ? "" : ` for ${seriesText(labels)}`;
-  const kinds = problemKinds.map(formatProblemKind).join(", ");
-  return `The table could hold ${readings}. Counts would fail${scope} (${kinds}). Add --numbers counts or --numbers counters.`;
+  const details = [`${goodText(attained)} good`, ...problemKinds.map(formatProblemKind)].join(", ");
+  const other = otherReading.numbers;
+  return `The table could hold ${numbers} or ${other}. As ${other}, it would fail${scope} (${details}). Add --numbers ${numbers} or --numbers ${other}.`;
 }
 
 function describe(replay: Replay, release: PrometheusRelease, summary: string): string {

@@ -107,7 +107,12 @@ describe("counters of which only one resets", () => {
 
   it.each<[string, Column, number, string]>([
     ["pass either way", (minute) => (minute < 60 ? 4_000 + minute : minute - 59), 0, "measured: 99.983%"],
-    ["only pass as counters", (minute) => (minute < 60 ? 90_000 + minute : minute - 59), 0, "or counters (99.983%)"],
+    [
+      "only pass as counters",
+      (minute) => (minute < 60 ? 90_000 + minute : minute - 59),
+      0,
+      "As counts, it would fail (99.16% good",
+    ],
     ["only pass as counts", (minute) => 10 * (minute % 60), 1, "measured: 99.8"],
     ["don't count before the drop", (minute) => (minute < 60 ? 90_000 : minute - 59), 2, "Add --numbers"],
     ["don't count after it", (minute) => (minute < 60 ? 90_000 + minute : 0), 2, "Add --numbers"],
