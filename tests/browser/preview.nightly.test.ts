@@ -48,10 +48,15 @@ it.skipIf(whyNoChromium !== undefined)("previews, discusses, and prints edits", 
     expect(await page.evaluate("getSelection().toString().trim()")).toBe(text);
   };
   await discuss("The error is fixed.");
+  const addPage = async (slug: string, markdown: string): Promise<void> => {
+    // An open page reloads after every save, which would interrupt the next navigation.
+    await page.goto("about:blank");
+    writeFileSync(join(edition, "pages", `${slug}.md`), markdown);
+    await expect.poll(async () => (await fetch(`${url}/pages/${slug}/`)).status, { timeout: 120_000 }).toBe(200);
+  };
   const command = `newman run ${"a-long-path/".repeat(12)}collection.json`;
   const table = `| Flag |\n| - |\n| \`${"a_flag".repeat(40)}\` |`;
-  writeFileSync(join(edition, "pages", "new.md"), `# New\n\nIt is new.\n\n1. Run:\n\n       ${command}\n\n${table}\n`);
-  await expect.poll(async () => (await fetch(`${url}/pages/new/`)).status, { timeout: 120_000 }).toBe(200);
+  await addPage("new", `# New\n\nIt is new.\n\n1. Run:\n\n       ${command}\n\n${table}\n`);
   await page.goto(`${url}/pages/new/`);
   await discuss("It is new.");
 
@@ -63,8 +68,7 @@ it.skipIf(whyNoChromium !== undefined)("previews, discusses, and prints edits", 
   await page.emulateMedia({ media: "print" });
   expect(await countClipped()).toBe(0);
 
-  writeFileSync(join(edition, "pages", "fix.md"), companyFiles["pages/postmortems/checkout.md"]!);
-  await expect.poll(async () => (await fetch(`${url}/pages/fix/`)).status, { timeout: 120_000 }).toBe(200);
+  await addPage("fix", companyFiles["pages/postmortems/checkout.md"]!);
   await page.goto(`${url}/summary/`);
   expect(await page.locator(".decision-list > li:visible").first().innerText()).toMatch(
     /Which fix do we fund first\?.*VP of Engineering.*Shorten the queue.*Undecided/s,
