@@ -50,11 +50,8 @@ export class Page {
     // Firefox doesn't log a failed request as a console error.
     await this.evaluate(() => {
       const onEntries = (list: PerformanceObserverEntryList): void => {
-        for (const { name, responseStatus } of list.getEntries() as PerformanceResourceTiming[]) {
-          // After Back, Firefox sometimes requests this icon, although every page links to another one.
-          if (name === `${location.origin}/favicon.ico`) continue;
+        for (const { name, responseStatus } of list.getEntries() as PerformanceResourceTiming[])
           if (responseStatus >= 400) console.error(`${name} returned ${responseStatus}`);
-        }
       };
       new PerformanceObserver(onEntries).observe({ type: "resource", buffered: true });
     });
