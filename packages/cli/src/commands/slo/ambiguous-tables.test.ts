@@ -107,6 +107,10 @@ slos:
       constantErrors: [() => 1_000, () => 500],
       idle: [() => 200_000_000, () => 0],
       failsAsCounters: [(minute) => 90_000_000 + 1_000 * minute, (minute) => 9_000 + 100 * minute],
+      // With so few changes, one restart makes this counter look like counts.
+      quietWithRestart: [(minute) => Math.floor((minute % 60) / 10), () => 0],
+      // This route passes as counts. As counters, it has fewer events and fails.
+      noisyCounts: [(minute) => [10_300, 10_900, 10_500, 10_100][minute % 4]!, (minute) => 900 * Number(minute === 60)],
     } satisfies Record<string, readonly [Column, Column]>;
 
     async function backtestRoutes(names: readonly (keyof typeof routes)[], ...flags: string[]) {
@@ -138,6 +142,23 @@ slos:
       const { code, getReport } = await backtestRoutes(["idle", "failsAsCounters"]);
       expect(code).toBe(0);
       expect(getReport("failsAsCounters")).toMatch(/: unknown\n.*As counters, it would fail .*\(90\.9% good/);
+    });
+
+    it("suggests both readings if an idle route is the largest, and exits 0 even under --strict", async () => {
+      const { code, getReport } = await backtestRoutes(["idle", "failsAsCounters"], "--strict");
+      expect(code).toBe(0);
+      expect(getReport("failsAsCounters")).toContain("Add --numbers counts or --numbers counters.");
+    });
+
+    it("recognizes counters next to an idle route, even if a quiet route looks like counts", async () => {
+      const { getReport } = await backtestRoutes(["idle", "quietWithRestart", "failsAsCounters"]);
+      expect(getReport("failsAsCounters")).toMatch(/: unknown\n.*As counters, it would fail/);
+    });
+
+    it("passes noisy counts next to a larger constant route, even if counters would fail", async () => {
+      expect((await backtestRoutes(["idle", "noisyCounts"], "--numbers", "counters")).code).toBe(1);
+      const { code, getReport } = await backtestRoutes(["idle", "noisyCounts"]);
+      expect([code, getReport("noisyCounts")]).toEqual([0, expect.stringContaining("No problems found")]);
     });
 
     it("passes if an idle route is the largest, and counters would pass too", async () => {
@@ -178,6 +199,7 @@ slos:
       const columns = withFinalDrop((minute) => 7_500 + minute);
       const { out } = await backtest(columns, "");
       expect(out).toContain("counters or counts. As counts, it would fail (98.5% good, budget overspent).");
+      expect(out).toContain("Add --numbers counters or --numbers counts.");
     });
 
     it("is unknown if only counts would fail one target, and another target fails either way", async () => {
@@ -248,6 +270,11 @@ slos:
     const columns = { total: (minute: number) => 6_000 * (minute + 1), errors: (minute: number) => 200 + minute };
     const { code, out } = await backtest(columns, "");
     expect([code, out]).toEqual([0, expect.stringContaining("measured: 99.983%")]);
+  });
+
+  it("reads a table as counts if every column is constant", async () => {
+    const { code, out } = await backtest({ total: () => 10_000, errors: () => 1 }, "");
+    expect([code, out]).toEqual([0, expect.stringMatching(/read as counts.*measured: 99\.99%/s)]);
   });
 
   it("doesn't include noisy counts", async () => {
