@@ -32,11 +32,15 @@ const listDropTimes = ({ times, values }: TimeSeries): readonly number[] =>
 export const findBusiest = (series: readonly TimeSeries[]): TimeSeries =>
   series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
 
-/** Whether the largest column is constant, as an idle counter is, and the largest one that changes is a counter. */
-export function mayBeIdleCounters(series: readonly TimeSeries[]): boolean {
+/**
+ * Whether the largest column that changes looks like a counter. The kind is detected from a single column, and an idle
+ * or quiet counter there looks like counts.
+ */
+export function mayBeCounters(series: readonly RawSeries[]): boolean {
   const changing = series.filter(({ values }) => values.some((value) => value !== values[0]));
-  if (changing.length === 0 || changing.includes(findBusiest(series))) return false;
-  return detectKind(findBusiest(changing)) === "counters";
+  if (changing.length === 0) return false;
+  const busiest: RawSeries = findBusiest(changing);
+  return busiest.isRate !== true && (detectKind(busiest) === "counters" || isSawtooth(busiest));
 }
 
 /** Whether a column drops while the busiest one keeps rising, unless an instance's restart explains it. */

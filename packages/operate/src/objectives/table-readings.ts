@@ -12,7 +12,7 @@ import {
   hasClearReset,
   hasDrops,
   isSawtooth,
-  mayBeIdleCounters,
+  mayBeCounters,
   mayBeRisingCounts,
 } from "./number-kinds.ts";
 import type { RawSeries } from "./series-builder.ts";
@@ -43,7 +43,7 @@ export interface OtherReading {
 
 /** A failure that only appears in a table's other reading. */
 export interface OtherFailure {
-  /** The label set that fails. It can be one that the reported reading has no result for. */
+  /** The failing label set, which may have no result in the reported reading. */
   readonly labels: Labels;
   /** The fraction of good events, from 0 to 1. */
   readonly attained: number;
@@ -118,7 +118,7 @@ function listOtherFailures(reported: Reading, other: Reading): readonly (OtherFa
 }
 
 /** Lets the detected reading decide the exit code, and records the passes that the other one would overturn. */
-function keepDetected<Result extends Reading>(detected: Result, other: Result, failsStrict: boolean): Choice<Result> {
+function warnAboutOther<Result extends Reading>(detected: Result, other: Result, failsStrict: boolean): Choice<Result> {
   if (!hasVerdict(other)) return { reading: detected };
   return {
     reading: detected,
@@ -128,8 +128,8 @@ function keepDetected<Result extends Reading>(detected: Result, other: Result, f
 }
 
 /** Keeps the detected reading, and only mentions the other one if it fails. */
-function keepLikely<Result extends Reading>(detected: Result, other: Result): Choice<Result> {
-  return listVerdicts(other).includes(false) ? keepDetected(detected, other, false) : { reading: detected };
+function warnIfOtherFails<Result extends Reading>(detected: Result, other: Result): Choice<Result> {
+  return listVerdicts(other).includes(false) ? warnAboutOther(detected, other, false) : { reading: detected };
 }
 
 /**
@@ -151,12 +151,14 @@ export function chooseReading<Result extends Reading>(
     if (!hasVerdict(detected)) return { reading: detected };
     const total = columns.reduce((max, item) => (sum(item) > sum(max) ? item : max));
     if (total.isRate !== true && isSawtooth(total)) return chooseWorse(detected, readAs("counters"));
-    return mayBeIdleCounters(columns) ? keepLikely(detected, readAs("counters")) : { reading: detected };
+    return mayBeCounters(columns) ? warnAboutOther(detected, readAs("counters"), false) : { reading: detected };
   }
   if (hasClearReset(columns)) return { reading: detected, ...(anyColumnDropsAlone(columns) && { assumesReset: true }) };
   if (hasCounters && hasDrops(columns) && dropsFitRestarts(columns)) {
     const asCounts = readAs("counts");
-    const choice = mayBeRisingCounts(columns) ? keepDetected(detected, asCounts, true) : keepLikely(detected, asCounts);
+    const choice = mayBeRisingCounts(columns)
+      ? warnAboutOther(detected, asCounts, true)
+      : warnIfOtherFails(detected, asCounts);
     return { ...choice, assumesReset: anyColumnDropsAlone(columns) };
   }
   const allTargetsPass = hasVerdict(detected) && !listVerdicts(detected).includes(false);
@@ -165,9 +167,11 @@ export function chooseReading<Result extends Reading>(
   if (hasDrops(columns) && hasVerdict(detected)) {
     const asCounts = readAs("counts");
     // Healthy counters that restart in their last row can fail as counts, so a pass only exits 2 under --strict.
-    if (!haveSameVerdicts(detected, asCounts)) return keepDetected(detected, asCounts, allTargetsPass);
+    // If a target already fails, --strict keeps its released exit code.
+    const failsStrict = allTargetsPass;
+    if (!haveSameVerdicts(detected, asCounts)) return warnAboutOther(detected, asCounts, failsStrict);
     return allTargetsPass ? chooseWorse(detected, asCounts) : { reading: detected };
   }
   // Every healthy counter only rises, and real counts almost never do, so the exit code stays a pass.
-  return listVerdicts(detected).includes(true) ? keepLikely(detected, readAs("counts")) : { reading: detected };
+  return listVerdicts(detected).includes(true) ? warnIfOtherFails(detected, readAs("counts")) : { reading: detected };
 }

@@ -107,6 +107,7 @@ slos:
       constantErrors: [() => 1_000, () => 500],
       idle: [() => 200_000_000, () => 0],
       failsAsCounters: [(minute) => 90_000_000 + 1_000 * minute, (minute) => 9_000 + 100 * minute],
+      idleWithOldErrors: [() => 200_000_000, () => 900_000],
       // With so few changes, one restart makes this counter look like counts.
       quietWithRestart: [(minute) => Math.floor((minute % 60) / 10), () => 0],
       // This route passes as counts. As counters, it has fewer events and fails.
@@ -121,7 +122,7 @@ slos:
       const { code, out } = await backtestSlo(slo, 120, Object.fromEntries(columns), ...flags);
       const reports = out.split(/^(?=\S.* \{route="\w+"\}(?:: unknown)?$)/m);
       const getReport = (name: string) => reports.find((text) => text.split("\n")[0]?.includes(`"${name}"`));
-      return { code, getReport };
+      return { code, out, getReport };
     }
 
     it("is only unknown for the route that counts would fail", async () => {
@@ -153,6 +154,11 @@ slos:
     it("recognizes counters next to an idle route, even if a quiet route looks like counts", async () => {
       const { getReport } = await backtestRoutes(["idle", "quietWithRestart", "failsAsCounters"]);
       expect(getReport("failsAsCounters")).toMatch(/: unknown\n.*As counters, it would fail/);
+    });
+
+    it("warns if an idle route's old errors only fail as counts", async () => {
+      const { code, out } = await backtestRoutes(["idleWithOldErrors", "healthy"]);
+      expect([code, out]).toEqual([1, expect.stringContaining("could also hold counters")]);
     });
 
     it("passes noisy counts next to a larger constant route, even if counters would fail", async () => {
@@ -187,6 +193,32 @@ slos:
         'would fail for {route="failsAsCounts"} (98.5% good, budget overspent).',
       );
     });
+  });
+
+  it.each<[string, Column]>([
+    ["is idle", () => 5_000_000],
+    ["is quiet and restarts", (minute) => (minute < 60 ? 5_000_000 : 0) + Math.floor((minute % 60) / 10)],
+  ])("is unknown if the first pod's counter %s, and counters would fail another pod", async (_, firstTotal) => {
+    const columns: Record<string, Column> = {
+      '"total{pod=""a""}"': firstTotal,
+      '"total{pod=""b""}"': (minute) => 90_000_000 + 1_000 * minute,
+      '"errors{pod=""b""}"': (minute) => 9_000 + 100 * minute,
+    };
+    const { code, out } = await backtest(columns, "", "--strict");
+    expect([code, out]).toEqual([0, expect.stringMatching(/^checkout: unknown\n.*As counters, it would fail/)]);
+  });
+
+  it("is unknown if one pod is idle and a failing pod keeps restarting", async () => {
+    const columns: Record<string, Column> = {
+      '"total{pod=""a""}"': () => 5_000_000,
+      '"total{pod=""b""}"': (minute) => 1_000 * (minute % 10),
+      '"errors{pod=""b""}"': (minute) => 50 * (minute % 10),
+    };
+    const { code, out } = await backtest(columns, "");
+    expect([code, out]).toEqual([
+      0,
+      expect.stringMatching(/^checkout: unknown\n.*As counters, it would fail \(95% good/),
+    ]);
   });
 
   describe("if both columns drop in the last row", () => {
