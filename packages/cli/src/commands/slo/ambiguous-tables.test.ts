@@ -197,6 +197,7 @@ slos:
 
   it.each<[string, Column]>([
     ["is idle", () => 5_000_000],
+    ["is idle and restarts", (minute) => (minute < 60 ? 5_000_000 : 0)],
     ["is quiet and restarts", (minute) => (minute < 60 ? 5_000_000 : 0) + Math.floor((minute % 60) / 10)],
   ])("is unknown if the first pod's counter %s, and counters would fail another pod", async (_, firstTotal) => {
     const columns: Record<string, Column> = {
@@ -307,6 +308,17 @@ slos:
   it("reads a table as counts if every column is constant", async () => {
     const { code, out } = await backtest({ total: () => 10_000, errors: () => 1 }, "");
     expect([code, out]).toEqual([0, expect.stringMatching(/read as counts.*measured: 99\.99%/s)]);
+  });
+
+  it("doesn't include rates that have a unit, even if they look like a restarting counter", async () => {
+    const columns: Record<string, Column> = {
+      total: (minute) => `${100 * (minute % 10)} req/s`,
+      errors: (minute) => `${minute === 65 ? 20 : 0} req/s`,
+    };
+    expect((await backtest(columns, "", "--numbers", "counters")).code).toBe(1);
+    const { code, out } = await backtest(columns, "");
+    expect([code, out]).toEqual([0, expect.stringMatching(/read as rates.*No problems found/s)]);
+    expect(out).not.toContain("Warning");
   });
 
   it("doesn't include noisy counts", async () => {
