@@ -167,7 +167,7 @@ export function chooseReading<Result extends Reading>(
   if (hasDrops(columns) && hasVerdict(detected)) {
     const asCounts = readAs("counts");
     // Healthy counters that restart in their last row can fail as counts, so a pass only exits 2 under --strict.
-    // If a target already fails, --strict keeps its released exit code.
+    // If a target already fails, --strict doesn't change the exit code.
     const failsStrict = allTargetsPass;
     if (!haveSameVerdicts(detected, asCounts)) return warnAboutOther(detected, asCounts, failsStrict);
     return allTargetsPass ? chooseWorse(detected, asCounts) : { reading: detected };
