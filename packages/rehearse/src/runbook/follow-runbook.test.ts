@@ -149,6 +149,7 @@ it.each([
   "pid=$(cat server.pid)",
   "(cd /data; rm -r wal)",
   "wipe",
+  "$REDIS FLUSHALL",
 ])("reports that `%s` is untested when it has no prompt in a console block", async (line) => {
   const { steps } = await follow([["wipe() { :; }"], [`$ true\n${line}`, "", "console"]]);
   expect(steps[1]!.untested).toBe(`"${line}" was skipped as sample output`);
@@ -159,11 +160,38 @@ it.each([
   ["x=ran\nfor y in 1; do\n  echo $x\ndone", "ran"],
   ["wipe", "ran"],
   ["/bin/pwd", "/"],
+  ["$SAY ran", "ran"],
+  ['"${BIN}/echo" ran', "ran"],
+  ["$(command -v echo) ran", "ran"],
+  ["\\echo ran", "ran"],
+  ["echo\tran", "ran"],
+  ["pwd;pwd", "/\n/"],
+  ["pwd | tr / x", "x"],
   ["db1# reboot\necho ran", "bash: db1#: command not found\nran"],
 ])("runs %j when it has no prompt in a shell block", async (lines, output) => {
-  const { steps } = await follow([["cd /; wipe() { echo ran; }"], [`$ echo first\n${lines}\n$ echo last`]]);
+  const { steps } = await follow([
+    ["cd /; SAY=echo BIN=/bin; wipe() { echo ran; }"],
+    [`$ echo first\n${lines}\n$ echo last`],
+  ]);
   expect(steps[1]!.output).toBe(`first\n${output}\nlast`);
 });
+
+it("empties a file when the redirection has no prompt in a shell block", async () => {
+  const setUp = 'log=$(mktemp) bystander=$(mktemp); echo full | tee "$log" "$bystander"';
+  const { steps } = await follow([[setUp], ['$ true\n> "$log"'], ['cat "$log" "$bystander"; rm "$log" "$bystander"']]);
+  expect(steps[2]!.output).toBe("full");
+});
+
+it.each(["pwd", "PGHOST=db1", "pwd | sh"])(
+  "skips `%s`, and reports it unless the block is marked console",
+  async (line) => {
+    const { steps } = await follow([[`$ true\n${line}`], [`$ true\n${line}`, "", "console"]]);
+    expect(steps.map(({ output, untested }) => [output, untested])).toEqual([
+      ["", `"${line}" was skipped as sample output`],
+      ["", undefined],
+    ]);
+  },
+);
 
 it("reports a login, since the commands after it don't run on that host", async () => {
   const { steps } = await follow([["ssh() { :; }"], ["$ ssh db1\n$ pwd"], ["ssh db1 pwd"], ["ssh db1 \\\n  pwd"]]);
@@ -172,7 +200,8 @@ it("reports a login, since the commands after it don't run on that host", async 
 });
 
 it("doesn't run or report ordinary sample output or comments", async () => {
-  const { steps } = await follow([["$ true\n# kill the session\ndone\nPGHOST=db1\n id | state\n(1 row)"]]);
+  const table = " id | state\n----+------\n 1 | select 1\n(1 row)";
+  const { steps } = await follow([[`$ true\n# kill the session\ndone\n[\n{\n$5.00\n> shop@1.0.0 build\n${table}`]]);
   expect(steps[0]!.output).toBe("");
   expect(steps[0]).not.toHaveProperty("untested");
 });
