@@ -17,7 +17,7 @@ import { deletePost } from "../threads/delete-content.ts";
 import { readPosts, readThread } from "../threads/read-threads.ts";
 import { submitThread } from "../threads/submit-thread.ts";
 import { updateThread } from "../threads/update-thread.ts";
-import { editPost } from "../threads/write-threads.ts";
+import { editPost, reply } from "../threads/write-threads.ts";
 import { AcceptQueue } from "./accept-queue.ts";
 import type { BuildEdition } from "./accept-settings.ts";
 import { closePublishedSuggestions } from "./close-published.ts";
@@ -336,6 +336,24 @@ describeEachStore(
       await start();
       const readState = async ({ threadId }: { threadId: string }) => (await readThread(store.db, threadId)).state;
       expect(await Promise.all(threads.map(readState))).toEqual(["open", "resolved"]);
+    });
+
+    it("leaves a thread open if someone reopened it, or its newest suggestion isn't published", async () => {
+      const store = await open();
+      const { served, suggest, start } = await setUp(store);
+      const reopened = await suggest(0, "Wait 5 seconds.");
+      await updateThread(store, ada, reopened.threadId, 1, { state: "resolved" });
+      await updateThread(store, ben, reopened.threadId, 2, { state: "open" });
+      const pending = await suggest(0, "Wait 5 seconds.");
+      await reply(store, ben, pending.threadId, toBody("Wait 9 seconds."));
+      const published = await suggest(0, "Wait 9 seconds.");
+      await reply(store, ben, published.threadId, toBody("Wait 5 seconds."));
+      served.write(file, gateway.replace("3 s", "5 s"));
+      await start();
+      const threads = await Promise.all(
+        [reopened, pending, published].map(({ threadId }) => readThread(store.db, threadId)),
+      );
+      expect(threads.map(({ state }) => state)).toEqual(["open", "open", "resolved"]);
     });
 
     it("tells the form whether a suggestion can be applied", async () => {

@@ -1,4 +1,4 @@
-/** Resolves the threads whose suggestion is now in the published text. */
+/** Resolves the threads whose newest suggestion is now in the published text. */
 import { quoteOf, readAnchor } from "@fieldbook/content/anchors";
 import { extractSuggestion, isUnedited } from "@fieldbook/content/discussion";
 import { suggestionsAuthor } from "../accounts/actor.ts";
@@ -10,7 +10,7 @@ import { ThreadError } from "../threads/thread-error.ts";
 import { updateThread } from "../threads/update-thread.ts";
 import { isPublished } from "./is-published.ts";
 
-/** Lists the posts that may have a suggestion. If a thread was closed here and reopened, only newer posts count. */
+/** Lists the posts that may have a suggestion, oldest first. If a thread was reopened, only newer posts count. */
 const listCandidates = ({ db }: Store) =>
   db
     .selectFrom("post")
@@ -27,11 +27,11 @@ const listCandidates = ({ db }: Store) =>
           selectFrom("thread_event")
             .select("thread_event.id")
             .whereRef("thread_event.thread_id", "=", "thread.id")
-            .where("thread_event.person_id", "=", suggestionsAuthor.id)
             .whereRef("thread_event.at", ">=", "post.created_at"),
         ),
       ),
     )
+    .orderBy("post.id")
     .execute();
 
 async function closeIfPublished(store: Store, text: PublishedText, threadId: string, bodies: readonly string[]) {
@@ -41,10 +41,10 @@ async function closeIfPublished(store: Store, text: PublishedText, threadId: str
   const chapter = text.chapters.find(({ id }) => id === location.chapter);
   if (quote === undefined || chapter === undefined || location.claim !== null) return;
   const { prefix, exact: before, suffix } = quote;
-  const suggestions = bodies
-    .flatMap((body) => extractSuggestion(body) ?? [])
-    .filter((after) => !isUnedited(before, after));
-  if (!suggestions.some((after) => isPublished(chapter, { prefix, before, after, suffix }, location))) return;
+  // Publishing an earlier suggestion doesn't settle the newest one.
+  const after = bodies.flatMap((body) => extractSuggestion(body) ?? []).at(-1);
+  if (after === undefined || isUnedited(before, after)) return;
+  if (!isPublished(chapter, { prefix, before, after, suffix }, location)) return;
   const update = { state: "resolved", reason: "The page now has the suggested change." } as const;
   await updateThread(store, suggestionsAuthor, threadId, thread.version, update);
 }
