@@ -33,8 +33,8 @@ export const findBusiest = (series: readonly TimeSeries[]): TimeSeries =>
   series.reduce((max, item) => ((item.values.at(-1) ?? 0) > (max.values.at(-1) ?? 0) ? item : max));
 
 /**
- * Whether the largest changing column looks like a counter, even one that keeps restarting. Detection uses only one
- * column, and mistakes an idle or quiet counter for counts.
+ * Whether the changing column with the largest last value looks like a counter, even one that keeps restarting. This is
+ * a second check, because `detectKind` sees only one column and mistakes an idle or quiet counter for counts.
  */
 export function mayBeCounters(series: readonly RawSeries[]): boolean {
   const changing = series.filter(({ values }) => values.some((value) => value !== values[0]));

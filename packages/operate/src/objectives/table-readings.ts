@@ -166,7 +166,7 @@ export function chooseReading<Result extends Reading>(
   if (mayBeRisingCounts(columns)) return allTargetsPass ? chooseWorse(detected, readAs("counts"), true) : undefined;
   if (hasDrops(columns) && hasVerdict(detected)) {
     const asCounts = readAs("counts");
-    // Healthy counters that restart in their last row can fail as counts, so a pass only exits 2 under --strict.
+    // Healthy counters that restart in their last row can fail as counts, so a pass exits 2 only under --strict.
     // If a target already fails, --strict doesn't change the exit code.
     const failsStrict = allTargetsPass;
     if (!haveSameVerdicts(detected, asCounts)) return warnAboutOther(detected, asCounts, failsStrict);
