@@ -164,6 +164,8 @@ it.each([
   ['"${BIN}/echo" ran', "ran"],
   ["$(command -v echo) ran", "ran"],
   ["\\echo ran", "ran"],
+  ['"/bin/echo" ran', "ran"],
+  ["x=`printf ran`\n$ echo $x", "ran"],
   ["echo\tran", "ran"],
   ["pwd;pwd", "/\n/"],
   ["pwd | tr / x", "x"],
@@ -192,6 +194,11 @@ it.each(["pwd", "PGHOST=db1", "pwd | sh"])(
     ]);
   },
 );
+
+it.each(["", "\npwd"])("reports input to another prompt in a shell block, followed by %j", async (rest) => {
+  const { steps } = await follow([[`$ true\nshop=# select 1;${rest}`]]);
+  expect(steps[0]!.untested).toBe('"shop=# select 1;" was skipped as sample output');
+});
 
 it("reports a login, since the commands after it don't run on that host", async () => {
   const { steps } = await follow([["ssh() { :; }"], ["$ ssh db1\n$ pwd"], ["ssh db1 pwd"], ["ssh db1 \\\n  pwd"]]);

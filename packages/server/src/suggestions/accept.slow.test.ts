@@ -356,6 +356,18 @@ describeEachStore(
       expect(threads.map(({ state }) => state)).toEqual(["open", "open", "resolved"]);
     });
 
+    it("resolves a reopened thread once a suggestion posted after the reopening is published", async () => {
+      const store = await open();
+      const { served, suggest, start } = await setUp(store);
+      const { threadId } = await suggest(0, "Wait 9 seconds.");
+      await updateThread(store, ada, threadId, 1, { state: "resolved" });
+      await updateThread(store, ben, threadId, 2, { state: "open" });
+      await reply({ ...store, now: () => store.now() + 1000 }, ben, threadId, toBody("Wait 5 seconds."));
+      served.write(file, gateway.replace("3 s", "5 s"));
+      await start();
+      expect((await readThread(store.db, threadId)).state).toBe("resolved");
+    });
+
     it("tells the form whether a suggestion can be applied", async () => {
       const { request, select } = await setUp(await open(), { text: "| A | B |\n| - | - |\n| c | d |\n" });
       const check = async (suggestion?: string, overrides = {}): Promise<unknown> => {
