@@ -151,7 +151,7 @@ it.each([
   "wipe",
   "$REDIS FLUSHALL",
 ])("reports that `%s` is untested when it has no prompt in a console block", async (line) => {
-  const { steps } = await follow([["wipe() { :; }"], [`$ true\n${line}`, "", "console"]]);
+  const { steps } = await follow([["wipe() { :; }; REDIS=echo"], [`$ true\n${line}`, "", "console"]]);
   expect(steps[1]!.untested).toBe(`"${line}" was skipped as sample output`);
 });
 
@@ -162,38 +162,43 @@ it.each([
   ["/bin/pwd", "/"],
   ["$SAY ran", "ran"],
   ['"${BIN}/echo" ran', "ran"],
-  ["$(command -v echo) ran", "ran"],
-  ["\\echo ran", "ran"],
-  ['"/bin/echo" ran', "ran"],
-  ["x=`printf ran`\n$ echo $x", "ran"],
-  ["echo\tran", "ran"],
-  ["pwd;pwd", "/\n/"],
-  ["pwd | tr / x", "x"],
+  ["${SAY:?} ran", "ran"],
+  ["$GREET", "hello"],
   ["db1# reboot\necho ran", "bash: db1#: command not found\nran"],
 ])("runs %j when it has no prompt in a shell block", async (lines, output) => {
   const { steps } = await follow([
-    ["cd /; SAY=echo BIN=/bin; wipe() { echo ran; }"],
+    ["cd /; SAY=echo GREET='echo hello' BIN=/bin; wipe() { echo ran; }"],
     [`$ echo first\n${lines}\n$ echo last`],
   ]);
   expect(steps[1]!.output).toBe(`first\n${output}\nlast`);
 });
 
-it("empties a file when the redirection has no prompt in a shell block", async () => {
-  const setUp = 'log=$(mktemp) bystander=$(mktemp); echo full | tee "$log" "$bystander"';
-  const { steps } = await follow([[setUp], ['$ true\n> "$log"'], ['cat "$log" "$bystander"; rm "$log" "$bystander"']]);
+it("doesn't overwrite a file that a diff's sample output names", async () => {
+  const setUp = 'dir=$(mktemp -d); cd "$dir"; echo full > app.conf';
+  const { steps } = await follow([[setUp], ["$ true\n> app.conf"], ['cat app.conf; rm -r "$dir"']]);
   expect(steps[2]!.output).toBe("full");
 });
 
-it.each(["pwd", "PGHOST=db1", "pwd | sh"])(
-  "skips `%s`, and reports it unless the block is marked console",
-  async (line) => {
-    const { steps } = await follow([[`$ true\n${line}`], [`$ true\n${line}`, "", "console"]]);
-    expect(steps.map(({ output, untested }) => [output, untested])).toEqual([
-      ["", `"${line}" was skipped as sample output`],
-      ["", undefined],
-    ]);
-  },
-);
+it.each([
+  "pwd",
+  "pwd | sh",
+  "PGHOST=db1",
+  "> app.log 2>&1",
+  "~/bin/fix.sh",
+  "prod-psql restart",
+  "$(echo pwd) -P",
+  "$ModLoad imuxsock",
+  '"$user", public',
+  "$0",
+  "hostname | last seen",
+  "id\tname",
+])("skips `%s`, and reports it unless the block is marked console", async (line) => {
+  const { steps } = await follow([[`$ true\n${line}`], [`$ true\n${line}`, "", "console"]]);
+  expect(steps.map(({ output, untested }) => [output, untested])).toEqual([
+    ["", `"${line}" was skipped as sample output`],
+    ["", undefined],
+  ]);
+});
 
 it.each(["", "\npwd"])("reports input to another prompt in a shell block, followed by %j", async (rest) => {
   const { steps } = await follow([[`$ true\nshop=# select 1;${rest}`]]);
@@ -206,9 +211,11 @@ it("reports a login, since the commands after it don't run on that host", async 
   expect(steps.map(({ untested }) => untested)).toEqual([undefined, reason, undefined, undefined]);
 });
 
-it("doesn't run or report ordinary sample output or comments", async () => {
-  const table = " id | state\n----+------\n 1 | select 1\n(1 row)";
-  const { steps } = await follow([[`$ true\n# kill the session\ndone\n[\n{\n$5.00\n> shop@1.0.0 build\n${table}`]]);
+it.each([
+  ["a shell block's comments and blank lines", "$ true\n# kill the session\n\n$ true", "sh"],
+  ["a console block's ordinary output", "$ true\ndone\nPGHOST=db1\n id | state\n(1 row)", "console"],
+])("doesn't run or report %s", async (_, code, language) => {
+  const { steps } = await follow([[code, "", language]]);
   expect(steps[0]!.output).toBe("");
   expect(steps[0]).not.toHaveProperty("untested");
 });
