@@ -171,10 +171,12 @@ describe.each(recordings)("an edition written for %s", { timeout: 300_000 }, (na
     expect(book.course.units.filter(({ isOwn, title }) => isOwn !== true && html.includes(title))).toEqual([]);
     expect(unitIds.filter((id) => !html.includes(`id="unit-${id}"`))).toEqual([]);
     const reviews = buildUnitPages(book);
-    expect(reviews.map(({ id }) => id)).toEqual(["course/week", `course/${second!}`]);
+    // A moved unit with no lesson is a part by itself. The only lesson in "production" moved to "week".
+    const withoutLessons = others.filter((id) => ["data-and-models", "production"].includes(id));
+    expect(reviews.map(({ id }) => id)).toEqual(["week", ...withoutLessons, second!].map((id) => `course/${id}`));
     expect(reviews[0]!.html).toMatch(/id="results".*data-drill="access-points-are-offline"/s);
     const redirects = buildUnitRedirects(book);
-    for (const id of [first!, ...others]) {
+    for (const id of [first!, ...others.filter((other) => !withoutLessons.includes(other))]) {
       const anchor = /url=[./]+short-book\/#([\w-]+)/.exec(redirects[`course/${id}/index.html`]!)![1]!;
       expect(html).toContain(`<li id="${anchor}">`);
     }

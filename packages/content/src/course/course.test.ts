@@ -162,12 +162,14 @@ describe("an edition's course", () => {
   });
 
   it.each([
-    [{ id: "two", before: "one" }, []],
+    [{ id: "two", before: "one", steps: [{ chapter: "b/third" }] }, []],
+    [{ id: "two", before: "one" }, ["two"]],
+    [{ id: "two", before: "one", steps: [{ lab: "raft" }] }, ["two"]],
     [{ id: "two", title: "Two", steps: [{ lab: "raft" }] }, []],
     [{ id: "two", title: "Ours" }, ["two"]],
     [{ id: "two", goal: "Learn our stack." }, ["two"]],
     [{ id: "week", title: "Week 1", goal: "Onboard.", steps: [{ lab: "raft" }] }, ["week"]],
-  ])("owns only the units that it adds or rewords: %j", (unit, own) => {
+  ])("owns only the units that it adds, rewords, or moves without a lesson: %j", (unit, own) => {
     const units = buildUnits({ why: "A reason.", units: [unit] });
     expect(units.filter(({ isOwn }) => isOwn).map(({ id }) => id)).toEqual(own);
   });

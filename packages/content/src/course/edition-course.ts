@@ -165,12 +165,16 @@ function applyChanges(
       const ids = others.map((unit) => unit.id);
       report(new ContentError(location, `No other unit has the ID "${before}".`, suggestNames(before, ids)));
     }
+    const isNewOrReworded = existing === undefined || title !== existing.title || goal !== existing.goal;
+    // Optional chapters are listed under lessons elsewhere, so a unit with no lesson can only move as its own part.
+    const isMovedWithoutLesson =
+      before !== undefined && !steps.some(({ kind, isCore }) => kind === "chapter" && isCore === true);
     units = others.toSpliced(index < 0 ? position : index, 0, {
       id,
       title: title ?? id,
       goal: goal ?? "",
       buildsOn: existing?.buildsOn ?? [],
-      isOwn: existing?.isOwn === true || title !== existing?.title || goal !== existing?.goal || existing === undefined,
+      isOwn: existing?.isOwn === true || isNewOrReworded || isMovedWithoutLesson,
       steps,
       location,
     });

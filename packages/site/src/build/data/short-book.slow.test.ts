@@ -98,6 +98,12 @@ it("continues a part that's split, and only calls the last part a finale", async
   ]);
 });
 
+it("moves a unit that has no lessons, as a part by itself", async () => {
+  const book = await readEdition({ course: { why, units: [{ id: "data-and-models", before: "failure" }] } });
+  const { title, entries } = outlineContents(book.course)[0]!;
+  expect([title, entries[0]!.id]).toEqual(["Data and models", "physics/object-storage"]);
+});
+
 it("puts an optional chapter under the nearest lesson when its own is hidden, or when an edition moves it", async () => {
   const units = [{ id: "security", steps: [{ chapter: "robust/testing", core: false }] }];
   const book = await readEdition({ pages: [{ hide: "operate/queues", why }], course: { why, units } });
