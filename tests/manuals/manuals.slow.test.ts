@@ -112,6 +112,11 @@ it("every page and anchor from 0.2.0 redirects to one that exists", () => {
   expect(broken).toEqual([]);
 });
 
+it("a former page still redirects a heading that was renamed after the page moved", () => {
+  const page = buildManualRedirects(readManuals())["docs/faults/index.html"];
+  expect(page).toContain('<a id="unknown-results" href="../reference/faults/#the-catalog"');
+});
+
 it.each(guides)("%s is named after its tool and has at most 1,500 words", (file) => {
   expect([...Object.keys(commands), "playground", "sim"]).toContain(posix.basename(file, ".md").split("-")[0]);
   expect(
