@@ -21,6 +21,7 @@ const listCandidates = ({ db }: Store) =>
     .where("thread.kind", "not in", ["decision", "counterexample"])
     .where("thread.anchor", "is not", null)
     .where("post.body", "like", "%```suggestion%")
+    // The thread is open, so any later state change means that it was reopened.
     .where(({ not, exists, selectFrom }) =>
       not(
         exists(

@@ -62,7 +62,9 @@ export async function renderEditSection(
         markup`${subject} was accepted. Edits are built and pushed one at a time, and the result will be posted here.`,
       );
     if (state === "pushed")
-      return renderNote(markup`${subject} has been pushed. This thread closes when it's published.`);
+      return renderNote(
+        markup`${subject} has been pushed. This thread closes once its newest suggestion is published.`,
+      );
     const plan = await planPost(store, subjects, thread, post);
     if (plan !== undefined && "problem" in plan)
       return renderNote(
