@@ -174,6 +174,12 @@ describe("an edition's course", () => {
     expect(units.filter(({ isOwn }) => isOwn).map(({ id }) => id)).toEqual(own);
   });
 
+  it("still owns the unit for an added part after a course entry adds a step to it", () => {
+    const course = { why: "A reason.", units: [{ id: "c", steps: [{ lab: "raft" }] }] };
+    const units = buildUnits(course, [...entries, { kind: "chapter", id: "c/new" }]);
+    expect(units.filter(({ isOwn }) => isOwn).map(({ id }) => id)).toEqual(["c"]);
+  });
+
   it("can move an appendix into a unit", () => {
     const units = [{ id: "two", steps: [{ chapter: "b/methods" }] }];
     expect(arrange({ why: "We write claims.", units }).at(-1)).toEqual(["two", "b/methods", "b/third"]);

@@ -186,6 +186,7 @@ it.each([
   "> app.log 2>&1",
   "~/bin/fix.sh",
   "prod-psql restart",
+  "prod-psql restart # on db1",
   "$(echo pwd) -P",
   "$ModLoad imuxsock",
   '"$user", public',
@@ -203,6 +204,20 @@ it.each([
 it.each(["", "\npwd"])("reports input to another prompt in a shell block, followed by %j", async (rest) => {
   const { steps } = await follow([[`$ true\nshop=# select 1;${rest}`]]);
   expect(steps[0]!.untested).toBe('"shop=# select 1;" was skipped as sample output');
+});
+
+it("reports input to another prompt in a console block that also has sample output", async () => {
+  const { steps } = await follow([["$ true\nshop=# select 1;\n(1 row)", "", "console"]]);
+  expect(steps[0]!.untested).toBe('"shop=# select 1;" was skipped as sample output');
+});
+
+it("doesn't run a command substitution in sample output while it looks up a variable", async () => {
+  const { steps } = await follow([
+    ['dir=$(mktemp -d); cd "$dir"'],
+    ["$ true\n$dir/$(>created)", "", "console"],
+    ['ls; rm -r "$dir"'],
+  ]);
+  expect(steps[2]!.output).toBe("");
 });
 
 it("reports a login, since the commands after it don't run on that host", async () => {
