@@ -173,6 +173,11 @@ it.each([
   expect(steps[1]!.output).toBe(`first\n${output}\nlast`);
 });
 
+it("only looks up the first word of a variable", async () => {
+  const { steps } = await follow([["MESSAGE='this is a test'"], ["$ true\n$MESSAGE"]]);
+  expect(steps[1]).toMatchObject({ output: "", untested: '"$MESSAGE" was skipped as sample output' });
+});
+
 it("doesn't overwrite a file that a diff's sample output names", async () => {
   const setUp = 'dir=$(mktemp -d); cd "$dir"; echo full > app.conf';
   const { steps } = await follow([[setUp], ["$ true\n> app.conf"], ['cat app.conf; rm -r "$dir"']]);

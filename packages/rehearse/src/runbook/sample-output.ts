@@ -1,4 +1,4 @@
-// Finds commands that have no `$ ` prompt, among the lines that a block would skip as sample output.
+// Decides whether a block's lines without a `$ ` prompt run, or are skipped as sample output.
 import type { Rehearsal } from "../rehearsal.ts";
 import { quote } from "../sandbox/quote.ts";
 import type { Step } from "./read-runbook.ts";
@@ -21,9 +21,10 @@ async function findCommand(operator: Operator, lines: readonly string[]): Promis
     const name = command.replace(/ .*/su, "");
     return { line, command, name, isVariable: variablePattern.test(name), label: `is:${index}:` };
   });
-  // Bash prints a line such as "is:0:file" for a program, or only "is:0:" for a name that it doesn't know.
+  // Bash prints a line such as "is:0:file" for a program, or only "is:0:" for a name that it doesn't know. A
+  // variable can hold several words, and only the first is the command.
   const lookups = candidates.map(
-    ({ name, isVariable, label }) => `echo "${label}$(type -t -- ${isVariable ? name : quote(name)})"`,
+    ({ name, isVariable, label }) => `echo "${label}$(set -- ${isVariable ? name : quote(name)}; type -t -- "\${1-}")"`,
   );
   const { output } = await operator.type(lookups.join("\n"));
   const found = candidates.find(({ command, isVariable, label }) => {
@@ -34,14 +35,14 @@ async function findCommand(operator: Operator, lines: readonly string[]): Promis
   return found?.line;
 }
 
-/** Decides which of a block's lines run, and which skipped line to report. */
+/** Returns the step with the lines to run, and the first skipped line that may be a command. */
 export async function resolveSampleOutput(operator: Operator, step: Step): Promise<Step> {
   const { sampleOutput = [], script, skippedInput } = step;
   if (sampleOutput.length === 0) return step;
   const command = await findCommand(operator, sampleOutput);
   // Only a shell block has a script. In a `console` block, only lines with a prompt run, so a command is only reported.
   if (script === undefined) return { ...step, skippedInput: skippedInput ?? command };
-  // The prompts don't separate commands from output, so every line runs.
+  // A command has no prompt, so the prompts don't separate commands from output, and every line runs.
   if (command !== undefined) return { ...step, code: script };
   // Any other line may be a command too, such as `> app.log`, but running sample output could do damage.
   return { ...step, skippedInput: skippedInput ?? sampleOutput.find((line) => !/^(?:#|$)/u.test(line)) };
