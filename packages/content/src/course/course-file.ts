@@ -124,7 +124,7 @@ export interface PlannedUnit {
   readonly goal: string;
   /** IDs of earlier units. */
   readonly buildsOn: readonly string[];
-  /** Whether an edition added it, reworded it, or moved it without a lesson. Readers only see these units. */
+  /** Whether an edition added it, reworded it, or moved it while it has no lessons. Readers only see these units. */
   readonly isOwn?: boolean | undefined;
   readonly steps: readonly PlannedStep[];
   readonly location: SourceLocation;

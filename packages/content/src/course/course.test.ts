@@ -169,7 +169,7 @@ describe("an edition's course", () => {
     [{ id: "two", title: "Ours" }, ["two"]],
     [{ id: "two", goal: "Learn our stack." }, ["two"]],
     [{ id: "week", title: "Week 1", goal: "Onboard.", steps: [{ lab: "raft" }] }, ["week"]],
-  ])("owns only the units that it adds, rewords, or moves without a lesson: %j", (unit, own) => {
+  ])("owns the units that it adds or rewords, and moved units with no lessons: %j", (unit, own) => {
     const units = buildUnits({ why: "A reason.", units: [unit] });
     expect(units.filter(({ isOwn }) => isOwn).map(({ id }) => id)).toEqual(own);
   });

@@ -82,7 +82,7 @@ export function buildEditionCourse(
   const tracks = { ...plan.tracks };
   let { meeting = [] } = plan;
   for (const change of changes) {
-    units = applyChanges(units, change, fullCatalog, report);
+    units = applyChanges(units, change, { catalog, fullCatalog }, report);
     const replaced = planTracks(change.tracks, change.locate);
     assertUnique(replaced.start?.steps ?? []);
     runCheck(() => assertTracks(replaced, fullCatalog), report);
@@ -121,7 +121,7 @@ function withChapter(
 function applyChanges(
   base: readonly PlannedUnit[],
   changes: CourseChanges,
-  fullCatalog: Catalog,
+  { catalog, fullCatalog }: { readonly catalog: Catalog; readonly fullCatalog: Catalog },
   report: Report,
 ): readonly PlannedUnit[] {
   const { locate } = changes;
@@ -166,15 +166,15 @@ function applyChanges(
       report(new ContentError(location, `No other unit has the ID "${before}".`, suggestNames(before, ids)));
     }
     const isNewOrReworded = existing === undefined || title !== existing.title || goal !== existing.goal;
+    const isMoved = before !== undefined && index >= 0;
     // Optional chapters are listed under lessons elsewhere, so a unit with no lesson can only move as its own part.
-    const isMovedWithoutLesson =
-      before !== undefined && !steps.some(({ kind, isCore }) => kind === "chapter" && isCore === true);
+    const hasLesson = steps.some(({ kind, key, isCore }) => kind === "chapter" && isCore === true && catalog.has(key));
     units = others.toSpliced(index < 0 ? position : index, 0, {
       id,
       title: title ?? id,
       goal: goal ?? "",
       buildsOn: existing?.buildsOn ?? [],
-      isOwn: existing?.isOwn === true || isNewOrReworded || isMovedWithoutLesson,
+      isOwn: existing?.isOwn === true || isNewOrReworded || (isMoved && !hasLesson),
       steps,
       location,
     });

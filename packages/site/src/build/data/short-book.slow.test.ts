@@ -104,6 +104,18 @@ it("moves a unit that has no lessons, as a part by itself", async () => {
   expect([title, entries[0]!.id]).toEqual(["Data and models", "physics/object-storage"]);
 });
 
+it("moves a unit whose only lesson is hidden, with its optional chapters", async () => {
+  const course = { why, units: [{ id: "production", before: "failure" }] };
+  const book = await readEdition({ pages: [{ hide: "operate/fleet", why }], course });
+  const { title, entries } = outlineContents(book.course)[0]!;
+  expect([title, entries[0]!.id]).toEqual(["Ready for production", "robust/regions-and-recovery"]);
+});
+
+it("leaves a unit's chapters under their lessons if its move names an unknown unit", async () => {
+  const book = await readEdition({ course: { why, units: [{ id: "data-and-models", before: "typo" }] } });
+  expect(findLesson(book, "physics/object-storage")).toBe("physics/transactions-and-sagas");
+});
+
 it("puts an optional chapter under the nearest lesson when its own is hidden, or when an edition moves it", async () => {
   const units = [{ id: "security", steps: [{ chapter: "robust/testing", core: false }] }];
   const book = await readEdition({ pages: [{ hide: "operate/queues", why }], course: { why, units } });
