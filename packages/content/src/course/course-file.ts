@@ -124,7 +124,7 @@ export interface PlannedUnit {
   readonly goal: string;
   /** IDs of earlier units. */
   readonly buildsOn: readonly string[];
-  /** Whether an edition added it, reworded it, or moved it while it has no lessons. Readers only see these units. */
+  /** Whether it's a unit that an edition added or reworded, or a moved unit with no lessons. Readers only see these units. */
   readonly isOwn?: boolean | undefined;
   readonly steps: readonly PlannedStep[];
   readonly location: SourceLocation;

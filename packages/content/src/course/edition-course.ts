@@ -168,6 +168,7 @@ function applyChanges(
     const isNewOrReworded = existing === undefined || title !== existing.title || goal !== existing.goal;
     const isMoved = before !== undefined && index >= 0;
     // Optional chapters are listed under lessons elsewhere, so a unit with no lesson can only move as its own part.
+    // Hidden lessons don't count.
     const hasLesson = steps.some(({ kind, key, isCore }) => kind === "chapter" && isCore === true && catalog.has(key));
     units = others.toSpliced(index < 0 ? position : index, 0, {
       id,

@@ -57,7 +57,7 @@ export interface Unit {
   readonly goal: string;
   /** Numbers of earlier units. */
   readonly buildsOn: readonly number[];
-  /** Whether an edition added it, or gave it a title or a goal. Readers only see these units. */
+  /** Whether it's a unit that an edition added or reworded, or a moved unit with no lessons. Readers only see these units. */
   readonly isOwn?: boolean | undefined;
   readonly steps: readonly Step[];
 }
