@@ -2,8 +2,10 @@ import assert from "node:assert/strict";
 import { narrow, wide } from "./page.ts";
 import type { Page } from "./page.ts";
 
+const chapterWithStage = "/robust/metastable-failure/";
+
 /** A chapter with a stage, one without, and one whose lesson draws runs as dots. */
-const chapters = ["/robust/metastable-failure/", "/physics/replication/", "/physics/leases-locks-and-fencing/"];
+const chapters = [chapterWithStage, "/physics/replication/", "/physics/leases-locks-and-fencing/"];
 
 /** The largest width and height of each kind of small SVG, in px. Engines disagree about an SVG with no CSS size. */
 const maxSizes: Readonly<Record<string, readonly [number, number]>> = {
@@ -20,6 +22,14 @@ function measure(selector: string): [number, number][] {
     .map(({ width, height }) => [Math.round(width), Math.round(height)]);
 }
 
+/** Waits until the stage's worker has recorded a run. Firefox logs an error if a navigation interrupts its imports. */
+async function waitForStage(page: Page): Promise<void> {
+  // This has to be a step that runs in the worker, and not all of them do.
+  const step = "#stage-short-queue";
+  await page.scrollTo(step, "start");
+  await page.read(`${step}[data-drawn]`);
+}
+
 /** Checks that chapters don't scroll sideways and that their small SVGs keep their size, at both widths. */
 export async function checkLayout(page: Page): Promise<string> {
   const problems = new Set<string>();
@@ -29,8 +39,8 @@ export async function checkLayout(page: Page): Promise<string> {
     const counts = new Map<string, number>();
     for (const path of chapters) {
       await page.open(path);
-      // The discussion loads last. Firefox reports an error if the next page interrupts its import.
-      await page.read(".threads-footer, [data-static-root] h1");
+      await page.waitForDiscussion();
+      if (path === chapterWithStage) await waitForStage(page);
       const overflow = await page.evaluate(async () => {
         for (const answer of document.querySelectorAll<HTMLDetailsElement>(".guess details")) answer.open = true;
         await document.fonts.ready;

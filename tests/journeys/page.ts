@@ -91,6 +91,12 @@ export class Page {
     });
   }
 
+  /** Waits for a chapter's discussion to load. Firefox logs an error if a navigation interrupts its import. */
+  async waitForDiscussion(): Promise<void> {
+    // A static site has no discussion, so its heading is enough.
+    await this.read(".threads-footer, [data-static-root] h1");
+  }
+
   scrollTo(selector: string, block: ScrollLogicalPosition = "center"): Promise<void> {
     return this.evaluate(
       (target, at) => document.querySelector(target)!.scrollIntoView({ block: at }),
