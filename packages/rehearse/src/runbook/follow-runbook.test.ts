@@ -14,8 +14,12 @@ function follow(steps: readonly (readonly [string, string?, string?])[], choices
   const markdown = steps.map(
     ([code, expected = "", language = "sh"], index) => `# Step ${index + 1}\n~~~${language}\n${code}\n~~~\n${expected}`,
   );
-  const type = (commands: string) => shell.type(commands, timeoutSeconds);
-  const operator = { choices, type, typeAndRecord: type };
+  const operator = {
+    choices,
+    // A short timeout is only for the steps, because Bash can be slow to start on a busy machine.
+    type: (commands: string) => shell.type(commands, 60),
+    typeAndRecord: (commands: string) => shell.type(commands, timeoutSeconds),
+  };
   return followRunbook(operator, parseRunbook(failover, markdown.join("\n"), "ours.md"));
 }
 
