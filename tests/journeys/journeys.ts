@@ -183,6 +183,7 @@ async function answerQuestions(page: Page): Promise<string> {
   await page.open("/robust/timeouts-retries-idempotency/#guess-key-ttl");
   await page.click("#guess-key-ttl .guess-check");
   await page.read("#guess-key-ttl .guess-status", /You guessed/);
+  // The next journey navigates away immediately.
   await page.waitForDiscussion();
   return "answered with a choice and a bar, ran both, and checked a guess";
 }

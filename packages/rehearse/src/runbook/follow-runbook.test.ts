@@ -8,20 +8,34 @@ import { followRunbook } from "./follow-runbook.ts";
 import { parseRunbook } from "./read-runbook.ts";
 
 /** Follows steps in a real shell. Each is its code, and optionally its "Expect" paragraph and its language. */
-function follow(steps: readonly (readonly [string, string?, string?])[], choices: Choices = {}, timeoutSeconds = 60) {
+async function follow(
+  steps: readonly (readonly [string, string?, string?])[],
+  choices: Choices = {},
+  stepTimeoutSeconds = 60,
+) {
   const shell = new Shell(spawn("bash", ["--norc"], { detached: true }));
   onTestFinished(() => shell.close());
   const markdown = steps.map(
     ([code, expected = "", language = "sh"], index) => `# Step ${index + 1}\n~~~${language}\n${code}\n~~~\n${expected}`,
   );
+  const recorded: string[] = [];
   const operator = {
     choices,
-    // A short timeout is only for the steps, because Bash can be slow to start on a busy machine.
+    // Only steps use `typeAndRecord`. Setup keeps a long timeout, because Bash can be slow to start on a busy machine.
     type: (commands: string) => shell.type(commands, 60),
-    typeAndRecord: (commands: string) => shell.type(commands, timeoutSeconds),
+    typeAndRecord: (commands: string) => {
+      recorded.push(commands);
+      return shell.type(commands, stepTimeoutSeconds);
+    },
   };
-  return followRunbook(operator, parseRunbook(failover, markdown.join("\n"), "ours.md"));
+  const transcript = await followRunbook(operator, parseRunbook(failover, markdown.join("\n"), "ours.md"));
+  return { ...transcript, recorded };
 }
+
+it("records the steps, but not the commands that set up the shell", async () => {
+  const { recorded } = await follow([["echo first"], ["echo second"]]);
+  expect(recorded).toEqual(["echo first", "echo second"]);
+});
 
 it("carries variables from step to step, and goes on after a failed command, as a paste does", async () => {
   const { steps, stop } = await follow([['x="it\'s"; f() { echo $x; }; false'], ["false\nf >&2", "Expect `it's`."]]);
