@@ -37,10 +37,7 @@ export async function checkLayout(page: Page): Promise<string> {
   for (const size of [wide, narrow]) {
     const viewport = await page.resize(size);
     const counts = new Map<string, number>();
-    for (const path of chapters) {
-      await page.open(path);
-      await page.waitForDiscussion();
-      if (path === chapterWithStage) await waitForStage(page);
+    const checkPage = async (path: string): Promise<void> => {
       const overflow = await page.evaluate(async () => {
         for (const answer of document.querySelectorAll<HTMLDetailsElement>(".guess details")) answer.open = true;
         await document.fonts.ready;
@@ -55,6 +52,15 @@ export async function checkLayout(page: Page): Promise<string> {
             problems.add(`${where} has a ${selector} of ${width}×${height} px.`);
         }
       }
+    };
+    for (const path of chapters) {
+      await page.open(path);
+      await page.waitForDiscussion();
+      await checkPage(path);
+      if (path !== chapterWithStage) continue;
+      // Drawing a step can change the layout, so check the page again.
+      await waitForStage(page);
+      await checkPage(path);
     }
     for (const selector of Object.keys(maxSizes))
       if (!counts.has(selector)) problems.add(`No ${selector} is visible at ${viewport} px.`);
