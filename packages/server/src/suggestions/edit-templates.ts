@@ -63,7 +63,7 @@ export async function renderEditSection(
       );
     if (state === "pushed")
       return renderNote(
-        markup`${subject} has been pushed. This thread closes once its newest suggestion is published.`,
+        markup`${subject} has been pushed. This thread closes once its newest suggestion is published, unless someone has reopened it since that suggestion.`,
       );
     const plan = await planPost(store, subjects, thread, post);
     if (plan !== undefined && "problem" in plan)
