@@ -36,35 +36,38 @@ export async function checkLayout(page: Page): Promise<string> {
   const summaries: string[] = [];
   for (const size of [wide, narrow]) {
     const viewport = await page.resize(size);
-    const counts = new Map<string, number>();
-    const checkPage = async (path: string): Promise<void> => {
+    /** Returns the selector of each SVG that it measured. */
+    const checkCurrentPage = async (label: string): Promise<string[]> => {
+      const measured: string[] = [];
       const overflow = await page.evaluate(async () => {
         for (const answer of document.querySelectorAll<HTMLDetailsElement>(".guess details")) answer.open = true;
         await document.fonts.ready;
         return document.documentElement.scrollWidth - document.documentElement.clientWidth;
       });
-      const where = `${path} at ${viewport} px`;
+      const where = `${label} at ${viewport} px`;
       if (overflow > 0) problems.add(`${where} scrolls sideways by ${overflow} px.`);
       for (const [selector, [maxWidth, maxHeight]] of Object.entries(maxSizes)) {
         for (const [width, height] of await page.evaluate(measure, selector)) {
-          counts.set(selector, (counts.get(selector) ?? 0) + 1);
+          measured.push(selector);
           if (Math.min(width, height) < 8 || width > maxWidth || height > maxHeight)
             problems.add(`${where} has a ${selector} of ${width}×${height} px.`);
         }
       }
+      return measured;
     };
+    const visible: string[] = [];
     for (const path of chapters) {
       await page.open(path);
       await page.waitForDiscussion();
-      await checkPage(path);
+      visible.push(...(await checkCurrentPage(path)));
       if (path !== chapterWithStage) continue;
       // Drawing a step can change the layout, so check the page again.
       await waitForStage(page);
-      await checkPage(path);
+      await checkCurrentPage(`${path} with a step drawn`);
     }
     for (const selector of Object.keys(maxSizes))
-      if (!counts.has(selector)) problems.add(`No ${selector} is visible at ${viewport} px.`);
-    summaries.push(`${[...counts.values()].reduce((sum, count) => sum + count, 0)} SVGs at ${viewport} px`);
+      if (!visible.includes(selector)) problems.add(`No ${selector} is visible at ${viewport} px.`);
+    summaries.push(`${visible.length} SVGs at ${viewport} px`);
   }
   assert.ok(problems.size === 0, [...problems].join("\n"));
   return summaries.join(", ");
