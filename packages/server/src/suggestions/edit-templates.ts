@@ -63,7 +63,7 @@ export async function renderEditSection(
       );
     if (state === "pushed")
       return renderNote(
-        markup`${subject} has been pushed. This thread closes once its newest suggestion is published, unless someone has reopened it since that suggestion.`,
+        markup`${subject} has been pushed. This thread closes once its newest suggestion is published, unless someone has reopened the thread since that suggestion was posted.`,
       );
     const plan = await planPost(store, subjects, thread, post);
     if (plan !== undefined && "problem" in plan)
