@@ -7,8 +7,8 @@ const command = fileURLToPath(new URL("../../../packages/cli/bin/fieldbook.mjs",
 export default trial({
   tools: ["node"],
   async run({ blocks, dir, testCase, control }) {
-    const [npx, fieldbook, ...args] = blocks["reproduce.sh"]!.trim().split(" ");
-    assert.deepEqual([npx, fieldbook, args[0]], ["npx", "fieldbook", "run"]);
+    const [fieldbook, ...args] = blocks["reproduce.sh"]!.trim().split(" ");
+    assert.deepEqual([fieldbook, args[0]], ["fieldbook", "run"]);
     const getTraceHash = async (runArgs: readonly string[], options = {}): Promise<string> => {
       const { stdout, stderr } = await runProgram("node", [command, ...runArgs, "--json"], options);
       const hash = /"traceHash": ?"([^"]+)"/.exec(stdout)?.[1];
