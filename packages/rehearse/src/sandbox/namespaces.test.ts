@@ -1,5 +1,5 @@
-import { expect, it } from "vitest";
-import { explainNamespaceError } from "./namespaces.ts";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { explainNamespaceError, getSpawnOptions } from "./namespaces.ts";
 import { containerAdvice } from "./programs.ts";
 
 it("gives the real error and points to the container, without blaming user namespaces", () => {
@@ -19,4 +19,15 @@ it.each([
 
 it("suggests the sysctl where it applies, and says what it gives up", () => {
   expect(explainNamespaceError("denied", true, false)).toMatch(/sudo sysctl .* whole machine until it reboots/u);
+});
+
+it.each([
+  ["xterm-ghostty", "xterm-256color"],
+  ["dumb", "dumb"],
+  ["", "dumb"],
+  [undefined, "dumb"],
+])("gives the sandbox a terminal type that it knows, for TERM=%s", (type, expected) => {
+  vi.stubEnv("TERM", type);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(getSpawnOptions().env.TERM).toBe(expected);
 });

@@ -17,10 +17,13 @@ export const unshareFlags = [
 
 const appArmorSetting = "/proc/sys/kernel/apparmor_restrict_unprivileged_userns";
 
-/** Nothing but the terminal's type is inherited from the environment, and root becomes nobody. */
+/** The sandbox can't see a terminal's definition in ~/.terminfo, so it uses one that every system has. */
+const getTerminalType = (): string => ((process.env["TERM"] || "dumb") === "dumb" ? "dumb" : "xterm-256color");
+
+/** Nothing is inherited from the environment, and root becomes nobody. */
 export const getSpawnOptions = () => ({
   cwd: "/",
-  env: { PATH: "/usr/bin:/usr/sbin", TERM: process.env["TERM"] ?? "dumb" },
+  env: { PATH: "/usr/bin:/usr/sbin", TERM: getTerminalType() },
   ...(process.getuid!() === 0 && { uid: 65_534, gid: 65_534 }),
 });
 
