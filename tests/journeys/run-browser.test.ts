@@ -46,7 +46,7 @@ it("fails only the journeys that throw or log an error", async () => {
 });
 
 it.each<[Partial<Browser>, string]>([
-  [{ isInstalled: () => false }, "apt-get install fake-browser"],
+  [{ isInstalled: () => false }, "apt-get install --no-install-recommends fake-browser"],
   [{ launch: () => Promise.reject(new Error("No display")) }, "didn't start. No display"],
 ])("doesn't pass a browser that it didn't run (%#)", async (changes, reason) => {
   const { passed, summary } = await run(changes, { works });

@@ -72,7 +72,7 @@ async function runJourneys(title: string, driver: Driver, options: RunOptions): 
 export async function runBrowser(browser: Browser, options: RunOptions): Promise<BrowserResult> {
   const { title, packages } = browser;
   if (!browser.isInstalled()) {
-    const summary = `${title}: not run, because it isn't installed. On Debian: sudo apt-get install ${packages}`;
+    const summary = `${title}: not run, because it isn't installed. On Debian: sudo apt-get install --no-install-recommends ${packages}`;
     return { passed: false, summary };
   }
   const siteHost = new URL(options.siteUrl).host;

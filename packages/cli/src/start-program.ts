@@ -22,6 +22,7 @@ export async function startProgram(
       out: (text) => process.stdout.write(text),
       err: (text) => process.stderr.write(text),
       interactive: process.stderr.isTTY,
+      isDumb: process.env["TERM"] === "dumb",
     });
   } catch (error) {
     reportCrash(error);

@@ -4,21 +4,26 @@ export { isUserError, UserError } from "@fieldbook/kernel";
 export interface Terminal {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** Whether a line on `err` may be overwritten. */
+  /** Whether `err` is a terminal. */
   readonly interactive: boolean;
+  /** Set for a terminal that has no escape codes (`TERM=dumb`). */
+  readonly isDumb?: boolean;
 }
+
+/** Whether a line on `err` may be overwritten. */
+export const canRedraw = ({ interactive, isDumb }: Terminal): boolean => interactive && isDumb !== true;
 
 const marks = { holds: "✓", violated: "✕", unknown: "?" } as const;
 
 /** Formats a verdict with the same symbol as the site: "✓ holds", "✕ violated", or "? unknown". */
 export const formatVerdict = (verdict: keyof typeof marks): string => `${marks[verdict]} ${verdict}`;
 
-/** A progress line that updates in place. Prints nothing if the terminal isn't interactive. */
+/** A progress line that updates in place. Prints nothing if the terminal can't redraw it. */
 export function createProgressLine(terminal: Terminal): { show(text: string): void; clear(): void } {
   let isVisible = false;
   return {
     show(text) {
-      if (!terminal.interactive) return;
+      if (!canRedraw(terminal)) return;
       isVisible = true;
       terminal.err(`\r\u001b[2K${text}`);
     },

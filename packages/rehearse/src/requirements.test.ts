@@ -31,7 +31,9 @@ it("doesn't count PostgreSQL's client, or a program that the sandbox can't see",
 });
 
 it("says what to install in one line", () => {
-  const advice = process.platform === "linux" ? "sudo apt-get install etcd-server etcd-client" : "use-a-container.*";
+  const onLinux =
+    "Only programs in /usr.*start services.*apt-get install --no-install-recommends etcd-server etcd-client";
+  const advice = process.platform === "linux" ? onLinux : "use-a-container.*";
   expect(() => assertPrograms(["etcd", "etcdctl"], createRoot())).toThrow(new RegExp(`^.*${advice}$`, "u"));
 });
 

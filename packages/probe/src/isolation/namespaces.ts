@@ -10,7 +10,7 @@ const namespaces = ["--net", "--mount", "--ipc", "--pid", "--fork", "--kill-chil
 
 const describeRefusal = (reason: string): string => `--run can't isolate the service here: ${reason}
 Without isolation, it could reach the real addresses in its config, so nothing was started.
-  Missing programs:                   sudo apt-get install util-linux mount iproute2
+  Missing programs:                   sudo apt-get install --no-install-recommends util-linux mount iproute2
   Ubuntu 24.04 and GitHub's runners:  ${namespaceFixes.ubuntu}
   Docker:                             add ${namespaceFixes.docker}
 If this machine can't reach any data that matters, add --no-isolation.`;

@@ -63,7 +63,9 @@ export class PrivateServers {
     const { title, server } = products[0]!;
     throw new NoVerdict(
       `${title} isn't installed. Put ${server!.programs.join(" and ")} on the PATH. On Debian or Ubuntu, run: ` +
-        `sudo apt-get install ${install}${choice === "postgres" ? "\nFor another database, add --database." : ""}`,
+        `sudo apt-get install --no-install-recommends ${install}\n` +
+        "The package starts a service that the probe doesn't need, so you can turn it off." +
+        (choice === "postgres" ? "\nFor another database, add --database." : ""),
     );
   }
 

@@ -1,6 +1,6 @@
 import { count } from "@fieldbook/lab";
 import type { Terminal } from "../../terminal.ts";
-import { createProgressLine } from "../../terminal.ts";
+import { canRedraw, createProgressLine } from "../../terminal.ts";
 
 /** The interval between progress lines in a log, in ms. */
 const logInterval = 30_000;
@@ -27,7 +27,7 @@ export function createCampaignProgress(
           : `violated in ${count(violated)}, first in seed ${first.seed}: ${first.property}`;
       const text = `${system}: ${count(runs)} of ${count(seeds)} runs; ${summary}`;
       line.show(text);
-      if (terminal.interactive || Date.now() - loggedAt < logInterval) return;
+      if (canRedraw(terminal) || Date.now() - loggedAt < logInterval) return;
       loggedAt = Date.now();
       terminal.err(`${text}\n`);
     },

@@ -9,7 +9,7 @@ import type { ExitStatus } from "../../command-line.ts";
 import { readTextFile, writeFile } from "../../files.ts";
 import { parseInteger } from "../../numbers.ts";
 import type { Terminal } from "../../terminal.ts";
-import { createProgressLine, UserError } from "../../terminal.ts";
+import { canRedraw, createProgressLine, UserError } from "../../terminal.ts";
 
 interface FaultsOptions extends ConfigFlags {
   readonly only?: string;
@@ -131,7 +131,7 @@ async function run(config: Config, options: FaultsOptions, terminal: Terminal): 
   const line = createProgressLine(terminal);
   let lastProgress = "";
   const onProgress = (text: string): void => {
-    if (terminal.interactive) line.show(text.slice(0, 79));
+    if (canRedraw(terminal)) line.show(text.slice(0, 79));
     else if (text !== lastProgress) terminal.err(`${text}\n`);
     lastProgress = text;
   };

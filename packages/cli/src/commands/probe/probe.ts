@@ -6,7 +6,7 @@ import type { ExitStatus } from "../../command-line.ts";
 import { assertWritable, readTextFile, writeFile } from "../../files.ts";
 import { parseInteger } from "../../numbers.ts";
 import type { Terminal } from "../../terminal.ts";
-import { createProgressLine, UserError } from "../../terminal.ts";
+import { canRedraw, createProgressLine, UserError } from "../../terminal.ts";
 import { acceptedFile, acceptFindings, readAccepted } from "./accepted-file.ts";
 import type { AcceptedOptions } from "./accepted-file.ts";
 import { addRunOptions, readRunOptions, rejectRunOptions } from "./run-options.ts";
@@ -164,7 +164,7 @@ async function run(
       terminal.err(found);
     }
     line.show(text.slice(0, 79));
-    if (terminal.interactive || Date.now() - loggedAt < logIntervalMs) return;
+    if (canRedraw(terminal) || Date.now() - loggedAt < logIntervalMs) return;
     loggedAt = Date.now();
     terminal.err(`${text}\n`);
   };

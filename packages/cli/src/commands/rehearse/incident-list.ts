@@ -1,5 +1,13 @@
 // Lists the incidents with a person's progress, and suggests the next one.
-import { containerAdvice, incidents, incidentsByDifficulty, listMissingPackages, wrap } from "@fieldbook/rehearse";
+import {
+  containerAdvice,
+  formatAptCommand,
+  incidents,
+  incidentsByDifficulty,
+  listMissingPackages,
+  packageNotes,
+  wrap,
+} from "@fieldbook/rehearse";
 import type { Incident } from "@fieldbook/rehearse";
 import type { ExitCode } from "../../command-line.ts";
 import { getWidth, print } from "./print.ts";
@@ -33,8 +41,8 @@ export function formatSetup(platform: NodeJS.Platform, missing: readonly string[
   // A command gets its own line, so that it can be copied.
   if (platform !== "linux") return ["", `A rehearsal needs Linux. ${containerAdvice.replace(" `", "\n`")}`];
   if (missing.length === 0) return [];
-  const install = wrap(`sudo apt-get install ${missing.join(" ")}`, 78, "  ").replaceAll("\n", " \\\n");
-  return ["", "Some need more programs. On Debian or Ubuntu:", install];
+  const install = wrap(formatAptCommand(missing), 78, "  ").replaceAll("\n", " \\\n");
+  return ["", "Some need more programs. On Debian or Ubuntu:", install, "", wrap(packageNotes, 80, "")];
 }
 
 export function listIncidents(progress: Progress, output: Output): ExitCode {

@@ -25,7 +25,8 @@ it("lists them from easiest to hardest in 80 columns, with progress and what to 
 
 it.each(["linux", "darwin", "win32"] as const)("offers packages or the container on %s", (platform) => {
   const text = formatSetup(platform, ["curl"]).join("\n");
-  expect(text.includes("apt-get install curl")).toBe(platform === "linux");
+  expect(text.includes("apt-get install --no-install-recommends curl")).toBe(platform === "linux");
+  expect(/Only programs in \/usr.*start\sservices/su.test(text)).toBe(platform === "linux");
   expect(text.includes("container")).toBe(platform !== "linux");
 });
 
