@@ -51,4 +51,4 @@ function startBuild(): PendingSite {
 const site = mode === "preview" ? previewClone() : startBuild();
 // The builder is already running while the server loads.
 const { runServer } = await import("../../packages/server/src/run-server.ts");
-await runServer(["--folder", dir, "--port", port], site);
+await runServer(["--folder", dir, "--port", port], site, { isNpmStart: mode === "build" });

@@ -44,6 +44,7 @@ describe("settings", () => {
 
   it.each([
     [{ FIELDBOOK_DATA: "data" }, /^FIELDBOOK_DATA: expected an absolute path; got "data"\.$/],
+    [{ XDG_DATA_HOME: "data" }, /^XDG_DATA_HOME: expected an absolute path; got "data"\./],
     [{ DATABASE_URL: "mysql://me:secret@db/x" }, /^DATABASE_URL: expected a URL that starts with postgres:\/\/ or/],
     [{ DATABASE_CONNECTIONS: "many" }, /^DATABASE_CONNECTIONS: expected an integer/],
     [{ FIELDBOOK_URL: "handbook.example.org" }, /^FIELDBOOK_URL: expected a URL that starts with http:\/\//],

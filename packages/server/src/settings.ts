@@ -129,9 +129,8 @@ export const settingDescriptions: readonly SettingDescription[] = [
  */
 export function readSettings(environment: Environment): Settings {
   const get = createSettingReader(environment);
-  const dataDir = get("FIELDBOOK_DATA") ?? join(get("XDG_DATA_HOME") ?? join(homedir(), ".local/share"), "fieldbook");
-  if (!isAbsolute(dataDir)) reject("FIELDBOOK_DATA", "an absolute path", dataDir);
-  const databaseUrl = parseUrl(get("DATABASE_URL"), "DATABASE_URL", ["postgres:", "postgresql:"]);
+  const dataDir = readDataDir(get("FIELDBOOK_DATA"), get("XDG_DATA_HOME"));
+  const databaseUrl = parseUrl(get("DATABASE_URL"), "DATABASE_URL", postgresProtocols);
   const publicUrl = parseUrl(get("FIELDBOOK_URL"), "FIELDBOOK_URL", ["http:", "https:"])?.replace(/\/+$/, "");
   if (publicUrl !== undefined && new URL(publicUrl).pathname !== "/") {
     reject("FIELDBOOK_URL", "a URL without a path, such as https://handbook.example.org", publicUrl);
@@ -160,10 +159,31 @@ function reject(name: string, expected: string, actual?: string): never {
   );
 }
 
+function readDataDir(chosen: string | undefined, xdgDataHome: string | undefined): string {
+  if (chosen !== undefined) return isAbsolute(chosen) ? chosen : reject("FIELDBOOK_DATA", "an absolute path", chosen);
+  const parent = xdgDataHome ?? homedir();
+  if (!isAbsolute(parent)) {
+    const name = xdgDataHome === undefined ? "HOME" : "XDG_DATA_HOME";
+    throw new SettingsError(
+      `${name}: expected an absolute path; got "${parent}". Fix it, or set FIELDBOOK_DATA to a directory for Fieldbook's data.`,
+    );
+  }
+  return join(parent, xdgDataHome === undefined ? ".local/share/fieldbook" : "fieldbook");
+}
+
+const postgresProtocols = ["postgres:", "postgresql:"];
+
+function isUrlWithHost(text: string, protocols: readonly string[]): boolean {
+  const url = URL.parse(text);
+  return url !== null && protocols.includes(url.protocol) && url.hostname !== "";
+}
+
+/** Whether `readSettings` accepts this as `DATABASE_URL`. */
+export const isPostgresUrl = (text: string): boolean => isUrlWithHost(text, postgresProtocols);
+
 function parseUrl(text: string | undefined, name: string, protocols: readonly string[]): string | undefined {
   if (text === undefined) return undefined;
-  const url = URL.parse(text);
-  if (url === null || !protocols.includes(url.protocol) || url.hostname === "") {
+  if (!isUrlWithHost(text, protocols)) {
     reject(name, `a URL that starts with ${protocols.map((protocol) => `${protocol}//`).join(" or ")} and has a host`);
   }
   return text;

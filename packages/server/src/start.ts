@@ -118,7 +118,7 @@ export async function start(
     const server = await listen({ ...options, discussion: createHealthRoutes({ ping: async () => {} }) });
     return { server, stop: () => server.close() };
   }
-  const store = await openFieldbookStore(settings);
+  const store = await openFieldbookStore({ ...settings, onWarning: log.print });
   try {
     const builds = new BuildStatus(store);
     const people =

@@ -20,7 +20,7 @@ import { assertClone } from "../requirements.ts";
 import type { Terminal } from "../terminal.ts";
 import { createProgressLine, UserError } from "../terminal.ts";
 import { createUnknownNameError } from "../unknown-name.ts";
-import { withUserErrors, withStore } from "./data/data-store.ts";
+import { withStore } from "./data/data-store.ts";
 
 interface VerifyOptions {
   readonly write?: true;
@@ -44,8 +44,13 @@ export async function replayDisputes(
   environment: Environment,
 ): Promise<readonly Dispute[] | undefined> {
   const { hasData, readSettings, replayDisputed } = await import("@fieldbook/server");
-  if (!(await withUserErrors(async () => hasData(readSettings(environment))))) return undefined;
-  return withStore(environment, async (store) => replayDisputed(store, engineIdentity(), claims));
+  const { inspectDatabase, withoutAccountSettings } = await import("@fieldbook/server/internal");
+  const storeEnvironment = withoutAccountSettings(environment);
+  const settings = readSettings(storeEnvironment);
+  if (!hasData(settings)) return undefined;
+  // Opening an empty database would create our tables in it.
+  if (settings.databaseUrl !== undefined && (await inspectDatabase(settings.databaseUrl)).owner === "nobody") return [];
+  return withStore(storeEnvironment, async (store) => replayDisputed(store, engineIdentity(), claims));
 }
 
 /** Formats the current result of each disputed run. */

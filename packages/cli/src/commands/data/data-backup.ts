@@ -4,7 +4,7 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import type { Environment } from "../../command-line.ts";
 import { assertWritable } from "../../files.ts";
 import type { Terminal } from "../../terminal.ts";
-import { formatCounts, loadServer, loadStoreSettings, withUserErrors, withStore } from "./data-store.ts";
+import { formatCounts, loadServer, loadTargetSettings, withUserErrors, withStore } from "./data-store.ts";
 
 export function addBackup(data: Command, terminal: Terminal, environment: Environment): void {
   data
@@ -45,7 +45,7 @@ export function addRestore(data: Command, terminal: Terminal, environment: Envir
       const blocks = await withUserErrors(async () => readBlocks(dirname(file)));
       const erasures = await withUserErrors(async () => readErasures(dirname(file)));
       const counts = await withUserErrors(async () =>
-        restore(file, await loadStoreSettings(environment), openFieldbookStore),
+        restore(file, await loadTargetSettings(environment, terminal), openFieldbookStore),
       );
       terminal.out(formatCounts(counts));
       const { reapplied, blocked, restoredAccess } = await withStore(environment, async (store) => {

@@ -2,6 +2,7 @@ import type { Store, StoreSettings } from "@fieldbook/server";
 import type { Environment } from "../../command-line.ts";
 import { assertServerNode } from "../../requirements.ts";
 import { formatTable } from "../../table.ts";
+import type { Terminal } from "../../terminal.ts";
 import { isUserError, UserError } from "../../terminal.ts";
 
 /* Helpers shared by the `fieldbook data` commands. */
@@ -40,17 +41,32 @@ export async function loadStoreSettings(environment: Environment): Promise<Store
   return { ...readSettings(environment), upgrades: false };
 }
 
+/** The same, for a command that sets up a database. It can share one with other tables, after a warning. */
+export const loadTargetSettings = async (environment: Environment, terminal: Terminal): Promise<StoreSettings> => ({
+  ...(await loadStoreSettings(environment)),
+  onWarning: (text) => terminal.err(`${text}\n`),
+});
+
+/** Opening a store creates its tables, which a command that only needs existing data must not do to someone else's. */
+async function rejectOtherDatabase({ databaseUrl }: StoreSettings): Promise<void> {
+  if (databaseUrl === undefined) return;
+  const { inspectDatabase, withoutPassword } = await import("@fieldbook/server/internal");
+  if ((await inspectDatabase(databaseUrl)).owner !== "another application") return;
+  throw new UserError(
+    `The database in DATABASE_URL (${withoutPassword(databaseUrl)}) has another application's tables, and no Fieldbook data. Set it to Fieldbook's database, or unset it to use SQLite.`,
+  );
+}
+
 /**
- * Opens the configured store for the duration of `use`.
+ * Opens a store for the duration of `use`.
  * @throws UserError
  */
-export async function withStore<Value>(
-  environment: Environment,
+export async function withStoreAt<Value>(
+  settings: StoreSettings,
   use: (store: Store) => Promise<Value>,
 ): Promise<Value> {
   return withUserErrors(async () => {
     const { openFieldbookStore, refuseWithoutData } = await loadServer();
-    const settings = await loadStoreSettings(environment);
     refuseWithoutData(settings);
     const store = await openFieldbookStore(settings);
     try {
@@ -59,6 +75,19 @@ export async function withStore<Value>(
       await store.close();
     }
   });
+}
+
+/**
+ * Opens the configured store for the duration of `use`, unless the database is another application's.
+ * @throws UserError
+ */
+export async function withStore<Value>(
+  environment: Environment,
+  use: (store: Store) => Promise<Value>,
+): Promise<Value> {
+  const settings = await loadStoreSettings(environment);
+  await rejectOtherDatabase(settings);
+  return withStoreAt(settings, use);
 }
 
 export const formatCounts = (counts: ReadonlyMap<string, number>): string => {

@@ -4,7 +4,16 @@ import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { assertWritable, writeFile } from "../../files.ts";
 import { findSqliteWarning } from "../../requirements.ts";
-import { formatCounts, ownerOnly, loadServer, loadStoreSettings, withUserErrors, withStore } from "./data-store.ts";
+import {
+  formatCounts,
+  ownerOnly,
+  loadServer,
+  loadStoreSettings,
+  loadTargetSettings,
+  withUserErrors,
+  withStore,
+  withStoreAt,
+} from "./data-store.ts";
 import { addBackup, addRestore } from "./data-backup.ts";
 import { addPerson } from "./data-person.ts";
 import type { Terminal } from "../../terminal.ts";
@@ -83,7 +92,7 @@ function addMove(data: Command, terminal: Terminal, environment: Environment): v
       const { move, openFieldbookStore } = await loadServer();
       const counts = await withUserErrors(async () => {
         const from = await loadStoreSettings({ ...environment, DATABASE_URL: undefined });
-        return move(from, await loadStoreSettings({ ...environment, DATABASE_URL: to }), openFieldbookStore);
+        return move(from, await loadTargetSettings({ ...environment, DATABASE_URL: to }, terminal), openFieldbookStore);
       });
       terminal.out(formatCounts(counts));
       terminal.out(
@@ -144,7 +153,8 @@ function addOwnerLink(data: Command, terminal: Terminal, environment: Environmen
           "FIELDBOOK_URL isn't set. Set it to the handbook's public URL, the same one the server uses.",
         );
       }
-      const ownerLink = await withStore(environment, async (store) => createOwnerLink(store, publicUrl, email));
+      const settings = await loadTargetSettings(environment, terminal);
+      const ownerLink = await withStoreAt(settings, async (store) => createOwnerLink(store, publicUrl, email));
       const intro =
         ownerLink.email === undefined
           ? "This link expires in an hour. The person who opens it joins as an owner"

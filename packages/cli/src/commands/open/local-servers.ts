@@ -1,4 +1,11 @@
-import { avoidTeamData, reloadScriptUrl, startPendingServer, startServer, useSqliteIn } from "@fieldbook/server/run";
+import {
+  avoidTeamData,
+  ignoreOtherApplications,
+  reloadScriptUrl,
+  startPendingServer,
+  startServer,
+  useSqliteIn,
+} from "@fieldbook/server/run";
 import type { PendingSite } from "@fieldbook/server/run";
 import { serve } from "@fieldbook/server/serve";
 import { BuilderProcess, startPreview } from "@fieldbook/site/builder";
@@ -35,8 +42,16 @@ export async function openFiles(folder: string, context: Context): Promise<void>
   await server.close();
 }
 
-const getOwnEnvironment = ({ environment, terminal }: Context): Promise<Environment> =>
-  avoidTeamData(environment, (line) => terminal.err(line));
+async function getOwnEnvironment({ environment, terminal }: Context): Promise<Environment> {
+  const write = (line: string): void => terminal.err(line);
+  return avoidTeamData(await ignoreOtherApplications(environment, "fieldbook open", write), write);
+}
+
+/** A preview's comments are temporary, because real ones would be moved to match drafts. */
+function getPreviewEnvironment(edition: string, dataDir: string, context: Context): Promise<Environment> {
+  const environment = useSqliteIn(dataDir, { ...context.environment, FIELDBOOK_EDITION: resolve(edition) });
+  return ignoreOtherApplications(environment, "fieldbook open", (line) => context.terminal.err(line));
+}
 
 /** Serves the built handbook, with the user's own comments. */
 export async function openBuilt(folder: string, context: Context): Promise<void> {
@@ -65,11 +80,10 @@ export async function openUnbuilt(edition: string | undefined, context: Context)
   let site: PendingSite | undefined;
   try {
     mkdirSync(folder);
-    // A preview's comments are temporary, because real ones would be moved to match drafts.
     const environment =
       edition === undefined
         ? await getOwnEnvironment(context)
-        : useSqliteIn(join(workDir, "data"), { ...context.environment, FIELDBOOK_EDITION: resolve(edition) });
+        : await getPreviewEnvironment(edition, join(workDir, "data"), context);
     site = startBuilder(folder, edition, environment);
     const failure = Promise.withResolvers<never>();
     const started = await startPendingServer({ folder, port: context.port }, environment, site, failure.reject);
