@@ -75,6 +75,16 @@ Logs filled the disk.
 });
 
 it.each([{ hide: "operate/series#by-hand" }, { replace: "operate/series#by-hand", text: "### With a pencil" }])(
+  "keeps the Practice tab's question about a section after %j",
+  (entry) => {
+    const question = ':::question{id="product" section="by-hand"}\nWhat do you multiply?\n\nAvailabilities.\n:::';
+    editBase("operate/series.md", "- two\n", `- two\n\n## Try it yourself\n\n${question}\n`);
+    writePinnedEdition(entry);
+    expect(listBlocks().at(-1)!.text).toContain("What do you multiply?");
+  },
+);
+
+it.each([{ hide: "operate/series#by-hand" }, { replace: "operate/series#by-hand", text: "### With a pencil" }])(
   "keeps %j working when a release gives that heading a former ID",
   (entry) => {
     writePinnedEdition(entry);

@@ -1,5 +1,6 @@
 /** Tracks the sections that an edition hides or replaces, since our questions and rules about them may no longer hold. */
 import type { Block, Chapter } from "../chapter.ts";
+import { findLessonEnd } from "./former-section.ts";
 import type { Patch } from "./patch.ts";
 
 const getSectionId = (block: Block | undefined): string | undefined =>
@@ -28,14 +29,15 @@ const isEmptySection = (block: Block, next: Block | undefined): boolean =>
   block.kind === "heading" && (next === undefined || (next.kind === "heading" && next.depth <= block.depth));
 
 /**
- * Removes the handbook's questions about changed sections, and any lesson heading that this leaves with nothing below
- * it. Call it last, so that any edition can still target them.
+ * Removes the questions in a lesson's text that are about changed sections, and any heading that this leaves with
+ * nothing below it. The Practice tab's questions stay, because each gives its own setup. Call it last, so that any
+ * edition can still target them.
  */
 export function dropOutdatedQuestions(chapter: Chapter): Chapter {
   if (chapter.changedSections === undefined || chapter.isEditionPage) return chapter;
-  const outdated = chapter.blocks.filter((block) => !hasOriginalSections(chapter, listRequiredSections(block)));
+  const lesson = chapter.blocks.slice(0, findLessonEnd(chapter));
+  const outdated = lesson.filter((block) => !hasOriginalSections(chapter, listRequiredSections(block)));
   const kept = chapter.blocks.filter((block) => !outdated.includes(block));
-  // Only a question in the lesson's text depends on the section that it's in, so the Practice tab's heading stays.
   const lostQuestion = ({ id }: Block): boolean =>
     outdated.some((question) => question.section === id && listRequiredSections(question).includes(id));
   const blocks = kept.filter((block, index) => !(lostQuestion(block) && isEmptySection(block, kept[index + 1])));
