@@ -114,7 +114,7 @@ describe.each(recordings)("an edition written for %s", { timeout: 300_000 }, (na
       ...released.sources.map((key) => `:cite{key="${key}"}`),
     ];
     notes.push({ ...notes[0]!, text: `MARK ${names.join(" ")}` });
-    const { book, html, pages } = await build(
+    const { book, chapters, html, pages } = await build(
       {
         blocks: notes.map(({ page, block, text }, index) => ({
           after: `${page}#${block.id}`,
@@ -129,7 +129,8 @@ describe.each(recordings)("an edition written for %s", { timeout: 300_000 }, (na
     expect(notes.filter((_, index) => !shown.has(`Note${index}x`))).toEqual([]);
     // To fix this, list the heading under `formerly` or `moved`.
     const detached = book.edition!.overrides.filter(({ id, state }) => state === "base gone" && !id.includes("#b-"));
-    expect(detached.map(({ id }) => id)).toEqual([]);
+    const cut = chapters.flatMap(({ id, cutHeadings = [] }) => cutHeadings.map((heading) => `${id}#${heading}`));
+    expect(detached.map(({ id }) => id).filter((id) => !cut.includes(id))).toEqual([]);
     for (const { id, markdown } of released.chapters) {
       const anchors = [...markdown.matchAll(/^::(?:step|guess|claim(?=.*as=scene)).*?\{id="([^"]+)"/gm)].map(
         ([, key]) => key,
@@ -308,6 +309,12 @@ ${brief("What do our racks cost?").replaceAll(/^/gm, "      ")}`;
   expect(problems).toEqual(['"radios#history" has no check.']);
 });
 
+it("reports a meeting's check that names a cut heading, instead of using another section's", async () => {
+  const meeting = [{ replace: "access", brief: "robust/caching", check: "robust/service-discovery#troubleshooting" }];
+  const { warnings } = await build({ course: { why, meeting } });
+  expect(warnings.map(({ problem }) => problem)).toEqual([expect.stringContaining('heading "troubleshooting"')]);
+});
+
 it("keeps 0.8.0's overrides in the rearranged lessons, and drops our questions about what they replace", async () => {
   const { chapters: released } = readRecording("0.8.0.json.br");
   const targets = [
@@ -356,7 +363,9 @@ it("hides the headings that 0.8.0 editions name, and a scene's heading with the 
     targets.map(({ hash, text }) => [`base/${hash}.txt`, text]),
   );
   expect(warnings.map(({ problem }) => problem).filter((problem) => problem.includes("formerly"))).toEqual([]);
-  expect(pages.get("operate/delivery")).not.toMatch(/<h\d[^>]* id="(?:a-link-without-a-cause|what-the-dora-surveys)/);
+  expect(pages.get("operate/delivery")).not.toMatch(/<h\d[^>]* id="a-link-without-a-cause"/);
+  // The other heading was cut, and only its links lead here.
+  expect(pages.get("operate/delivery")).toMatch(/<h\d[^>]* id="what-the-dora-surveys-can-show"/);
   expect(pages.get("operate/fleet")).toMatch(/<h2[^>]* id="a-second-clock"/);
   expect(pages.get("operate/fleet")).not.toContain("a-feature-that-should-have-helped");
 }, 300_000);

@@ -2,7 +2,7 @@
 import { splitSentences } from "../anchors/sentences.ts";
 import type { Block, Chapter } from "../chapter.ts";
 import { getSectionBody, isManagedServiceLine, isWarning, listAnswers } from "../parse/answers.ts";
-import { findCurrentId } from "../parse/former-ids.ts";
+import { findCurrentId, isCutHeading } from "../parse/former-ids.ts";
 
 export interface FoundBlock<Found extends Block = Block> {
   readonly chapter: Chapter;
@@ -13,8 +13,9 @@ export interface FoundBlock<Found extends Block = Block> {
 const listBlocks = (chapter: Chapter): FoundBlock[] =>
   chapter.blocks.map((block, index) => ({ chapter, index, block }));
 
-/** Follows `formerly` and `moved`, which can span several releases. */
+/** Follows `formerly` and `moved`, which can span several releases. A cut heading has no successor. */
 function findById(chapter: Chapter, id: string, others: readonly Chapter[]): FoundBlock | undefined {
+  if (isCutHeading(chapter, id)) return undefined;
   const current = findCurrentId(chapter, id);
   if (current !== undefined) return listBlocks(chapter).find(({ block }) => block.id === current);
   const target = chapter.moved?.[id];
@@ -62,7 +63,7 @@ export function findBlock(
   // An entry that was written for the handbook's text must not replace or hide an edition's.
   const others = chapters.filter((chapter) => chapter !== home && !chapter.isEditionPage);
   const named = findById(home, id, others);
-  if (named !== undefined || pinnedText === undefined) return named;
+  if (named !== undefined || pinnedText === undefined || isCutHeading(home, id)) return named;
   // A claim's ID, a question, or a hash identifies a block in any chapter. Another heading, such as "Limits", doesn't.
   const isHash = /^b-[0-9a-f]{12}/.test(id);
   const same = others.flatMap((other) =>

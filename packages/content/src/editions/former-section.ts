@@ -2,6 +2,7 @@
 import type { Nodes, RootContent } from "mdast";
 import type { Chapter } from "../chapter.ts";
 import { getSectionBody } from "../parse/answers.ts";
+import { isCutHeading } from "../parse/former-ids.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { tabsBySection } from "../parse/tab-sections.ts";
 import { findBlock } from "./find-block.ts";
@@ -28,6 +29,10 @@ export function findLessonEnd({ blocks }: Chapter): number {
   return index < 0 ? blocks.length : index;
 }
 
+/** Whether a heading was cut from "In production". An edition's answer needs to stay there to keep its page. */
+const isCutFromProduction = (home: Chapter, id: string, vocabulary: Vocabulary): boolean =>
+  isCutHeading(home, id) && readReleasedAnswers(vocabulary).releases[home.id]?.[id] !== undefined;
+
 /** Returns the section that took over from a block's or a heading's, or else an empty one that ends the lesson. */
 export function findFormerSection(
   home: Chapter,
@@ -35,7 +40,8 @@ export function findFormerSection(
   chapters: readonly Chapter[],
   vocabulary: Vocabulary,
 ): FormerSection {
-  const headingId = findReleasedHeading(home.id, blockId, vocabulary) ?? blockId;
+  const releasedId = findReleasedHeading(home.id, blockId, vocabulary) ?? blockId;
+  const headingId = isCutFromProduction(home, releasedId, vocabulary) ? "in-production" : releasedId;
   const heading = findBlock(home, headingId, undefined, chapters);
   if (heading === undefined && headingId !== introductionId) {
     const end = findLessonEnd(home);

@@ -5,6 +5,7 @@ import type { Block, Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
 import { isLeadersBlock } from "../leaders/leaders-blocks.ts";
 import { getSectionBody, isWarning } from "../parse/answers.ts";
+import { isCutHeading } from "../parse/former-ids.ts";
 import type { Merge } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { removeCopiedEvidence } from "./copied-evidence.ts";
@@ -165,7 +166,7 @@ export function readPatches(
   const { found, answer, isMergedPage } = findSuccessor(target, chapters, vocabulary);
   const isMissing = found === undefined && target.pinnedText === undefined && merge === undefined;
   // Without a pin, only the released IDs can tell a block that we cut or edited from a typo.
-  if (isMissing && findReleasedHeading(page, blockId, vocabulary) === undefined) {
+  if (isMissing && !isCutHeading(home, blockId) && findReleasedHeading(page, blockId, vocabulary) === undefined) {
     const ids = home.blocks.map((item) => item.id);
     const problem = `Unknown block "${id}" in the base.`;
     throw new ContentError(plan.locationOf("blocks", index, action), problem, suggestNames(blockId, ids));

@@ -54,6 +54,10 @@ export function collectFormerIds(
 export const isKnownId = (chapter: Pick<Chapter, "blocks" | "formerIds" | "moved">, id: string): boolean =>
   findCurrentId(chapter, id) !== undefined || Object.hasOwn(chapter.moved ?? {}, id);
 
+/** Reports whether an ID's heading was cut, so that it only forwards links. An edition can bring the heading back. */
+export const isCutHeading = ({ blocks, cutHeadings }: Pick<Chapter, "blocks" | "cutHeadings">, id: string): boolean =>
+  cutHeadings?.includes(id) === true && !blocks.some((block) => block.id === id);
+
 /** Resolves a current or former ID to the block's current ID, or `undefined` if it's unknown. */
 export function findCurrentId(
   { blocks, formerIds }: { readonly blocks: readonly Pick<Block, "id">[]; readonly formerIds: FormerIds },

@@ -35,6 +35,8 @@ const frontMatterSchema = v.strictObject({
   formerly: v.optional(v.record(keySchema, keySchema)),
   /** Maps the IDs of headings and claims that are now in another chapter to their new locations. */
   moved: v.optional(v.record(keySchema, movedTargetSchema)),
+  /** The IDs in `formerly` or `moved` whose headings were cut. They forward links, but not an edition's entries. */
+  cutHeadings: v.optional(v.array(keySchema, "expected a list of heading IDs")),
   /** The heading IDs of the answers that people need during an incident. */
   emergencies: v.optional(v.array(keySchema, "expected a list of heading IDs")),
   /** The review interval, in days. */
@@ -102,6 +104,7 @@ export interface FrontMatter {
   readonly owner?: string;
   readonly formerly?: Readonly<Record<string, string>>;
   readonly moved?: Readonly<Record<string, MovedTarget>>;
+  readonly cutHeadings?: readonly string[];
   readonly emergencies?: readonly string[];
   /** For search: the questions that an edition's page answers, and the error messages that it explains. */
   readonly questions?: readonly string[];
@@ -170,8 +173,25 @@ export const frontMatterKeys: readonly string[] = Object.keys(frontMatterSchema.
  */
 export function readFrontMatter(lines: readonly string[], path: string): FrontMatter {
   const { ring = "assess", reviewed, ...data } = readYaml(lines.join("\n"), frontMatterSchema, { path, firstLine: 2 });
-  const location: SourceLocation = { path, line: lines.findIndex((line) => line.startsWith("reviewed:")) + 2 };
-  return { ...data, ring, ...parseOwnerReview(reviewed, data.owner, location) };
+  const locate = (key: string): SourceLocation => ({
+    path,
+    line: lines.findIndex((line) => line.startsWith(`${key}:`)) + 2,
+  });
+  checkCutHeadings(data, locate("cutHeadings"));
+  return { ...data, ring, ...parseOwnerReview(reviewed, data.owner, locate("reviewed")) };
+}
+
+function checkCutHeadings(
+  { cutHeadings = [], formerly = {}, moved = {} }: Pick<FrontMatter, "cutHeadings" | "formerly" | "moved">,
+  location: SourceLocation,
+): void {
+  const unforwarded = cutHeadings.find((id) => !Object.hasOwn(formerly, id) && !Object.hasOwn(moved, id));
+  if (unforwarded === undefined) return;
+  throw new ContentError(
+    location,
+    `"cutHeadings" lists "${unforwarded}", but links to it lead nowhere.`,
+    'Check its spelling, or map it to the closest heading under "formerly" or "moved".',
+  );
 }
 
 function parseOwnerReview(

@@ -76,12 +76,14 @@ function findSection(
   }
   const chapter = findPage(name, book, report);
   if (chapter === undefined) return undefined;
-  const { blocks, formerIds } = chapter;
+  const { blocks, formerIds, cutHeadings = [] } = chapter;
   if (anchor === undefined) return { chapter, body: blocks };
   const movedAnswer = chapter.moved?.[anchor] && indexAnswerPages(book).get(`answers/${anchor}`);
   if (movedAnswer !== undefined) return movedAnswer;
   const headings = new Map(blocks.filter((block) => block.kind === "heading").map((block) => [block.id, block]));
-  const heading = lookUp(headings, "heading", formerIds.get(anchor) ?? anchor, report);
+  // A cut heading's links lead to another section, whose check isn't the one that was meant.
+  const currentId = cutHeadings.includes(anchor) ? anchor : (formerIds.get(anchor) ?? anchor);
+  const heading = lookUp(headings, "heading", currentId, report);
   if (heading === undefined) return undefined;
   const rest = blocks.slice(blocks.indexOf(heading) + 1);
   const end = rest.findIndex((block) => block.kind === "heading" && block.depth <= heading.depth);
