@@ -45,8 +45,21 @@ describe.skipIf(whyNoChromium !== undefined)("answers", () => {
       await page.locator(".answer-search").click();
       await page.getByRole("searchbox").fill("ImagePullBackOff");
       expect(await page.getByRole("link", { name: "Start with triage" }).getAttribute("href")).toContain("been-paged");
+      expect(await page.locator(".search-results li").first().locator("p").allTextContents()).toEqual([
+        expect.stringContaining("ImagePullBackOff"),
+        expect.stringMatching(/^Use this when Kubernetes pods/),
+      ]);
       await page.keyboard.press("Enter");
       await page.locator("h1#pods-won-t-start-or-nodes-aren-t-ready").waitFor();
+    });
+  });
+
+  it("are offered by symptom in search, even if a chapter matches well", async () => {
+    await site.visit("/answers/", {}, async (page) => {
+      await page.locator(".answer-search").click();
+      await page.getByRole("searchbox").fill("vector clocks");
+      await page.getByText("results for “vector clocks”").waitFor();
+      expect(await page.locator(".search-count a").last().getAttribute("href")).toBe("/answers/#emergencies");
     });
   });
 

@@ -80,7 +80,7 @@ it.skipIf(noChromium)("finds a word using only the keyboard, and opens its secti
     const result = page.locator(".search-results a").first();
     await result.waitFor();
     expect(await page.locator(".search-count").textContent()).toMatch(
-      /^(1 result|Top \d+ results) for “hysteresis”\.$/,
+      /^(1 result|Top \d+ results) for “hysteresis”\. /,
     );
     expect(await page.locator(".search-results mark").first().textContent()).toMatch(/hysteresis/i);
     await page.locator("#search-words").fill("zzzzz");
@@ -101,7 +101,7 @@ it.skipIf(noChromium)("moves through the results with the arrow keys, and opens 
     await page.getByText("No close match.").waitFor();
     expect(await page.locator(".search-count a").allTextContents()).toEqual([
       expect.stringContaining("been paged"),
-      "Emergencies",
+      "Emergencies by symptom",
     ]);
     expect(await page.locator(".search-results a").count()).toBeGreaterThan(0);
     await page.locator("#search-words").fill('"replace dead etcd node member"');

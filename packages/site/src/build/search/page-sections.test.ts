@@ -155,3 +155,33 @@ it("doesn't call a name in a code block a weak match", async () => {
   const search = await createSiteSearch({ handbook: [answer, gateway], others, keywords: [] });
   expect(search("zanzibarctl")).toMatchObject({ results: [{ url: "/pages/gateway/" }], isWeak: false });
 });
+
+it("shows who an emergency is for, and none of its instructions", async () => {
+  const advice = { text: "Grow the volume.", lead: "Grow the volume.", warning: "Warning: Keep the WAL." };
+  const search = await createSiteSearch({
+    handbook: [
+      { id: "a/b#disk", title: "B", heading: "Full", ...advice },
+      { id: "a/b#slots", title: "B", heading: "Slots", text: "Drop the slot on that volume." },
+      { id: "a/b#ours", title: "B", heading: "Ours", ...advice },
+      { id: "a/c#sizing", title: "C", heading: "Sizing", ...advice },
+    ],
+    others: [],
+    keywords: [{ typed: ["volume"], title: "Cleanup", url: "/answers/disk/#cleanup", says: "Delete the logs." }],
+    answerUrls: { "a/b#disk": "/answers/disk/", "a/b#slots": "/answers/disk/#slots", "a/b#ours": "/answers/ours/" },
+    emergencyPreviews: {
+      "/answers/disk/": { title: "Full", audience: "Use this when it's full." },
+      "/answers/ours/": { title: "Ours" },
+    },
+  });
+  const shown = search("volume").results.map(({ title, page, excerpt, warning }) => [
+    title,
+    [page, excerpt.map(({ text }) => text).join(""), warning],
+  ]);
+  expect(Object.fromEntries(shown)).toEqual({
+    Full: ["B", "Use this when it's full.", undefined],
+    Slots: ["Full", "Use this when it's full.", undefined],
+    Cleanup: ["Full", "Use this when it's full.", undefined],
+    Ours: ["B", "", undefined],
+    Sizing: ["C", advice.lead, advice.warning],
+  });
+});

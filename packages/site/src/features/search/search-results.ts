@@ -98,8 +98,10 @@ export class SearchResults {
       this.#count.replaceChildren(createText("strong", uiText.weakResults), " ", ...offerEmergencies(emergencies));
     else this.#count.textContent = lacksPhrase ? "" : uiText.bestResults(results.length, query);
     if (lacksPhrase) this.#count.prepend(uiText.phraseNotFound, " ");
-    // The notice for a weak match already links to the triage page.
-    if (triageUrl !== undefined && !isWeak) this.#count.append(" ", renderTriageLine(triageUrl));
+    // The notices for a weak match and for no results already link to the emergencies.
+    if (isWeak || results.length === 0) return;
+    if (triageUrl !== undefined) this.#count.append(" ", renderTriageLine(triageUrl));
+    else if (emergencies.length > 0) this.#count.append(" ", renderEmergenciesLine(emergencies));
   }
 }
 
@@ -169,7 +171,7 @@ function renderResult({
   }
   const paragraph = document.createElement("p");
   paragraph.append(...excerpt.map(({ text, isMatch }) => (isMatch ? createText("mark", text) : text)));
-  item.append(paragraph);
+  if (excerpt.length > 0) item.append(paragraph);
   if (warning !== undefined) item.append(createText("p", warning, "search-warning"));
   if (overrides.length > 0) item.append(renderOverrides(overrides));
   return item;
@@ -183,6 +185,13 @@ const offerEmergencies = (links: readonly SiteLink[]): readonly (Node | string)[
 function renderTriageLine(url: string): HTMLElement {
   const line = createText("span", `${uiText.unsureWhatIsWrong} `, "search-triage");
   line.append(createLink(url, uiText.startWithTriage));
+  return line;
+}
+
+/** A symptom can match a chapter well and no emergency at all, so even a good match comes with these links. */
+function renderEmergenciesLine(links: readonly SiteLink[]): HTMLElement {
+  const line = createText("span", "", "search-triage");
+  line.append(...offerEmergencies(links));
   return line;
 }
 

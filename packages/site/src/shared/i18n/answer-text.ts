@@ -3,6 +3,7 @@ import { uiText } from "./ui-text.ts";
 // Separate from `uiText` because no script needs these, and every chapter loads that module.
 const english = {
   emergencies: "Emergencies",
+  emergenciesBySymptom: "Emergencies by symptom",
   everyday: "Decisions and procedures",
   lessCommon: (count: number): string => `Less common (${count})`,
   search: "Describe the problem, or paste an error",
@@ -19,6 +20,7 @@ const english = {
 
 const german: typeof english = {
   emergencies: "Notfälle",
+  emergenciesBySymptom: "Notfälle nach Symptom",
   everyday: "Entscheidungen und Abläufe",
   lessCommon: (count) => `Seltener (${count})`,
   search: "Problem beschreiben oder Fehler einfügen",
