@@ -4,6 +4,7 @@ import { groupAnswers, renderAnswerLead, renderTakeaways } from "@fieldbook/site
 import { renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element, ElementContent } from "hast";
+import { findAttribution } from "./attributions.ts";
 import type { Proofs } from "./proofs.ts";
 import type { NumberedChapter, Section } from "./section.ts";
 import { getChildren, element, toStaticTree } from "./tree.ts";
@@ -60,7 +61,9 @@ export function buildAnswersSection(book: SiteBook, rules: LinkRules): readonly 
   const html = groupAnswers(book)
     .flatMap(({ title, answers }) => [
       `<h2>${escapeHtml(title)}</h2>`,
-      ...answers.map((answer) => renderAnswerLead(answer, options)),
+      ...answers.map((answer) =>
+        renderAnswerLead(answer, options, findAttribution(answer.chapter.id, answer.heading.id, book)),
+      ),
     ])
     .join("");
   if (html === "") return [];

@@ -1,6 +1,7 @@
 import { describeReview, renderChapter } from "@fieldbook/content";
 import { createCodeNoteRenderer, createRunbookNoteRenderer, renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
+import { addAttributions } from "./attributions.ts";
 import { numberSources } from "./endnotes.ts";
 import { numberFigures } from "./figure-numbers.ts";
 import { renderMarkdownFiles } from "./markdown-files.ts";
@@ -28,6 +29,7 @@ export function buildChapterSection(item: NumberedChapter, book: SiteBook, rules
   const tree = toStaticTree(html, rules);
   if (proofs === undefined) dropProofs(tree);
   else proofs.extractFrom(tree, `${number}. ${chapter.title}`, (id) => rules.urlOf(chapter.id, id) ?? "");
+  addAttributions(tree, chapter.id, book, rules.prefix);
   dropRepeatedResults(tree);
   numberFigures(tree, number);
   formatRecipes(tree, item, rules.prefix);

@@ -1,4 +1,4 @@
-import { listRecipes } from "@fieldbook/content";
+import { listAnswerPages, listAnswers, listRecipes } from "@fieldbook/content";
 import { listStepsInOrder } from "@fieldbook/site/internal";
 import { EpubCheck } from "@likecoin/epubcheck-ts";
 import { strFromU8, unzipSync } from "fflate";
@@ -48,6 +48,11 @@ const html = bookHtml(bookInOne(book));
 const managerEpub = bookEpub(book, "manager");
 
 describe("the book as one document", () => {
+  it("says who wrote each answer below its title, in its chapter and in the list of defaults", () => {
+    const attributions = html.match(/<\/h\d><p class="answer-attribution"[^>]*>General advice from Fieldbook/g);
+    expect(attributions).toHaveLength(listAnswerPages(book).length + chapters.flatMap(listAnswers).length);
+  });
+
   it("has the chapters and drills in the order of the contents", () => {
     const names = listStepsInOrder(book.course).flatMap(({ kind, id }) => {
       if (kind === "drill") return `on-call-${id}`;

@@ -101,6 +101,15 @@ export function listRemovedAnswers(chapter: Chapter): readonly BaseAnswer[] {
   return (chapter.baseAnswers ?? []).filter((base) => !kept.has(base));
 }
 
+/** Whether any edition has replaced, added, or hidden one of an answer's blocks. */
+export function isChangedAnswer({ heading, body }: Pick<AnswerSection, "heading" | "body">, chapter: Chapter): boolean {
+  const blocks = [heading, ...body];
+  if (blocks.some(({ override }) => override !== undefined)) return true;
+  // A hidden block leaves nothing behind, so compare the answer with the one that it continues.
+  const base = chapter.baseAnswers?.find((answer) => findSuccessor(chapter, answer) === heading);
+  return base?.isChanged ?? base?.blocks?.some(({ hash }) => !blocks.some((block) => block.hash === hash)) ?? false;
+}
+
 /** Records a chapter's answers, before an edition changes its blocks or replaces the whole page. */
 export const recordBaseAnswers = (chapter: Chapter, change: "blocks" | "page"): readonly BaseAnswer[] => [
   ...listRemovedAnswers(chapter).map((base) => ({ ...base, blocks: undefined })),
@@ -112,5 +121,6 @@ export const recordBaseAnswers = (chapter: Chapter, change: "blocks" | "page"): 
     anchors: [heading.id, ...[...chapter.formerIds].flatMap(([former, id]) => (id === heading.id ? former : []))],
     pin: pinAnswer([heading, ...body]).hash,
     blocks: change === "page" ? undefined : [heading, ...body].map(({ id, hash }) => ({ id, hash })),
+    ...(isChangedAnswer({ heading, body }, chapter) && { isChanged: true }),
   })),
 ];

@@ -45,7 +45,9 @@ export function overlayRings(
     ...part,
     pages: part.pages.map((page) => {
       const { draft } = page;
-      const status = { ring: getCurrentRing(ledger, draft.id), ...getLatestReview(editionLedger, draft.id) };
+      const { review } = getLatestReview(editionLedger, draft.id);
+      const ring = getCurrentRing(ledger, draft.id);
+      const status = review === undefined ? { ring } : { ring, review: { ...review, isFromEdition: true as const } };
       return { ...page, draft: { ...draft, frontMatter: { ...draft.frontMatter, ...status } } };
     }),
   }));

@@ -65,6 +65,8 @@ export interface Review {
   readonly checked?: string;
   /** Where the review is recorded. */
   readonly place: SourceLocation;
+  /** Set if it's in an edition's ledger, and not the handbook's. */
+  readonly isFromEdition?: true;
 }
 
 /** The new location of a heading or claim that moved to another chapter. */
@@ -94,6 +96,8 @@ export interface BaseAnswer {
   readonly pin: string;
   /** Absent if the edition replaced the whole chapter. */
   readonly blocks: readonly { readonly id: string; readonly hash: string }[] | undefined;
+  /** Set if a base edition had already changed it. */
+  readonly isChanged?: true;
 }
 
 export interface FrontMatter {

@@ -63,3 +63,7 @@ export function readHeadingNotes(section: string): HeadingNotes {
 }
 
 export const removeHeadingNotes = (prose: string): string => prose.replaceAll(new RegExp(notesPattern, "gm"), "$1");
+
+/** Adds a block right below the notes of the heading that a section starts with. */
+export const insertBelowNotes = (section: string, block: string): string =>
+  section.replace(notesPattern, (notes) => `${notes}\n${block}\n`);

@@ -10,6 +10,7 @@ export { findOverrides, putMatchesFirst } from "./overrides.ts";
 export { isWeakMatch, SectionSearch } from "./section-search.ts";
 export type { SearchHit } from "./search-hit.ts";
 export {
+  addAttributions,
   addQuestions,
   findRenamedId,
   formatFormerId,

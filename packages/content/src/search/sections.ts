@@ -1,6 +1,12 @@
 import { BlockIds, createManualIds, slugify } from "../parse/block-ids.ts";
 import { removeCodeBlocks, splitAtFences } from "./code-fences.ts";
-import { formatAnnotation, readAnnotations, readHeadingNotes, removeHeadingNotes } from "./heading-notes.ts";
+import {
+  formatAnnotation,
+  insertBelowNotes,
+  readAnnotations,
+  readHeadingNotes,
+  removeHeadingNotes,
+} from "./heading-notes.ts";
 
 interface SectionName {
   /** The path and anchor on the site, such as "robust/overload#backpressure". A page's introduction has no anchor. */
@@ -148,12 +154,35 @@ export const triageAnswerId = "answers/i-ve-been-paged-and-production-is-down-wh
 /** Ends a page that search leaves out, such as one that only repeats other pages. */
 export const unsearchedMark = "<!-- Search: off -->\n";
 
-/** Removes the comments that are only there for search and lookups. */
-export const removeAnnotations = (markdown: string): string =>
+/**
+ * Says who wrote each answer, in a comment below its title. An older `fieldbook docs` would take a paragraph there for
+ * the answer's default.
+ *
+ * @param lines The text of each comment, by section ID.
+ */
+export const addAttributions = (page: string, markdown: string, lines: ReadonlyMap<string, string>): string =>
+  splitMarkdown(page, markdown)
+    .map(({ id, markdown: text }) =>
+      lines.has(id) ? insertBelowNotes(text, formatAnnotation("Attribution", lines.get(id)!)) : text,
+    )
+    .join("");
+
+const attributionComment = /^<!-- Attribution: .* -->\r?\n\r?\n/gm;
+
+const toParagraph = (comment: string): string => `${readAnnotations(comment, "Attribution")[0]!}\n\n`;
+
+/**
+ * Removes the comments that are only there for search and lookups.
+ *
+ * @param showsAttribution Whether to keep the line that says who wrote each answer, as a paragraph.
+ */
+export const removeAnnotations = (markdown: string, showsAttribution = false): string =>
   splitAtFences(markdown)
     .map(({ markdown: text, code }) =>
       code === undefined
-        ? removeHeadingNotes(text).replaceAll(/^<!-- (?:Question|Renamed|Search): .* -->\r?\n/gm, "")
+        ? removeHeadingNotes(text)
+            .replaceAll(/^<!-- (?:Question|Renamed|Search): .* -->\r?\n/gm, "")
+            .replaceAll(attributionComment, (comment) => (showsAttribution ? toParagraph(comment) : ""))
         : text,
     )
     .join("");

@@ -5,6 +5,7 @@ export { getBookTitle, readSiteBook } from "./data/site-book.ts";
 export { findAnswerSource } from "./data/answer-source.ts";
 export { groupAnswers } from "./data/answers.ts";
 export { renderAnswerLead } from "./sections/answer-html.ts";
+export { renderAttribution } from "./sections/attribution.ts";
 export { renderOpening } from "./sections/opening.ts";
 export { groupChaptersByPart, listChaptersInOrder, listStepsInOrder, outlineContents } from "./data/contents.ts";
 export { outlineShortBook } from "./data/short-book.ts";

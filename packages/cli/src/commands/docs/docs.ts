@@ -40,8 +40,10 @@ function respond(docs: Docs, input: string): { json: object; text: string; isEmp
   }
   const id = parseId(docs, input);
   if (id !== undefined) {
-    const text = readSection(docs, id);
-    return { json: { id, company: findCompany(docs, id), text }, text: `${text}\n\n(${docs.title}, ${id})` };
+    return {
+      json: { id, company: findCompany(docs, id), text: readSection(docs, id) },
+      text: `${readSection(docs, id, true)}\n\n(${docs.title}, ${id})`,
+    };
   }
   return searchDocs(docs, input);
 }

@@ -173,10 +173,14 @@ function describeOverrides({ pages }: Docs, page: string, sections: readonly Sec
   return [...quotes, ...describeOtherOverrides(overrides.slice(maxQuotedOverrides))];
 }
 
-/** Returns a page, or a section with its subsections. */
-export function readSection(docs: Docs, id: string): string {
+/**
+ * Returns a page, or a section with its subsections.
+ *
+ * @param showsAttribution Whether each stock answer says who wrote it, below its title.
+ */
+export function readSection(docs: Docs, id: string, showsAttribution = false): string {
   const { intro, sections } = findSections(docs, id);
-  const text = removeAnnotations(sections.map((section) => section.markdown).join("")).trimEnd();
+  const text = removeAnnotations(sections.map((section) => section.markdown).join(""), showsAttribution).trimEnd();
   // These notes apply to the whole page, so a section needs them too.
   const pageNotes =
     removeCodeBlocks(intro.markdown).match(/^\*\*(?:Review status|Written by|Accepted decision|Edition page):.*/gm) ??

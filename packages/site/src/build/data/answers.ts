@@ -91,6 +91,7 @@ function formatAnswer(answer: MarkdownAnswer, sections: ReturnType<typeof splitM
     `### ${escapeMarkdown(heading.text)}`,
     // Its ID in this list outlives a change of title, as it does in its chapter.
     ...(section?.markdown.match(/^<!-- ID: .* -->$/m) ?? []),
+    ...(section?.markdown.match(/^<!-- Attribution: .* -->$/m) ?? []),
     ...[entry?.lead, entry?.warning].flatMap((text) => (text ? escapeMarkdown(text) : [])),
     `Full answer: [${escapeMarkdown(describeAnswerSource(answer))}](${chapter.id}.md#${heading.id})`,
   ].join("\n\n");

@@ -1,6 +1,6 @@
-import { getChapterSubject, renderChapterMarkdown } from "@fieldbook/content";
+import { describeAttribution, getChapterSubject, listAnswerPages, renderChapterMarkdown } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { addQuestions, unsearchedMark } from "@fieldbook/content/internal";
+import { addAttributions, addQuestions, unsearchedMark } from "@fieldbook/content/internal";
 import { describeEditionClaim } from "../../features/claim/edition-claim.ts";
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { formatLeadersNumbers } from "../sections/leaders-section.ts";
@@ -13,7 +13,7 @@ import { groupManuals, isForReaders } from "./manuals.ts";
 import type { Manual } from "./manuals.ts";
 import { formatRetiredMarkdown, listRetiredPages } from "./retired-pages.ts";
 import { reuseForChapter } from "../result-store/reuse-rendered.ts";
-import { getBookTitle, getEditionNumber } from "./site-book.ts";
+import { getBookTitle, getEditionNumber, getPublisher } from "./site-book.ts";
 import type { SiteBook } from "./site-book.ts";
 
 /** Returns the name that labels an edition's own text. */
@@ -32,6 +32,15 @@ function collectQuestions(chapter: Chapter, book: SiteBook): SiteBook["questions
   }
   return questions;
 }
+
+/** Returns the line that says who wrote each of a chapter's stock answers, by section ID. */
+const collectAttributions = (chapter: Chapter, book: SiteBook): ReadonlyMap<string, string> =>
+  new Map(
+    listAnswerPages(book).flatMap((page) => {
+      const line = page.chapter === chapter ? describeAttribution(page, getPublisher(book)) : undefined;
+      return line === undefined ? [] : [[`${chapter.id}#${page.heading.id}`, line] as const];
+    }),
+  );
 
 function formatChapter(chapter: Chapter, book: SiteBook): string {
   const describeClaim = (id: string) => {
@@ -57,7 +66,8 @@ function formatChapter(chapter: Chapter, book: SiteBook): string {
       facts,
     );
   const markdown = reuseForChapter(chapter, book, ["markdown", facts], render, "text");
-  return addQuestions(chapter.id, markdown, collectQuestions(chapter, book)) + formatRedirects(chapter, book);
+  const attributed = addAttributions(chapter.id, markdown, collectAttributions(chapter, book));
+  return addQuestions(chapter.id, attributed, collectQuestions(chapter, book)) + formatRedirects(chapter, book);
 }
 
 const formatManual = (manual: Manual): string =>

@@ -235,3 +235,7 @@ export function getEditionNumber(book: SiteBook, number: Parameters<typeof numbe
   if (book.edition === undefined || claim === undefined || evidence === undefined) return undefined;
   return numberHere(number, claim, evidence);
 }
+
+/** Returns the name of the people who publish an edition, or `undefined` for the stock handbook. */
+export const getPublisher = ({ edition }: SiteBook): string | undefined =>
+  edition && (edition.edition.company ?? edition.edition.owner);

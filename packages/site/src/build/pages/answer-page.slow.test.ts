@@ -15,3 +15,13 @@ it("says that the handbook's runbook was rehearsed, but not a company's copy of 
   const copy = { ...page, chapter: { ...page.chapter, isEditionPage: true as const } };
   expect(buildAnswerPage(copy, book).html).not.toContain("Rehearsed with");
 });
+
+it("says who wrote a stock answer below its title, outside the text that threads anchor to", () => {
+  const line = "General advice from Fieldbook, drafted by an AI model.";
+  const getHeader = (html: string) => /<header class="page-header not-content">.*?<\/header>/s.exec(html)![0];
+  expect(getHeader(buildAnswerPage(page, book).html)).toContain(
+    `</h1><p class="answer-attribution" lang="en">${line}</p>`,
+  );
+  const copy = { ...page, chapter: { ...page.chapter, isEditionPage: true as const } };
+  expect(buildAnswerPage(copy, book).html).not.toContain(line);
+});

@@ -16,6 +16,7 @@ import { reuseForChapter } from "../result-store/reuse-rendered.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderAnswerList, renderEditionMark } from "../sections/answer-html.ts";
+import { renderAttribution } from "../sections/attribution.ts";
 import { summarizeReview } from "../sections/chapter-title.ts";
 import { summarizeTests } from "../sections/test-status.ts";
 import { createChapterOptions } from "./chapter-page.ts";
@@ -67,7 +68,7 @@ export function buildAnswerPage(page: AnswerPage, book: SiteBook): Page {
     title: typeset(heading.text),
     description: page.body.find(({ kind }) => kind === "paragraph")?.text ?? heading.text,
     html: `<div class="answer-page"><article class="answer prose" data-threads-of="${escapeHtml(chapter.id)}">
-<header class="page-header not-content">${renderBreadcrumb(page)}${title}${renderStatus(page, book)}${renderEditionMark(page, book)}</header>
+<header class="page-header not-content">${renderBreadcrumb(page)}${title}${renderAttribution(page, book)}${renderStatus(page, book)}${renderEditionMark(page, book)}</header>
 ${renderEditionHeader({ ...chapter, overrides }, book)}${body}${renderSection(labels.sources, sources)}</article>
 ${renderRail(page, book)}</div>`,
     headings: [],

@@ -10,9 +10,13 @@ import type { Page } from "../pages/page.ts";
 const renderAnswerLink = ({ chapter, heading }: Pick<ListedAnswer, "chapter" | "heading">): string =>
   `<a href="${chapterUrl(chapter.id, heading.id)}">${escapeHtml(typeset(heading.text))}</a>`;
 
-/** Renders an answer's question, default, and warning. */
-export const renderAnswerLead = (answer: ListedAnswer, options: RenderOptions): string =>
-  `<h3>${renderAnswerLink(answer)}</h3>${renderExcerpt(answer.lead.concat(answer.warning ?? []), answer.chapter, options)}`;
+/**
+ * Renders an answer's question, default, and warning.
+ *
+ * @param attribution HTML to put below the question.
+ */
+export const renderAnswerLead = (answer: ListedAnswer, options: RenderOptions, attribution: string): string =>
+  `<h3>${renderAnswerLink(answer)}</h3>${attribution}${renderExcerpt(answer.lead.concat(answer.warning ?? []), answer.chapter, options)}`;
 
 /** Links a chapter's page for leaders to its answers. */
 export function renderChapterAnswers(chapter: Chapter): string {

@@ -1,0 +1,45 @@
+/** Says who wrote a stock answer. The line is part of the page's frame, so it has no block, pin, or thread. */
+import type { AnswerPage } from "./answer-pages.ts";
+import { isChangedAnswer } from "./answer-sections.ts";
+
+/** What an edition's company has done with a stock answer. */
+export interface CompanyInvolvement {
+  readonly company: string;
+  readonly isChanged: boolean;
+  /** The date of the company's latest review of the answer's chapter, as YYYY-MM-DD. */
+  readonly reviewed: string | undefined;
+}
+
+/** The sentences in one language. */
+export interface AttributionText {
+  readonly stock: string;
+  describeInvolvement(involvement: CompanyInvolvement): string;
+}
+
+export const englishAttribution: AttributionText = {
+  stock: "General advice from Fieldbook, drafted by an AI model.",
+  describeInvolvement({ company, isChanged, reviewed }) {
+    if (reviewed !== undefined)
+      return `${company} reviewed it on ${reviewed}, and ${isChanged ? "has" : "hasn’t"} changed it.`;
+    return isChanged
+      ? `${company} has changed it, but hasn’t recorded a review.`
+      : `${company} hasn’t reviewed or changed it.`;
+  },
+};
+
+/**
+ * Returns the line below an answer's title, or `undefined` if none of its text is the handbook's.
+ *
+ * @param company The edition's company, or `undefined` for the stock handbook.
+ */
+export function describeAttribution(
+  page: AnswerPage,
+  company: string | undefined,
+  text = englishAttribution,
+): string | undefined {
+  const { chapter, body } = page;
+  if (chapter.isEditionPage === true || body.every(({ override }) => override !== undefined)) return undefined;
+  if (company === undefined) return text.stock;
+  const reviewed = chapter.review?.isFromEdition === true ? chapter.review.day : undefined;
+  return `${text.stock} ${text.describeInvolvement({ company, isChanged: isChangedAnswer(page, chapter), reviewed })}`;
+}
