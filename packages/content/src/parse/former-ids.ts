@@ -5,6 +5,8 @@ import { isLeadersBlock } from "../leaders/leaders-blocks.ts";
 import type { FrontMatter } from "./front-matter.ts";
 import type { Vocabulary } from "./inline.ts";
 
+const isHashId = (id: string): boolean => /^b-[0-9a-f]{12}$/.test(id);
+
 /**
  * Collects the `formerly` IDs from a page's front matter and claims.
  *
@@ -19,6 +21,7 @@ export function collectFormerIds(
   isLenient = false,
 ): FormerIds {
   const targets = new Set(blocks.flatMap(({ kind, id }) => (kind === "heading" || kind === "claim" ? [id] : [])));
+  const ids = new Set(blocks.map(({ id }) => id));
   const formerIds = new Map<string, string>();
   for (const block of blocks) {
     if (block.kind !== "claim") continue;
@@ -30,6 +33,11 @@ export function collectFormerIds(
     if (shared !== undefined && !blocks.some((block) => block.id === id)) formerIds.set(id, shared.id);
   }
   for (const [former, current] of Object.entries(formerly)) {
+    // A hash ID changes with its text, so an edition that edits or copies the page may not have the block.
+    if (isHashId(current)) {
+      if (ids.has(current) && !ids.has(former)) formerIds.set(former, current);
+      continue;
+    }
     if (isLenient && (!targets.has(current) || targets.has(former))) continue;
     const location = { path, line: 1 };
     if (!targets.has(current)) {

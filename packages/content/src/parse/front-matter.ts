@@ -31,7 +31,7 @@ const frontMatterSchema = v.strictObject({
   summary: textSchema,
   /** The person responsible for the chapter, if any. */
   owner: v.optional(textSchema),
-  /** Maps former heading and claim IDs to current IDs. */
+  /** Maps former block IDs to current IDs. */
   formerly: v.optional(v.record(keySchema, keySchema)),
   /** Maps the IDs of headings and claims that are now in another chapter to their new locations. */
   moved: v.optional(v.record(keySchema, movedTargetSchema)),
