@@ -15,6 +15,13 @@ export const isOwnOutput = ({ dev, ino }: Stats): boolean =>
 const isUnreadable = (error: unknown): boolean =>
   ["ENOENT", "ENOTDIR", "EACCES"].includes((error as NodeJS.ErrnoException).code ?? "");
 
+/** Linux limits each user's watches (ENOSPC) and watching processes (EMFILE), and an editor can use them all. */
+const isOverLimit = (error: unknown): boolean =>
+  ["ENOSPC", "EMFILE"].includes((error as NodeJS.ErrnoException).code ?? "");
+
+const overLimitWarning =
+  "Warning: this machine has no file watches left, so changes won't be noticed until you restart Fieldbook. To free some, close an editor, or raise fs.inotify.max_user_watches and fs.inotify.max_user_instances with sysctl.\n";
+
 function tryStat(path: string): Stats | undefined {
   try {
     return lstatSync(path);
@@ -39,6 +46,7 @@ function isIgnored(root: string, path: string, isDir: boolean): boolean {
  */
 export function watchSources(roots: readonly string[], onChange: (file: string) => void): () => void {
   const watchers = new Map<string, FSWatcher>();
+  let hasWarned = false;
   const add = (root: string, dir: string): void => {
     // A directory that was deleted and created again needs a new watcher.
     watchers.get(dir)?.close();
@@ -58,7 +66,10 @@ export function watchSources(roots: readonly string[], onChange: (file: string) 
         if (entry.isDirectory() && !isIgnored(root, path, true)) add(root, path);
       }
     } catch (error) {
-      if (!isUnreadable(error)) throw error;
+      if (isUnreadable(error)) return;
+      if (!isOverLimit(error)) throw error;
+      if (!hasWarned) process.stderr.write(overLimitWarning);
+      hasWarned = true;
     }
   };
   for (const root of roots) add(root, root);
