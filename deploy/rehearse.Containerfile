@@ -1,6 +1,5 @@
-# A shell with `fieldbook` and the servers for every rehearsal. Build it in a project that has the package installed:
-#   podman build -t rehearse -f node_modules/fieldbook/deploy/rehearse.Containerfile node_modules/fieldbook
-# To run it, see `fieldbook docs guides/rehearse#use-a-container`.
+# A shell with `fieldbook` and the servers for every rehearsal. Its build context is the installed package.
+# To build and run it, see `fieldbook docs guides/rehearse#use-a-container`.
 
 # Any Debian 12 image works, if it has Node.js 24 and a user named node.
 ARG BASE=docker.io/library/node:24-bookworm-slim

@@ -52,7 +52,7 @@ async function pack() {
   process.stdout.write(`Packed: ${archive}\n`);
 }
 
-// A clone runs from source, so `npm ci` and `npx fieldbook` don't need a build. An install without dev dependencies
+// A clone runs from source, so `npm ci` and npx don't need a build. An install without dev dependencies
 // can't build at all.
 const runsSources = ["ci", "exec"].includes(process.env.npm_command ?? "") || "SKIP_PACKAGE_BUILD" in process.env;
 const buildsOnInstall = !runsSources && fs.existsSync(repoPath("node_modules", "rolldown"));

@@ -97,9 +97,9 @@ jobs:
       # Homebrew's PostgreSQL is the build that needs a locale to start.
       - run: brew install postgresql@17 && echo "$(brew --prefix postgresql@17)/bin" >> "$GITHUB_PATH"
       - run: npm ci
-      - run: npx fieldbook run quorum-register
+      - run: npx --no-install fieldbook run quorum-register
       - run: npm run test:slow -- packages/sim/src/index packages/sim/src/databases/run-migration packages/server/src/data/store
-      - run: npx fieldbook database postgres
+      - run: npx --no-install fieldbook database postgres
       - name: Serve the handbook
         run: |
           npm start &

@@ -39,9 +39,9 @@ jobs:
         env:
           FIELDBOOK_EDITION: ${{ vars.FIELDBOOK_EDITION }}
         run: |
-          count=$(npx fieldbook doctor --due --json | jq '.due | length')
+          count=$(npx --no-install fieldbook doctor --due --json | jq '.due | length')
           # Indenting makes a code block, so that a title or an owner can't become markup or a mention.
-          body=$(npx fieldbook doctor --due | tr -d '\r' | sed 's/^/    /')
+          body=$(npx --no-install fieldbook doctor --due | tr -d '\r' | sed 's/^/    /')
           printf '%s\n' "$body" >> "$GITHUB_STEP_SUMMARY"
           printf 'count=%s\nbody<<END\n%s\n\n%s\nEND\n' "$count" "See docs/reference/doctor.md for the steps." "$body" >> "$GITHUB_OUTPUT"
 

@@ -33,7 +33,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v6
       - run: npm ci -w packages/site -w packages/cli
-      - run: npx fieldbook publish site --output "$RUNNER_TEMP/site"
+      - run: npx --no-install fieldbook publish site --output "$RUNNER_TEMP/site"
         env:
           FIELDBOOK_URL: ${{ steps.pages.outputs.base_url }}
           FIELDBOOK_REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}

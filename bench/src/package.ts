@@ -110,7 +110,7 @@ const install = (name: string, tarball: string): string =>
   `mkdir ${name}; cd ${name}; echo {} > package.json; npm install --no-audit --no-fund ${tarball}`;
 const measureSize = (path: string): number => Number.parseInt(run(`du -sk ${path}`), 10) / 1_024;
 
-const fromTarball = await measureStart(`${install("new", '"$TARBALL"')}; npx fieldbook open`);
+const fromTarball = await measureStart(`${install("new", '"$TARBALL"')}; npx --no-install fieldbook open`);
 const fromClone = await measureStart('git clone --quiet "$REPOSITORY" clone; cd clone; npm start');
 report("Seconds to the first chapter", fromTarball, fromClone, 0.5);
 

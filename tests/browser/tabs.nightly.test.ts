@@ -17,7 +17,7 @@ describe.skipIf(whyNoChromium !== undefined)("a chapter", () => {
       await getTabLink(page, "practice").click();
       await page.locator('.next-card[href="/practice/rehearse-failover/"]').click();
       await page.locator('[data-copies="command"]').click();
-      expect(await page.evaluate("navigator.clipboard.readText()")).toBe("npx fieldbook rehearse failover");
+      expect(await page.evaluate("navigator.clipboard.readText()")).toBe("fieldbook rehearse failover");
       await page.getByRole("link", { name: "the runbook" }).click();
       await page.locator(".rehearsal-offer .code-copy").click();
       expect(await page.evaluate("navigator.clipboard.readText()")).toBe("fieldbook rehearse failover");

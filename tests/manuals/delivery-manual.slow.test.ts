@@ -25,7 +25,7 @@ async function run(command: string): Promise<{ code: number; out: string; err: s
   return { code, out, err };
 }
 
-const example = /^npx fieldbook (delivery --repo \.\.\/beacon.*)$/m.exec(manual)![1]!;
+const example = /^fieldbook (delivery --repo \.\.\/beacon.*)$/m.exec(manual)![1]!;
 
 describe("the example company", () => {
   it("matches the records stored in its edition", () => {

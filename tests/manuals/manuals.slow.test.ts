@@ -88,15 +88,20 @@ it("every command and flag exists", async () => {
   const silent = { out: () => undefined, err: () => undefined, interactive: false };
   const all = listCommands(await buildProgram(commands, () => true, silent, { code: 0, usageError: 2 }, {}));
   const isValid = (line: string): boolean => {
+    if (line === "help --all") return true;
     const chain = all.filter(({ path }) => `${line} `.startsWith(`${path} `));
     const known = [
       "--help",
       ...chain.flatMap(({ command }) => command.options.flatMap(({ long, short }) => [long, short])),
     ];
-    const flags = line.split(" -- ")[0]!.match(/(?<= )--?[a-z][\w-]*/g) ?? [];
+    const flags =
+      line
+        .replaceAll(/\$\(.*?\)/g, "")
+        .split(" -- ")[0]!
+        .match(/(?<= )--?[a-z][\w-]*/g) ?? [];
     return chain.length > 0 && flags.every((flag) => known.includes(flag));
   };
-  expect(findInvalid(/(?<=npx (?:--no -- )?fieldbook )[a-z](?:\\\n|[^\n`#|&])*/g, isValid)).toEqual([]);
+  expect(findInvalid(/(?<=(?:^|`|=\S+ |npx --no-install )fieldbook )[a-z](?:\\\n|[^\n`#|&])*/gm, isValid)).toEqual([]);
 });
 
 it("every page and anchor from 0.2.0 redirects to one that exists", () => {
@@ -127,7 +132,7 @@ it.each(guides)("%s is named after its tool and has at most 1,500 words", (file)
 });
 
 it.each(["check", "campaign"])("the first example in the %s guide prints what it shows", async (name) => {
-  const [, line = "", shown = ""] = /```sh\nnpx fieldbook (.*?)\n```\n\n```text\n(.*?)```/s.exec(
+  const [, line = "", shown = ""] = /```sh\nfieldbook (.*?)\n```\n\n```text\n(.*?)```/s.exec(
     read(`docs/guides/${name}.md`),
   )!;
   const { out } = await runFieldbook(...line.split(" ").map((arg) => (arg.startsWith("docs/") ? repoPath(arg) : arg)));

@@ -1,4 +1,4 @@
-// Plays the README's incident from the installed package, because its command names a file there.
+// Plays the README's incident from the installed package, which has to find it by name.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -19,14 +19,15 @@ it.skipIf(!canRehearse)("prints the rehearsal's debrief as shown", { timeout: 90
   // The test runner has already built it if the CLI's tests use it too.
   if (process.env["TEST_INSTALLED_CLI"] === undefined) await buildTarball();
   await installTarball(project);
-  const env = { XDG_STATE_HOME: join(project, "state") };
+  const PATH = `${join(project, "node_modules", ".bin")}:${process.env["PATH"]}`;
+  const env = { PATH, XDG_STATE_HOME: join(project, "state") };
   const runShell = (line: string) => runProgram("sh", ["-c", line], { cwd: project, env, timeout: 300 });
 
-  const command = findCommand("npx fieldbook rehearse");
+  const command = findCommand("fieldbook rehearse");
   // There's no terminal here.
   const started = await runShell(`${command} --detach`);
   expect(started.exitCode, started.stderr).toBe(0);
-  const send = (line: string) => runShell(`npx fieldbook rehearse ${/--in \w+/.exec(started.stdout)![0]} '${line}'`);
+  const send = (line: string) => runShell(`fieldbook rehearse ${/--in \w+/.exec(started.stdout)![0]} '${line}'`);
   await send(/If you type `(.+?)`/.exec(readme)![1]!);
   const { exitCode, stdout, stderr } = await send("exit");
   expect(exitCode, stderr).toBe(1);

@@ -65,7 +65,7 @@ it("serves the handbook", async () => {
 });
 
 it("creates an edition that passes its check", { timeout: 300_000 }, async () => {
-  for (const command of [findCommand("npx fieldbook edition new"), "npm test --prefix ours"]) {
+  for (const command of [`npx --no-install ${findCommand("fieldbook edition new")}`, "npm test --prefix ours"]) {
     const { exitCode, stdout, stderr } = await runShell(command);
     expect(exitCode, `${stdout}${stderr}`).toBe(0);
   }
@@ -83,16 +83,16 @@ it("runs the test commands", { timeout: 600_000 }, async () => {
   }
 });
 
-it("has no shell block that neither the README's tests nor package.slow.test.ts runs", () => {
+it("has no shell block that neither the README's tests nor the package's run", () => {
   expect(commands.map((command) => command.split(" ").slice(0, 3).join(" "))).toEqual([
+    "npm install -g",
+    "fieldbook open",
     "npm start",
     "npm test",
-    "npm install ./fieldbook-VERSION.tgz",
-    "npx fieldbook open",
-    "npx fieldbook rehearse",
-    "npx fieldbook edition",
-    "npx fieldbook open",
-    "npx fieldbook serve",
+    "fieldbook rehearse forgotten-job",
+    "fieldbook edition new",
+    "fieldbook open ours",
+    "fieldbook serve ours",
     "npm run test:slow",
     "npm run verify",
   ]);

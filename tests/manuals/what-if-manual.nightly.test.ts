@@ -35,7 +35,7 @@ it(
   "the manual's command prints what the manual shows, and writes a graph that runs",
   { timeout: 120_000 },
   async () => {
-    const command = /^npx fieldbook (whatif .*)$/m.exec(manual)![1]!;
+    const command = /^fieldbook (whatif .*)$/m.exec(manual)![1]!;
     const documented = /It prints:\n\n```\n(.*?)```/s.exec(manual)![1]!;
     const { code, out } = await run(command);
     expect(out).toBe(documented);

@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
+import { delimiter, dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { listSearchEntries } from "@fieldbook/content/internal";
 import { runSystem } from "@fieldbook/engine";
@@ -28,6 +28,7 @@ import { readDocs } from "../../packages/cli/src/commands/docs/read-docs.ts";
 import { buildTarball, installTarball, tarball } from "../../tools/package/install-package.mjs";
 import { listLinkedFiles, listMarkdownFiles } from "../../tools/serving/linked-files.mjs";
 import { binPath, repoPath, pinnedNode } from "../../tools/shared/paths.mjs";
+import { listFilesWithBareNpx } from "../manuals/bare-npx.ts";
 import { firstExamples, normalizeOutput } from "../manuals/first-examples.ts";
 import { testJourney } from "./journey.ts";
 
@@ -141,6 +142,16 @@ it("has every manual, and every file that its Markdown links to", () => {
   expect(files.filter((file) => !existsSync(join(installed, file)))).toEqual([]);
 });
 
+it("never has npx look for Fieldbook on npm, in its site, manuals, messages, or a new edition", () => {
+  expect(runFieldbook("edition", "new", "scanned").code).toBe(0);
+  const entries = globSync(["node_modules/fieldbook/**", "scanned/{**,.github/**}"], { cwd: dir, withFileTypes: true });
+  const files = entries
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(dir, join(entry.parentPath, entry.name)));
+  expect(files).toEqual(expect.arrayContaining(["node_modules/fieldbook/site/index.html", "scanned/README.md"]));
+  expect(listFilesWithBareNpx(dir, files)).toEqual([]);
+}, 180_000);
+
 it("prints the version and commit it was built from", () => {
   expect(runFieldbook("--version").out).toBe(`${release}\n`);
 });
@@ -239,7 +250,7 @@ it("tests a PostgreSQL database with the bundled client", async () => {
 describe("the first example", () => {
   const project = join(dir, "guides");
   const passing = new Set(["database", "delivery", "docs", "drill", "edition", "import", "rehearse"]);
-  // The installed command and the pinned Node stand in for npx, which could download either.
+  // The pinned Node stands in for `npx node`, which could download it.
   const PATH = [join(dir, "node_modules", ".bin"), dirname(pinnedNode), process.env["PATH"]].join(delimiter);
   const runScript = (script: string) =>
     runProgram("bash", ["-ec", `npx() { "$@"; }\n${script}`], { cwd: project, env: { PATH }, timeout: 290 });
@@ -248,7 +259,9 @@ describe("the first example", () => {
     mkdirSync(project);
     symlinkSync(join(dir, "node_modules"), join(project, "node_modules"));
     writeFileSync(join(project, "package.json"), "{}");
-    const copy = await runScript(/^mkdir -p docs .*/m.exec(readDocPage("reference/package.md"))![0]);
+    const copy = await runScript(
+      `package=node_modules/fieldbook; ${/^mkdir -p docs .*/m.exec(readDocPage("reference/package.md"))![0]}`,
+    );
     expect(copy.exitCode, copy.stderr).toBe(0);
   });
 
@@ -264,7 +277,7 @@ describe("the first example", () => {
 
   it("of the publish guide works for an edition, with `html` standing in for the much slower `site`", async () => {
     const published = await runScript(
-      `npx fieldbook edition new mine/ours --title "Harbor Handbook"; FIELDBOOK_EDITION=mine/ours npx fieldbook publish html -o "Ann's book.html"`,
+      `fieldbook edition new mine/ours --title "Harbor Handbook"; FIELDBOOK_EDITION=mine/ours fieldbook publish html -o "Ann's book.html"`,
     );
     expect(published.exitCode, published.stderr).toBe(0);
     expect(readFileSync(join(project, "Ann's book.html"), "utf8")).toMatch(/<title>[^<]*Harbor Handbook/);

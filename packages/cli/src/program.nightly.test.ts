@@ -289,7 +289,7 @@ describe("fieldbook verify", () => {
 
   it("suggests a command that shows the claim's bug", async () => {
     const { out } = await runFieldbook("verify", "a-sum-heard-twice-counts-twice", "--threads", "1");
-    expect(out).toMatch(/: npx fieldbook shrink crdt-counters --mutant merge-adds\n$/);
+    expect(out).toMatch(/: fieldbook shrink crdt-counters --mutant merge-adds\n$/);
   });
 
   it("exits with 1 when a claim's expectation is inverted", async () => {

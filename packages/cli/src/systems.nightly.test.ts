@@ -31,7 +31,7 @@ describe("fieldbook campaign", () => {
     expect(code).toBe(1);
     expect(out).toMatch(/✕ violated in \d+ of 12 runs/);
     const seed = /seed (\d+): one-at-a-time/.exec(out)![1]!;
-    expect(out).toContain(`npx fieldbook shrink lamport-mutual-exclusion --mutant no-tie-break\n`);
+    expect(out).toContain(`fieldbook shrink lamport-mutual-exclusion --mutant no-tie-break\n`);
     const report = JSON.parse((await runFieldbook(...args, "--json")).out) as { violations: { seed: number }[] };
     expect(String(report.violations[0]!.seed)).toBe(seed);
   });
@@ -96,7 +96,7 @@ describe("fieldbook shrink and replay", () => {
     expect(out).toMatch(/ms {2}c\d {2}receives reply: take → 1\n/);
     expect(out).toMatch(/Without the crash of n1 from .* the failure goes away\./);
     expect(out).toMatch(/The correct system with the same faults and requests: ✓ holds\.\n$/);
-    expect(err).toContain(`npx fieldbook replay ${saved} --system ${tickets}\n`);
+    expect(err).toContain(`fieldbook replay ${saved} --system ${tickets}\n`);
   });
 
   it("print node logs", async () => {

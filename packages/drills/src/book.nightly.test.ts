@@ -91,7 +91,7 @@ describe("the handbook's drills", () => {
     });
 
     it("matches its stored outcomes", () => {
-      expect(fingerprint, `Run: npx fieldbook drill check book/drills/${id}.drill.yaml --write`).toBe(
+      expect(fingerprint, `Run: npx --no-install fieldbook drill check book/drills/${id}.drill.yaml --write`).toBe(
         computeFingerprint(drill),
       );
     });

@@ -26,7 +26,7 @@ const renderProofsPointer = (): Element[] => [
   ]),
   element("p", {}, [
     "To reproduce a claim, run ",
-    element("code", {}, ["npx fieldbook verify"]),
+    element("code", {}, ["fieldbook verify"]),
     " with the name that’s printed under it.",
   ]),
 ];
@@ -34,7 +34,7 @@ const renderProofsPointer = (): Element[] => [
 const renderProofs = (content: Proofs["content"]): Element[] => [
   element("p", {}, [
     `${proofsIntro} Here are the models, what they leave out, the results with their confidence intervals, and the parameters. To reproduce a claim, run `,
-    element("code", {}, ["npx fieldbook verify"]),
+    element("code", {}, ["fieldbook verify"]),
     " with its name.",
   ]),
   inColumns(content),

@@ -13,7 +13,7 @@ it("reports the smallest failing run and the command to reproduce it", () => {
   const fail = (): void => testSystem(raft, { runs: 200, file: "raft.ts", settings, budget: 200 });
   expect(fail).toThrow(SystemFailure);
   expect(fail).toThrow(
-    / ms {2}n\d[^]*The correct system under the same faults: holds[^]*npx fieldbook shrink raft\.ts --seed \d+ --mutant half-elects$/u,
+    / ms {2}n\d[^]*The correct system under the same faults: holds[^]*npx --no-install fieldbook shrink raft\.ts --seed \d+ --mutant half-elects$/u,
   );
 });
 

@@ -37,7 +37,7 @@ function formatReplayHint(file: string, seed: number, settings: SystemSettings):
   }
   const flags = { ...numbers, faults: kinds?.join(",") ?? faults, schedule };
   const options = Object.entries(flags).flatMap(([name, value]) => (value === undefined ? [] : `--${name} ${value}`));
-  return ["npx fieldbook shrink", file, `--seed ${seed}`, ...options].join(" ");
+  return ["npx --no-install fieldbook shrink", file, `--seed ${seed}`, ...options].join(" ");
 }
 
 /**

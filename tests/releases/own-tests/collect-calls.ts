@@ -57,7 +57,7 @@ export const listExamples = (checkout: string): Call[] =>
   globSync("docs/**/*.md", { cwd: checkout })
     .toSorted()
     .flatMap((source) =>
-      [...readFileSync(join(checkout, source), "utf8").matchAll(/^npx fieldbook (.*docs\/examples\/.*)/gm)].map(
+      [...readFileSync(join(checkout, source), "utf8").matchAll(/^(?:npx )?fieldbook (.*docs\/examples\/.*)/gm)].map(
         ([, line]) => {
           const args = splitArguments(line!.replaceAll('"', "'"));
           if (!isReplayed(args)) return { skipped: "belongs to a command that isn't replayed" };

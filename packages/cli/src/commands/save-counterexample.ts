@@ -17,5 +17,5 @@ export function saveCounterexample(
 ): void {
   writeFile(save, `${JSON.stringify(counterexample, null, 2)}\n`, force);
   const systemFlag = name === counterexample.system ? "" : ` --system ${name}`;
-  terminal.err(`Wrote ${save}. To replay it: npx fieldbook replay ${save}${systemFlag}\n`);
+  terminal.err(`Wrote ${save}. To replay it: fieldbook replay ${save}${systemFlag}\n`);
 }

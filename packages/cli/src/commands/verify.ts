@@ -137,7 +137,7 @@ function formatCounterexampleHint({ experiment, parameters }: Claim): string {
   const system = systems.find(({ id }) => id === experiment.system);
   const bug = system?.mutants.find(({ id }) => id === parameters["mistake"]);
   if (system === undefined || bug === undefined) return "";
-  return `To see a minimal counterexample: npx fieldbook shrink ${system.id} --mutant ${bug.id}\n`;
+  return `To see a minimal counterexample: fieldbook shrink ${system.id} --mutant ${bug.id}\n`;
 }
 
 /** @throws UserError that suggests similar claim IDs. */

@@ -82,7 +82,7 @@ const findUnproved = (chapter: Chapter, { proofs, refuted }: CriteriaContext): r
       return {
         place: locateClaim(chapter, claim),
         problem: `The claim "${claim}" isn't verified with the current engine.`,
-        mend: `Run: fieldbook verify ${claim} --write`,
+        mend: `Run: npx --no-install fieldbook verify ${claim} --write`,
       };
     });
 
@@ -118,7 +118,7 @@ const findIncorrectNumbers = (chapter: Chapter, { claims, proofs }: CriteriaCont
 
 function findMissingControl(chapter: Chapter, { proofs }: CriteriaContext): readonly Problem[] {
   if (chapter.claims.some((claim) => proofs.get(claim)?.sides.control.met === true)) return [];
-  const hint = `Add one with ::claim{id="…"} and verify it: fieldbook verify --changed --write`;
+  const hint = `Add one with ::claim{id="…"} and verify it: npx --no-install fieldbook verify --changed --write`;
   return [
     {
       place: toLocation(chapter, 1),

@@ -77,7 +77,7 @@ export function lookUp<Entry>(
 
 /** Looks up a source. The error explains how to add one. */
 export const lookUpSource = (sources: Sources, key: string, location: SourceLocation, kind = "source"): Source =>
-  lookUp(sources, kind, key, location, " To add one, run `npx fieldbook new source --help`.");
+  lookUp(sources, kind, key, location, " To add one, run `npx --no-install fieldbook new source --help`.");
 
 /**
  * Resolves a current or former claim ID to the current ID.

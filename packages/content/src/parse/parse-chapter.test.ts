@@ -218,7 +218,7 @@ const errorCases: readonly ErrorCase[] = [
     passage: 'key="treynor-2017"',
     replacement: 'key="treynor-2018"',
     line: 26,
-    says: 'Unknown source "treynor-2018". Did you mean "treynor-2017"? To add one, run `npx fieldbook new source',
+    says: 'Unknown source "treynor-2018". Did you mean "treynor-2017"? To add one, run `npx --no-install fieldbook new source',
   },
   {
     label: "an unknown term",

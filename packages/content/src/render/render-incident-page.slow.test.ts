@@ -20,7 +20,7 @@ it("shows the command, and folds the fault and the hints", () => {
   const { book, html, visible, folded } = render(page("sh fault may-change=orders.id"));
   expect(book.warnings).toEqual([]);
   expect(folded).toEqual([expect.stringContaining("break-it"), expect.stringMatching(/Look\..*More.*Fix\./s)]);
-  expect(visible).toMatch(/npx fieldbook rehearse pages\/a\.md.*Down\..*Hints.*Actions.*Later\./s);
+  expect(visible).toMatch(/npx --no-install fieldbook rehearse pages\/a\.md.*Down\..*Hints.*Actions.*Later\./s);
   expect(visible).not.toMatch(/break-it|Look\.|Fix\./);
   // Threads find a block by its ID.
   for (const { id } of book.pages[0]!.blocks) expect(html).toContain(`id="${id}"`);

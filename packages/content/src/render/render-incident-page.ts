@@ -39,7 +39,7 @@ function renderCommand(file: string): Element {
       element("a", { href: "/docs/guides/rehearse-your-own/" }, [text("play this incident")]),
       text(" on Linux, run this in the edition’s directory before you read on:"),
     ]),
-    element("pre", { tabIndex: 0 }, [element("code", {}, [text(`npx fieldbook rehearse ${path}`)])]),
+    element("pre", { tabIndex: 0 }, [element("code", {}, [text(`npx --no-install fieldbook rehearse ${path}`)])]),
   ]);
 }
 

@@ -64,7 +64,7 @@ function readWithProofs(
   getProofs: () => ReturnType<typeof readProofs>,
 ): StoredEvidence | undefined {
   const path = join(dir, `${claimId}.json`);
-  const hint = `Recreate it: npx fieldbook verify ${claimId} --write`;
+  const hint = `Recreate it: npx --no-install fieldbook verify ${claimId} --write`;
   const data = readJson(path, hint);
   if (data === undefined) return undefined;
   if (!isStoredResult(data)) throw new EvidenceError(`${path} is incomplete. ${hint}`);
@@ -102,7 +102,10 @@ function isStoredResult(data: unknown): data is StoredResult {
 }
 
 const readProofs = (dir: string): Readonly<Record<string, Proof>> =>
-  (readJson(join(dir, proofsFile), "Recreate it: npx fieldbook verify --write") ?? {}) as Record<string, Proof>;
+  (readJson(join(dir, proofsFile), "Recreate it: npx --no-install fieldbook verify --write") ?? {}) as Record<
+    string,
+    Proof
+  >;
 
 /** Also removes the proofs of claims whose files are gone. */
 export function writeEvidence(dir: string, { claim, says, engine, date, sides, figure }: StoredEvidence): void {

@@ -47,11 +47,14 @@ export function isInstalled(name: string, dir = sourceDir): boolean {
   return existsSync(join(dir, "node_modules", name)) || (dirname(dir) !== dir && isInstalled(name, dirname(dir)));
 }
 
+/** npm's global `node_modules` is the only one that has no `package.json` beside it. */
+const isGlobal = (): boolean => !existsSync(join(sourceDir.split("/node_modules/")[0]!, "package.json"));
+
 /** Returns the command that installs optional packages, at the versions that a clone has. */
 export function formatInstallCommand(names: readonly string[]): string {
   if (!isPackaged) return "npm ci";
   const versions = readPrebuilt<Readonly<Record<string, string>>>("optional-packages");
-  return `npm install ${names.map((name) => `${name}@${versions[name]}`).join(" ")}`;
+  return `npm install ${isGlobal() ? "-g " : ""}${names.map((name) => `${name}@${versions[name]}`).join(" ")}`;
 }
 
 /** The command that builds a site, for error messages. */

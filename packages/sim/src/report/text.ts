@@ -46,7 +46,7 @@ export function formatFailure(message: string, result: RunResult, rerun: RunResu
     `Seed ${seed} fails with ${count}${shrunk}. ${fidelity}${formatMode(result.databaseMode)}`,
     formatEvidence(result),
     `Replay: simulate(test, { replay: "${formatReplay(result)}" })\n` +
-      `Chapter: http://localhost:4321/${chapter}/ (npx fieldbook docs ${chapter.split("/")[1]})`,
+      `Chapter: http://localhost:4321/${chapter}/ (npx --no-install fieldbook docs ${chapter.split("/")[1]})`,
   ].join("\n\n");
 }
 

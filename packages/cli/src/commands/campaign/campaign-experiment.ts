@@ -66,7 +66,7 @@ function describe(experiment: AnyExperiment, { name }: RunRequest, { properties,
       `  Seed ${first}: ${says}`,
       ...others,
       "",
-      `To reproduce it: npx fieldbook run ${name} --seed ${first}`,
+      `To reproduce it: fieldbook run ${name} --seed ${first}`,
     ];
   });
   const limitations = `What the model leaves out: ${experiment.leavesOut}`;

@@ -39,7 +39,7 @@ export function describeTally({ system, settings, seeds, rerunArgs }: CampaignRe
   ];
   // Without a seed, `shrink` searches for the run that shrinks the most.
   const canShrink = tally.violations.some(({ kind }) => kind !== endless);
-  if (canShrink && rerunArgs !== undefined) lines.push(`To minimize it: npx fieldbook shrink ${rerunArgs}`, "");
+  if (canShrink && rerunArgs !== undefined) lines.push(`To minimize it: fieldbook shrink ${rerunArgs}`, "");
   if (loadedSystem !== undefined) lines.push(`What the model leaves out: ${loadedSystem.leavesOut}`);
   return `${lines.join("\n")}\n`;
 }

@@ -57,7 +57,7 @@ it("runs an experiment that a file exports, and says which options need a system
   const { code, out } = await runCampaign(file, "--runs", "10");
   expect(code).toBe(1);
   expect(out).toMatch(/violated in \d of 10 runs\n {2}Seed 3: .*the success rate is \d+%\./);
-  expect(out).toContain(`npx fieldbook run ${file} --seed 3`);
+  expect(out).toContain(`fieldbook run ${file} --seed 3`);
   expect((await runCampaign(file, "--nodes", "3")).err).toContain("--nodes doesn't apply");
   for (const flag of ["--timeout", "--patience"]) {
     expect(await runCampaign(file, "--runs", "10", flag, "60")).toMatchObject({ code, out });

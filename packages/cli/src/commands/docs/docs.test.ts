@@ -132,5 +132,5 @@ it.each([
 
 it("never has an assistant download a package that has Fieldbook's name", async () => {
   const { out } = await runFieldbook("docs", "--skill");
-  expect(new Set(out.match(/\bnpx \S+/g))).toEqual(new Set(["npx --no"]));
+  expect(new Set(out.match(/\bnpx \S+/g))).toEqual(new Set(["npx --no-install"]));
 });

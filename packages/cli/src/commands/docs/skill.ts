@@ -1,14 +1,12 @@
 import { fileURLToPath } from "node:url";
 import type { Environment } from "../../command-line.ts";
 import { readTextFile } from "../../files.ts";
+import { quoteForShell } from "../../shell-quote.ts";
 import type { Terminal } from "../../terminal.ts";
 import { findSource } from "./find-source.ts";
 import { describeStaleness, loadDocs } from "./load-docs.ts";
 
 const packageFiles = new URL("../../../package-files/", import.meta.url);
-
-const quoteForShell = (text: string): string =>
-  /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
 /**
  * Returns the skill, adapted to the selected edition. An unreadable edition is only a warning, because the skill has no
@@ -28,7 +26,7 @@ export async function createSkill(
     const argument = from || environment[source.namedBy];
     if (argument)
       skill = skill.replaceAll(
-        "npx --no -- fieldbook docs",
+        "npx --no-install fieldbook docs",
         (command) => `${command} --from ${quoteForShell(argument)}`,
       );
     const { docs, stale } = await loadDocs(source, environment, terminal);

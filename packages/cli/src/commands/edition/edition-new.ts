@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { writeFile } from "../../files.ts";
+import { quoteForShell } from "../../shell-quote.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { findPackageSource, parsePackageOption } from "./package-source.ts";
@@ -67,7 +68,7 @@ function createEdition(dir: string, options: NewOptions): string {
     writeFile(join(path, file), text, false);
   }
   const advice = writeProjectFiles(dir, title, source);
-  return `Created ${dir}. Next: put Markdown files in ${join(dir, "pages")}, then run fieldbook open ${dir}\n${advice}`;
+  return `Created ${dir}. Next: put Markdown files in ${join(dir, "pages")}, then run fieldbook open ${quoteForShell(dir)}\n${advice}`;
 }
 
 const buildStarterYaml = (title: string, owner: string): string => `title: ${JSON.stringify(title)}
@@ -97,12 +98,12 @@ company: ${JSON.stringify(title)}
 #     text: |
 #       Our gateway's queue is limited to 2,000 requests.
 
-# Our own numbers: fieldbook edition verify reruns the claims with them.
+# Our own numbers. To rerun the claims with them: npx --no-install fieldbook edition verify .
 # claims:
 #   - claim: twenty-hard-dependencies
 #     why: We have 35 hard dependencies.
 #     parameters: { dependencies: 35 }
 #     expect: { value: 96.5588, formula: 0.999^35 }
 
-# After each change: fieldbook edition pin <dir>
+# After each change: npx --no-install fieldbook edition pin .
 `;

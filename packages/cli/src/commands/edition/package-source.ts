@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { UserError } from "../../terminal.ts";
 
 /** Where an edition gets Fieldbook. It's never a name on npm, which isn't ours. */
-export type PackageSource = { readonly tarball: string } | { readonly url: string };
+export type PackageSource = { readonly tarball: string } | { readonly url: string } | { readonly installedDir: string };
 
 /** The URLs that npm clones even without `git+`: a repository's page on a host that it knows. */
 const hostedRepositories = [
@@ -82,6 +82,10 @@ export function findCloneSource(clone: string): PackageSource | undefined {
   return parseSource(`${url.startsWith("git:") ? "" : "git+"}${url}#${commit}`, clone);
 }
 
-/** Finds where the running Fieldbook came from. */
-export const findPackageSource = (): PackageSource | undefined =>
-  packageDir === undefined ? findCloneSource(sourceDir) : findInstalledSource(packageDir);
+/** Finds where the running Fieldbook came from. npm keeps no record of a global install, so it's its own source. */
+export function findPackageSource(): PackageSource | undefined {
+  if (packageDir === undefined) return findCloneSource(sourceDir);
+  // After an install from Git, this directory has no manifest.
+  const canPack = existsSync(join(packageDir, "package.json"));
+  return findInstalledSource(packageDir) ?? (canPack ? { installedDir: packageDir } : undefined);
+}

@@ -1,6 +1,8 @@
 import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { addLines, writeFile } from "../../files.ts";
+import { isUserError } from "../../terminal.ts";
+import { packInstalled } from "./pack-installed.ts";
 import type { PackageSource } from "./package-source.ts";
 
 /** Unlike npx, a script never downloads a package that happens to have Fieldbook's name. */
@@ -44,7 +46,7 @@ npm run serve   # the team server, which needs Node 24
 
 To upgrade, put the new tarball in \`vendor/\` and run \`npm install ./vendor/FILE.tgz\`, or install its Git URL. Don't run \`npm install fieldbook\`: that name on npm isn't Fieldbook's.
 
-For the manual, run \`npx --no -- fieldbook docs guides/edition\`.
+For the manual, run \`npx --no-install fieldbook docs guides/edition\`.
 `;
 
 /** Returns the dependency's specifier. A tarball is copied into the edition, so that colleagues and CI have it too. */
@@ -54,10 +56,22 @@ function addDependency(dir: string, source: PackageSource): string {
     addLines(join(dir, ".npmrc"), [source.url.startsWith("http") ? "allow-remote=root" : "allow-git=root"]);
     return source.url;
   }
-  const file = `vendor/${basename(source.tarball)}`;
   mkdirSync(join(dir, "vendor"));
+  if ("installedDir" in source) return `file:vendor/${packInstalled(source.installedDir, join(dir, "vendor"))}`;
+  const file = `vendor/${basename(source.tarball)}`;
   copyFileSync(source.tarball, join(dir, file));
   return `file:${file}`;
+}
+
+/** Returns the dependency's specifier, or the reason that there's none. The edition can be previewed without one. */
+function tryAddDependency(dir: string, source: PackageSource | undefined): { fieldbook?: string; problem?: string } {
+  if (source === undefined) return { problem: "this copy's source is unknown" };
+  try {
+    return { fieldbook: addDependency(dir, source) };
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    return { problem: error.message };
+  }
 }
 
 /**
@@ -66,7 +80,7 @@ function addDependency(dir: string, source: PackageSource): string {
  * @returns A line for the user if the project won't install elsewhere, or else an empty string.
  */
 export function writeProjectFiles(dir: string, title: string, source: PackageSource | undefined): string {
-  const fieldbook = source && addDependency(dir, source);
+  const { fieldbook, problem } = tryAddDependency(dir, source);
   const manifest = { name: basename(resolve(dir)), private: true, scripts, dependencies: { fieldbook } };
   writeFile(join(dir, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`, false);
   writeFile(join(dir, "README.md"), formatReadme(title), false);
@@ -74,9 +88,9 @@ export function writeProjectFiles(dir: string, title: string, source: PackageSou
   const workflowFile = join(dir, ".github", "workflows", "check-edition.yml");
   mkdirSync(dirname(workflowFile), { recursive: true });
   if (!existsSync(workflowFile)) writeFile(workflowFile, workflow, false);
-  const fix = `Before you share it, run npm install there with Fieldbook's tarball or Git URL.\n`;
+  const fix = `Before you share it, run npm install there with Fieldbook's tarball or Git URL, or create it again with --package.\n`;
   if (source === undefined || fieldbook === undefined)
-    return `It doesn't depend on Fieldbook yet, because this copy's source is unknown. ${fix}`;
+    return `It doesn't depend on Fieldbook yet, because ${problem}. ${fix}`;
   if ("url" in source && source.url.includes("?")) {
     return "Warning: Fieldbook's URL in package.json has a query string. If that holds a token, remove it before you commit.\n";
   }

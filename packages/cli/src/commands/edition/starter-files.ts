@@ -30,7 +30,7 @@ on requests that had already timed out, and the retries kept the queue full. Thi
 - [x] Limit each instance's queue to 20 requests.
 - [ ] Give clients a retry budget.
 `,
-  "pages/postmortems/example.yaml": `# A service graph. Sketch your own in the playground and download it, or run: fieldbook import --help
+  "pages/postmortems/example.yaml": `# A service graph. Sketch your own in the playground and download it, or run: npx --no-install fieldbook import --help
 name: Checkout
 duration: 3 min
 

@@ -51,8 +51,8 @@ export function addNew(program: Command, terminal: Terminal): void {
       await writeValidated(draft.files, draft.claim, getToday());
       terminal.out(
         `Wrote ${[...draft.files.keys()].map((file) => `book/${file}`).join(", ")}.\n` +
-          `Its claim "${draft.claim}" is based on "${options.like}" and is verified. Change it, then run: fieldbook verify ${draft.claim} --write\n` +
-          `To list the remaining placeholders in the text and the claim: fieldbook doctor ${id}\n`,
+          `Its claim "${draft.claim}" is based on "${options.like}" and is verified. Change it, then run: npx --no-install fieldbook verify ${draft.claim} --write\n` +
+          `To list the remaining placeholders in the text and the claim: npx --no-install fieldbook doctor ${id}\n`,
       );
     });
   newCommand
@@ -71,8 +71,8 @@ export function addNew(program: Command, terminal: Terminal): void {
       await writeValidated(files, id, getToday());
       terminal.out(
         `Wrote ${[...files.keys()].map((file) => `book/${file}`).join(", ")}. The claim is based on "${options.like}" and is verified.\n` +
-          `Change it, then run: fieldbook verify ${id} --write\n` +
-          `To list the remaining placeholders: fieldbook doctor ${options.chapter}\n`,
+          `Change it, then run: npx --no-install fieldbook verify ${id} --write\n` +
+          `To list the remaining placeholders: npx --no-install fieldbook doctor ${options.chapter}\n`,
       );
     });
   addNewSource(newCommand, terminal);

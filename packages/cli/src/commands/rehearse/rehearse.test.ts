@@ -36,6 +36,7 @@ const utf16 = Buffer.from("\uFEFF# Look\r\n\r\n```sql\r\nSELECT 1\r\n```\r\n", "
 it.each([
   [["failovr"], 'Unknown incident "failovr". Did you mean "failover"?'],
   [["failover"], "There's no terminal here. Add --detach"],
+  [["forgotten-job", "--runbook"], "The handbook has no runbook for your incident"],
   [["--runbook", "failover"], "Name the incident first"],
   [["failover", "--runbook", "--seed", "-1"], "--seed takes an integer from 0"],
   [["failover", "--runbook", "--detach"], "cannot be used with"],

@@ -10,7 +10,7 @@ const { dir, writeTempFile } = useTempDir();
 describe("the commands in docs/guides/slo.md", () => {
   const manual = readFileSync(join(root, "docs/guides/slo.md"), "utf8");
   /** The manual's commands, with absolute input paths and with output going to a temporary directory. */
-  const commands = [...manual.matchAll(/^npx fieldbook (.*)$/gm)].map(([, line]) =>
+  const commands = [...manual.matchAll(/^fieldbook (.*)$/gm)].map(([, line]) =>
     line!
       .split(" ")
       .map((arg) =>

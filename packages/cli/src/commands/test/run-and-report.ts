@@ -53,7 +53,7 @@ async function writeFiles(report: Report, text: string, options: OutputOptions, 
   const recording = { ...run, result: run.result };
   if (save !== undefined) {
     writeFile(save, formatSavedTest(recording), force);
-    err(`Wrote ${save}. To replay it: npx fieldbook replay ${save}\n`);
+    err(`Wrote ${save}. To replay it: fieldbook replay ${save}\n`);
   }
   if (html !== undefined) {
     const { renderHtmlReport } = await import("./html-report.ts");

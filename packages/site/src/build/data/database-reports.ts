@@ -27,7 +27,7 @@ export function readDatabaseReports(directory = join(bookDir, "databases")): rea
     throw new ContentError(
       { path, line: 1 },
       `The stored results are invalid: ${problem}.`,
-      `Regenerate them: npx fieldbook database ${product} --all --runs 5 --json > ${path}`,
+      `Regenerate them: npx --no-install fieldbook database ${product} --all --runs 5 --json > ${path}`,
     );
   });
 }

@@ -123,7 +123,7 @@ const formatTemplate = ({ id, heading }: AnswerPage): string =>
     "<!-- Write your answer below, starting with the default. It replaces the handbook's whole answer. -->\n",
     heading.answer === undefined
       ? ""
-      : `<!-- To start from the handbook's text, run: npx fieldbook docs --source ${id} -->\n`,
+      : `<!-- To start from the handbook's text, run: npx --no-install fieldbook docs --source ${id} -->\n`,
   ].join("");
 
 /**

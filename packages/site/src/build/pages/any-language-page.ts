@@ -118,7 +118,7 @@ export function buildAnyLanguagePage(): Page {
     html: `<p>The lab’s protocols run in this page. You can test your own programs the same way on your machine: the CLI runs them as a cluster, partitions the network, and checks what their clients observe. A node reads messages from standard input and prints its own, one JSON object per line. Here’s a complete node:</p>
 ${renderCodeBlock(readFirstNodeExample(), "A node in Python")}
 <p>Save it as <code>node.py</code>, make it executable, and test it:</p>
-${renderCodeBlock("npx fieldbook test -w echo --bin ./node.py --node-count 1 --time-limit 10", "The command")}
+${renderCodeBlock("fieldbook test -w echo --bin ./node.py --node-count 1 --time-limit 10", "The command")}
 <p>These are the six <a href="https://fly.io/dist-sys/">Gossip Glomers</a> challenges. Each begins with a first attempt that looks right. Read it and look for the bug before you read the test output. The programs use a small library, <code>node</code>, which is in the same directory of the repository, <code>docs/examples/any-language</code>.</p>
 ${challenges.map(renderSection).join("\n")}
 <h2 id="further">Next steps</h2>

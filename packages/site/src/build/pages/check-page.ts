@@ -47,7 +47,7 @@ Maelstrom, or Porcupine, to see whether it’s consistent and which operations c
 <a href="/consistency-map/">the consistency map</a> explains each guarantee.</p>
 <h2 id="on-the-command-line">On the command line</h2>
 <p>The CLI has the same checkers:</p>
-<pre tabindex="0"><code>npx fieldbook check history.edn --html history.html</code></pre>`,
+<pre tabindex="0"><code>fieldbook check history.edn --html history.html</code></pre>`,
     headings: [],
     hasToc: false,
   };

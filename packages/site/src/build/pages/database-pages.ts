@@ -71,8 +71,8 @@ ${renderTable(
   rows,
 )}
 <h2 id="test-your-own">Test your own</h2>
-<pre tabindex="0"><code>npx fieldbook database sqlite
-npx fieldbook database --url postgres://me@127.0.0.1:5432/empty_test</code></pre>
+<pre tabindex="0"><code>fieldbook database sqlite
+fieldbook database --url postgres://me@127.0.0.1:5432/empty_test</code></pre>
 ${limits}`,
   );
   return { ...page, layout: "index" };
@@ -89,7 +89,7 @@ function buildProductPage(report: Report, checkerUrls: CheckerUrls): Page {
 <a href="/databases/">See all databases</a>.</p>
 ${renderReport(report, checkerUrls)}
 <h2 id="reproduce-it">Reproduce it</h2>
-<pre tabindex="0"><code>npx fieldbook database ${product} --all</code></pre>
+<pre tabindex="0"><code>fieldbook database ${product} --all</code></pre>
 ${limits}`,
   );
 }

@@ -13,5 +13,5 @@ it("plays an incident's page by its file's name, which may differ from its URL",
   mkdirSync(join(dir, "pages"));
   writeFileSync(join(dir, "pages/May Outage.md"), "# Outage\n\n## Alert\n\nDown.\n\n~~~sh fault\ntrue\n~~~\n");
   const group = listOrdinaryPageGroups(await readSiteBook(dir)).at(-1)!;
-  expect((group.render() as Page).html).toContain("npx fieldbook rehearse 'pages/May Outage.md'");
+  expect((group.render() as Page).html).toContain("npx --no-install fieldbook rehearse 'pages/May Outage.md'");
 });

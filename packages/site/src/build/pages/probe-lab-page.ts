@@ -26,10 +26,8 @@ export const buildProbeLabPage = (): Page => ({
 ${renderRoutes("server.mjs")}
 <details><summary>Show the Python version</summary>${renderRoutes("server.py")}</details>
 <h2 id="run">Run the probe</h2>
-<p>In a clone of the repository, run this command. It downloads Express and a private PostgreSQL server.</p>
+<p><a href="/docs/reference/package/#install">Install Fieldbook</a> and <a href="/docs/reference/package/#sample-files">copy its sample files</a>, or use a clone of the repository. Then run this command. It downloads Express and a private PostgreSQL server.</p>
 ${renderCode("sh", `npm run lab --prefix ${dir}`)}
-<p>If you’ve <a href="/docs/reference/package/">installed the package</a> instead, run:</p>
-${renderCode("sh", `npm run lab --prefix node_modules/fieldbook/${dir}`)}
 <p>For the Python version, replace <code>lab</code> with <code>lab:python</code>. It runs Flask as a real process, which <a href="/docs/reference/probe-run/#requirements">needs Linux</a>.</p>
 ${renderCode("sh", `npm run lab:python --prefix ${dir}`)}
 <p>Each finding shows the rows from a clean run, then the rows from the run that went wrong.</p>

@@ -13,7 +13,7 @@ function renderComparison({ name, command, runbookUrl, hasWorkedSolution }: Rehe
   const links = listOffersByRunbook(book)
     .filter((offer) => offer.name === name)
     .map((offer) => `<li><a href="${escapeHtml(offer.runbookUrl)}">${escapeHtml(offer.runbookTitle)}</a></li>`);
-  return `<p>${advice} the worked solution, which <code>npx ${escapeHtml(command)} --runbook</code> runs. Its commands only work on this shop. For your own systems, read:</p>
+  return `<p>${advice} the worked solution, which <code>${escapeHtml(command)} --runbook</code> runs. Its commands only work on this shop. For your own systems, read:</p>
 <ul>${links.join("")}</ul>`;
 }
 
@@ -26,8 +26,8 @@ const buildRehearsalPage = (
   eyebrow: `Rehearsal · ${note}`,
   description: `Rehearse it on real servers. ${card.alert}`,
   html: `<div data-search-ignore><p><strong>You’ve been paged.</strong> ${escapeHtml(card.alert)}</p>
-<p><a href="/docs/reference/package/">Install Fieldbook</a>, and run this on Linux. On macOS or Windows, <a href="/docs/guides/rehearse/#use-a-container">use the container</a>.</p>
-<pre id="command" tabindex="0"><code>npx ${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton("command")}</div>
+<p><a href="/docs/reference/package/#install">Install Fieldbook</a>, and run this on Linux. On macOS or Windows, <a href="/docs/guides/rehearse/#use-a-container">use the container</a>.</p>
+<pre id="command" tabindex="0"><code>${escapeHtml(command)}</code></pre><div class="code-note">${renderCopyButton("command")}</div>
 <p>You get a shell on real servers, in a sandbox. Type <code>hint</code> if you’re stuck, and <code>exit</code> for your grade and a timeline like this one.</p>
 ${drawTimeline(card.timeline).toString()}
 <p>The script pasted the ${hasWorkedSolution ? "worked solution" : "runbook"} without stopping to read or think. You’ll take longer, and your time isn’t graded.</p>

@@ -85,7 +85,7 @@ function describeContents(book: SiteBook): string {
 const footnotes = `<p class="course-note">To review: <a href="${takeawaysUrl}">the book on one page</a> and <a href="${refresherUrl}">questions from what you’ve read</a>.</p>
 <p class="course-note" id="leaders">For leaders: <a id="executives" href="/summary/">one page of questions</a> and <a id="managers" href="/summary/#checklist">every brief and checklist</a>.</p>
 <p class="course-note">Times are estimates: ${pace.wordsPerMinute} words per minute, ${pluralize(pace.minutesPerClaim, "minute")} per figure, and ${pace.minutesPerLab} minutes per lab. You get a check mark when you solve an exercise, finish a drill, reach a chapter’s summary, or follow Next from a chapter or lab.</p>
-<p class="course-note">To make a PDF, run <code>npx fieldbook publish pdf --core -o short-book.pdf</code>. The <a href="/docs/guides/publish/#other-formats">publishing guide</a> lists what it needs, and the other formats.</p>`;
+<p class="course-note">To make a PDF, run <code>fieldbook publish pdf --core -o short-book.pdf</code>. The <a href="/docs/guides/publish/#other-formats">publishing guide</a> lists what it needs, and the other formats.</p>`;
 
 /** Builds the table of contents, with the reader's progress and the short book's opening. */
 export function buildShortBookPage(book: SiteBook): Page {

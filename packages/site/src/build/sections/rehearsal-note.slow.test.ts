@@ -83,7 +83,7 @@ it("doesn't give away a cause or a step on the page that a card opens", () => {
   const { html } = buildRehearsalPages(book).find(({ id }) => id === "practice/rehearse-failover")!;
   const spoilers = [...steps.map(({ title }) => title), ...result!.complications.map(({ reveal }) => reveal)];
   expect(spoilers.filter((spoiler) => html.includes(spoiler))).toEqual([]);
-  expect(html).toMatch(/npx fieldbook rehearse failover.*stopped failing.*href="\/answers\/a-manual-failover\/"/su);
+  expect(html).toMatch(/fieldbook rehearse failover.*stopped failing.*href="\/answers\/a-manual-failover\/"/su);
 });
 
 it("offers a worked solution once, from both of its answers, without saying that their text was run", () => {

@@ -131,7 +131,7 @@ function renderShareActions({ data, text, link }: VerdictOptions, summary: Verdi
   const copy = makeButton("Copy link", () => void copyLink(link, status));
   const file = new Blob([text], { type: "text/plain" });
   const download = make("a", { href: URL.createObjectURL(file), download: `${data.id}.ts` }, "Download");
-  const command = make("code", {}, `npx fieldbook campaign ./${data.id}.ts`);
+  const command = make("code", {}, `fieldbook campaign ./${data.id}.ts`);
   // The command only does random runs, which may miss a bug that a test case found.
   const campaignHint =
     summary.steps.length > 0 ? [] : [make("p", {}, "Run a longer search on your own machine: ", command)];

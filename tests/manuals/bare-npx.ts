@@ -1,0 +1,22 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+
+/** Matches npx with any flags, and then our name or a placeholder that a template fills in. */
+const npxCommand = /\bnpx\s+(?:-[\w-]*\s+)*(?:fieldbook\b|\$\{)/g;
+
+/** Lists the npx commands that could download the npm package named `fieldbook`, which isn't ours. */
+export const findBareNpx = (text: string): readonly string[] =>
+  // Highlighting wraps each word in a tag, and JSON escapes line breaks.
+  (
+    text
+      .replaceAll(/<\/?span[^>]*>/g, "")
+      .replaceAll(String.raw`\n`, "\n")
+      .match(npxCommand) ?? []
+  ).filter((command) => !command.startsWith("npx --no-install "));
+
+/** Text from earlier releases: the changelog's entries, and the handbook's text that an edition has pinned. */
+const releasedText = /(?:^|\/)(?:CHANGELOG\.md|base\/[0-9a-f]{12}\.txt)$/;
+
+/** Lists the files that have such a command. Their paths are relative to `dir`. */
+export const listFilesWithBareNpx = (dir: string, files: readonly string[]): readonly string[] =>
+  files.filter((file) => !releasedText.test(file) && findBareNpx(readFileSync(join(dir, file), "utf8")).length > 0);
