@@ -1,0 +1,9 @@
+import { getPreventingStepId } from "../grade.ts";
+import type { Incident } from "../incident.ts";
+
+/** Sets an incident's deprecated `preventedBy` from its lessons, and returns the same object. */
+export function addPreventedBy(incident: Incident): Incident {
+  const checks = ["service", ...Object.keys(incident.lessons)];
+  const preventedBy = Object.fromEntries(checks.map((check) => [check, getPreventingStepId(incident, check)]));
+  return Object.assign(incident, { preventedBy });
+}
