@@ -1,12 +1,15 @@
 import { execFileSync } from "node:child_process";
 import { expect, it } from "vitest";
 import { repoPath } from "../../tools/shared/paths.mjs";
+import { readRecordedExports, recordsExports } from "../releases/recorded-exports.ts";
+import type { RecordedExports } from "../releases/recorded-exports.ts";
+import { listReleases } from "../releases/recordings.ts";
 import { PackageExports } from "./package-exports.ts";
-import snapshot from "./exports.json" with { type: "json" };
+import earlierReleases from "./exports.json" with { type: "json" };
 
 /*
- * The snapshot has every export of every workspace entry point in all releases, with its parameters' members. To
- * rename one, keep the old name in the package's `released/` directory.
+ * Each release records every export of every stable entry point, with its parameters' members. `exports.json` has those
+ * of the releases before 0.8.0. To rename one, keep the old name in the package's `released/` directory.
  */
 
 const prefix = (names: readonly string[], members: string): readonly string[] =>
@@ -42,18 +45,26 @@ const notRestored: Readonly<Record<string, readonly string[]>> = {
 
 const packages = new PackageExports(repoPath(""));
 
-it.each(Object.entries<Record<string, string>>(snapshot))(
+const recorded = readRecordedExports();
+const releases: readonly RecordedExports[] = [earlierReleases, ...recorded.values()];
+
+it("has the exports of every release since 0.8.0 (node tests/releases/record.ts)", () => {
+  expect(new Set(recorded.keys())).toEqual(new Set(listReleases().filter(recordsExports)));
+});
+
+it.each([...new Set(releases.flatMap((release) => Object.keys(release)))])(
   "%s keeps its released names and options",
-  (entryPoint, released) => {
+  (entryPoint) => {
     const current = packages.read(entryPoint);
-    const missing = Object.entries(released).flatMap(([name, members]) => {
+    const released = releases.flatMap((release) => Object.entries(release[entryPoint] ?? {}));
+    const missing = released.flatMap(([name, members]) => {
       if (!Object.hasOwn(current, name)) return [name];
       return members
         .split(" ")
         .filter((member) => member !== "" && !current[name]!.includes(member))
         .map((member) => `${name} ${member}`);
     });
-    expect(missing.toSorted()).toEqual((notRestored[entryPoint] ?? []).toSorted());
+    expect([...new Set(missing)].toSorted()).toEqual((notRestored[entryPoint] ?? []).toSorted());
   },
 );
 

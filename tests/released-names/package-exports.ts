@@ -19,6 +19,8 @@ interface Node {
   readonly declarations?: readonly Node[];
   readonly init?: Node | null;
   readonly params?: readonly Node[];
+  readonly callee?: Node;
+  readonly returnType?: Node | null;
   readonly left?: Node;
   readonly right?: Node;
   readonly object?: Node;
@@ -110,6 +112,12 @@ export class PackageExports {
   }
 
   #listOptions(declaration: Declaration | undefined): readonly string[] {
+    if (declaration?.node.type === "CallExpression") {
+      // In `const list = memoize(…)`, the parameters are those of the function type that `memoize` returns.
+      const wrapper = this.#find(declaration.file, declaration.node.callee?.name);
+      const returned = wrapper?.node.returnType?.typeAnnotation;
+      return wrapper && returned ? this.#listOptions({ file: wrapper.file, node: returned }) : [];
+    }
     return (declaration?.node.params ?? []).flatMap((param, index) => {
       const type = (param.left ?? param).typeAnnotation?.typeAnnotation;
       return [...new Set(this.#listMembers(declaration!.file, type))].map((member) => `${index}:${member}`);
