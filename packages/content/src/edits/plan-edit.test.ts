@@ -189,6 +189,13 @@ describe("an edit to a file that has changed since", () => {
     expect(() => apply(edit)).toThrow("has changed in Git");
   });
 
+  it("fails if its block has been copied, since either could be the one", () => {
+    writeEdition("", { "pages/gateway.md": "## West\n\nRestart it.\n\nDone.\n" });
+    const edit = plan("Restart it.", "Drain it.");
+    write("pages/gateway.md", twice);
+    expect(() => apply(edit)).toThrow("has changed in Git");
+  });
+
   it.each([
     ["- Drain.\n", "Drain.\nCheck."],
     ["- Drain.", "Drain.\nCheck."],
@@ -246,6 +253,17 @@ describe("a suggestion for the handbook's text", () => {
     expect(() => apply(rival)).toThrow("has changed in Git");
     apply(plan("Failures are linked.", "Failures are correlated."));
     expect(parse(read("edition.yaml"))).toMatchObject({ blocks: [{ text: "Failures are correlated.\n" }] });
+  });
+
+  it.each([
+    ["replace a block that was hidden", "", "Failures are rare."],
+    ["hide a block that was hidden", "", ""],
+    ["hide a block that was replaced", "Failures are rare.", ""],
+  ])("can't %s in the meantime", (_, earlier, later) => {
+    writeEdition("");
+    const rival = plan(quote, later);
+    apply(plan(quote, earlier));
+    expect(() => apply(rival)).toThrow("has changed in Git");
   });
 
   it("hides a block that it removes", () => {
