@@ -4,6 +4,7 @@ export type { BlockSource } from "./block-source.ts";
 export { listDiffLines } from "./diff-lines.ts";
 export type { DiffLine } from "./diff-lines.ts";
 export { createGeneratedTextError, EditError, withLocation } from "./edit-error.ts";
+export { editHeading, findMovedHeading, setTitle } from "./edit-heading.ts";
 export { findQuotes, requireOneMatch } from "./find-quotes.ts";
 export { applyEdit, draftSuggestion, getEditedFile, planEdit } from "./plan-edit.ts";
 export type { EditTarget, PlannedEdit, SourceEdit } from "./plan-edit.ts";

@@ -4,10 +4,12 @@ import { applySuggestion, assembleBook } from "@fieldbook/content";
 import type { EditionBook } from "@fieldbook/content";
 import {
   applyEdit,
+  editHeading,
   findSourceDir,
   getEditedFile,
   planEdit,
   requireOneMatch,
+  setTitle,
   withLocation,
 } from "@fieldbook/content/edits";
 import { parseAnswerFile } from "@fieldbook/content/internal/answer-file";
@@ -60,7 +62,7 @@ const describeLostMarkup = (markup: string | undefined): string =>
 function editAnswerTitle(text: string, { source, path }: Match, { quote, suggestion }: Proposal) {
   const title = applySuggestion(parseAnswerFile(text, source.file).title, quote, suggestion, path);
   return {
-    after: text.replace(/^title:.*(?:\r?\n +.*)*/mu, () => `title: ${JSON.stringify(title.text)}`),
+    after: setTitle(text, title.text),
     line: text.split("\n").findIndex((line) => line.startsWith("title:")) + 1,
     lostMarkup: title.tookMarkup ? title.replaced : undefined,
   };
@@ -96,6 +98,10 @@ export async function proposeText(
   }
   const dir = source.edition === undefined ? edition.edition.dir : sourceDir;
   const { files, line, lostMarkup } = withLocation(match, () => {
+    if (match.heading !== undefined) {
+      const { after, ...notes } = editHeading(fileText, match.heading, match.quote, proposal.suggestion);
+      return { ...notes, files: new Map([[source.file, after]]) };
+    }
     const { edit, ...notes } = planEdit({ ...match, fileText }, proposal.suggestion, { allowsMarkup: true });
     return { ...notes, files: applyEdit(edit, readExactly(join(dir, getEditedFile(edit)))) };
   });

@@ -203,6 +203,31 @@ it("patches an answer's title in its front matter", async () => {
   expect(readFileSync(patch, "utf8")).toContain('+title: "Should I use Kafka: a message queue, or a database table?"');
 });
 
+it("patches the title of an edition's own answer or page, and not the same word in its text", async () => {
+  const dir = join(scratch, "titles");
+  const text = "# Is our clock wrong today?\n\nCall the clock desk.\n";
+  writeTempFile("titles/edition.yaml", "title: Ours\nowner: Ops\nbase: fieldbook\n");
+  const answer = writeTempFile("titles/answers/when-a-clock-is-wrong.md", text);
+  const page = writeTempFile("titles/pages/a.md", text);
+  const apply = async (chapter: string, before: string, after: string, ...selectors: object[]): Promise<void> => {
+    const { thread, posts } = buildThread(before, suggest(after));
+    const anchor = { selector: [...selectors, ...thread.anchor.selector] };
+    const { code, output, patch } = await propose(
+      { thread: { chapter, anchor }, posts },
+      "--edition",
+      dir,
+      "--replace",
+      before,
+    );
+    expect([code, output]).toEqual([0, expect.stringContaining(".md:1. Apply it")]);
+    expect(spawnSync("git", ["apply", patch], { cwd: dir }).status).toBe(0);
+  };
+  await apply("physics/time-and-order", "clock", "watch", { type: "FragmentSelector", value: "when-a-clock-is-wrong" });
+  expect([readFileSync(answer, "utf8"), readFileSync(page, "utf8")]).toEqual([text.replace("clock", "watch"), text]);
+  await apply("pages/a", "wrong today", "slow today");
+  expect(readFileSync(page, "utf8")).toBe(text.replace("wrong", "slow"));
+});
+
 it("patches the thread's own block if the page has its sentence twice", async () => {
   const dir = join(scratch, "twice");
   mkdirSync(join(dir, "pages"), { recursive: true });
