@@ -22,7 +22,33 @@ export interface ServiceRouting {
   readonly ports: readonly string[];
   /** Whether it only publishes its pods' addresses instead of balancing requests across them. */
   readonly isHeadless: boolean;
+  readonly exposure: ServiceExposure;
 }
+
+export interface ServicePort {
+  /** Empty if it has none. */
+  readonly name: string;
+  readonly number: string;
+  /** The pod's port, as a name or a number. */
+  readonly target: string;
+  /** Whether the Service's annotations tell Prometheus to scrape it. */
+  readonly isAnnotated: boolean;
+}
+
+/** The fields that show who uses a Service. */
+export interface ServiceExposure {
+  /** The Service's own labels, which a ServiceMonitor selects. */
+  readonly labels: Readonly<Record<string, unknown>>;
+  /** Whether it can be reached from outside the cluster. */
+  readonly isExternal: boolean;
+  readonly ports: readonly ServicePort[];
+}
+
+/** An object that forwards requests to a Service, or scrapes it. With no port, it may use any of them. */
+export type ServiceClient = { readonly port: string | undefined } & (
+  | { readonly kind: "route"; readonly service: string }
+  | { readonly kind: "monitor"; readonly labels: Readonly<Record<string, unknown>> }
+);
 
 /** The fields that match a pod to Services and to other pods. */
 export interface PodRouting {
@@ -68,6 +94,8 @@ export interface Fact {
   readonly onlyReconfigures?: boolean;
   /** It's set for a Service, for the replica count in a full manifest, and for a pod with no probe or port. */
   readonly routing?: ServiceRouting | PodRouting;
+  /** It's set for an Ingress, a Gateway route, or a ServiceMonitor. */
+  readonly client?: ServiceClient;
   /** For a pod template or a selector, the path of the outermost Kustomization that deploys it. */
   readonly build?: string;
   /** The replica count, if it's a number. */

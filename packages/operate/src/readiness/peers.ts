@@ -12,6 +12,7 @@ import { asData, asList, asText } from "../input/yaml-documents.ts";
 import type { Fact, PodRouting, ServiceRouting } from "./fact.ts";
 import { mayShareNamespace } from "./fact.ts";
 import { kustomizeHint } from "./patch-facts.ts";
+import { getsRequests, readExposure } from "./service-traffic.ts";
 import { formatWorkload, getName, hasAffixesOf } from "./workloads.ts";
 
 const listPorts = (values: readonly unknown[]): readonly string[] =>
@@ -54,16 +55,18 @@ export function readRoutingInfo(template: Data): PodRouting {
 }
 
 /** Reads a Service's selector and target ports. Without a selector, it has no pods. */
-export function extractSelectorFacts(name: string, spec: Data, location: Fact["location"]): readonly Fact[] {
+export function extractSelectorFacts(metadata: Data, spec: Data, location: Fact["location"]): readonly Fact[] {
   const labels = asData(spec["selector"]);
   if (Object.keys(labels).length === 0 || spec["type"] === "ExternalName") return [];
   const ports = listPorts(asList(spec["ports"]).map((port) => asData(port)["targetPort"] ?? asData(port)["port"]));
-  const routing = { labels, ports, isHeadless: spec["clusterIP"] === "None" };
-  const value = JSON.stringify(routing);
+  const selection = { labels, ports, isHeadless: spec["clusterIP"] === "None" };
+  const value = JSON.stringify(selection);
+  const routing = { ...selection, exposure: readExposure(metadata, spec) };
+  const name = asText(metadata["name"]);
   return [{ kind: "selector", service: "", workload: name, appliesTo: () => false, value, location, routing }];
 }
 
-/** Whether a fact is a Service, or a patch that may change which pods one selects. */
+/** Whether a fact is a Service, one of its clients, or a patch that may change which pods it selects. */
 export const isSelector = ({ kind }: Fact): boolean => kind === "selector";
 
 type ServiceFact = Fact & { readonly routing: ServiceRouting };
@@ -105,25 +108,30 @@ const mayTarget = ({ service }: Fact, target: Fact): boolean =>
 const mayBeRerouted = (targets: readonly Fact[], patches: readonly Fact[]): boolean =>
   patches.some((patch) => patch.onlyReconfigures !== true && targets.some((target) => mayTarget(patch, target)));
 
-/** The Services that are deployed with a pod, and the patches that may change them or their pods. */
+/** The Services that are deployed with a pod, their clients, and the patches that may change them or their pods. */
 interface Deployed {
   readonly services: readonly ServiceFact[];
+  readonly clients: readonly Fact[];
   readonly patches: readonly Fact[];
 }
 
 function findDeployedWith(pod: Fact, selectors: readonly Fact[]): Deployed {
   const inBuild = selectors.filter(({ build }) => build === undefined || build === pod.build);
-  return { services: inBuild.filter(isService), patches: inBuild.filter(({ isPatch }) => isPatch === true) };
+  return {
+    services: inBuild.filter(isService),
+    clients: inBuild.filter(({ client }) => client !== undefined),
+    patches: inBuild.filter(({ isPatch }) => isPatch === true),
+  };
 }
 
 /** Finds a Service that sends requests to a pod that declares no port. */
 export function findServiceFor(pod: PodFact, selectors: readonly Fact[]): Fact | undefined {
-  const { services, patches } = findDeployedWith(pod, selectors);
+  const { services, clients, patches } = findDeployedWith(pod, selectors);
   return services.find(
     (service) =>
       selects(service, pod) &&
       !service.routing.isHeadless &&
-      service.routing.ports.some(isNumbered) &&
+      getsRequests(service, service.routing.exposure, clients) &&
       !mayBeRerouted([pod, service], patches),
   );
 }

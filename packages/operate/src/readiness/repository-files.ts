@@ -175,10 +175,10 @@ function readFiles(root: string, paths: readonly string[]) {
     .filter((selected) => new Set(selected.map(({ service }) => service)).size > 1)
     .flat();
   const unprobedPods = parsed.flatMap(({ facts }) => facts.filter(describesPod)).filter(({ kind }) => kind === "probe");
-  const affectsResult = (selector: Fact): boolean =>
-    isService(selector)
-      ? [...sharingPods, ...unprobedPods].some((pod) => selects(selector, pod))
-      : sharingPods.length > 0;
+  const affectsResult = (selector: Fact): boolean => {
+    if (isService(selector)) return [...sharingPods, ...unprobedPods].some((pod) => selects(selector, pod));
+    return (selector.client === undefined ? sharingPods : unprobedPods).length > 0;
+  };
   return parsed.map((file) => ({
     ...file,
     // A Service only has to be listed if it can change a result.

@@ -4,6 +4,7 @@ import { distances, precedences } from "./fact.ts";
 import { isComposeDataStore, storesData } from "./data-stores.ts";
 import { isSidecar, listChanges, listWrites, toPatchFacts } from "./patch-facts.ts";
 import { extractSelectorFacts, readRoutingInfo, stripTagAndDigest } from "./peers.ts";
+import { extractClientFacts } from "./service-traffic.ts";
 import { isComposeLimit, isKubernetesLimit, readWithDefaults } from "./setting-values.ts";
 import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
@@ -149,8 +150,10 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
         service === resourceName ? { distance: distances.name } : { distance: distances.label, workload: resourceName };
       return facts.map((fact) => ({ ...fact, service, location, ...match }));
     });
-  if (kind === "Ingress") return extractIngressFacts(spec, location);
-  if (kind === "Service") return extractSelectorFacts(resourceName, spec, location);
+  const clients = extractClientFacts(kind, resourceName, spec, location);
+  if (kind === "Ingress") return [...extractIngressFacts(spec, location), ...clients];
+  if (clients.length > 0) return clients;
+  if (kind === "Service") return extractSelectorFacts(metadata, spec, location);
   if (kind === "PodDisruptionBudget") {
     const { minAvailable = "some" } = spec;
     const value = `a disruption budget keeps ${String(minAvailable)} of its replicas, but no file has the replica count`;
@@ -331,7 +334,7 @@ const isCompose = (services: unknown): boolean =>
 
 /** Kinds that are read, or that have nothing to do with any readiness item. */
 const knownKinds =
-  /^(?:Deployment|StatefulSet|DaemonSet|Rollout|Ingress|HorizontalPodAutoscaler|PodDisruptionBudget|CronJob|ScheduledBackup|Schedule|ReplicationSource|Service|ServiceAccount|Secret|Namespace|NetworkPolicy|Job|PersistentVolumeClaim|CustomResourceDefinition|ServiceMonitor|PodMonitor|(?:Cluster)?Role(?:Binding)?)$/;
+  /^(?:Deployment|StatefulSet|DaemonSet|Rollout|Ingress|HTTPRoute|GRPCRoute|HorizontalPodAutoscaler|PodDisruptionBudget|CronJob|ScheduledBackup|Schedule|ReplicationSource|Service|ServiceAccount|Secret|Namespace|NetworkPolicy|Job|PersistentVolumeClaim|CustomResourceDefinition|ServiceMonitor|PodMonitor|(?:Cluster)?Role(?:Binding)?)$/;
 
 /** Reads Kubernetes manifests and Compose files. */
 export function extractWorkloadFacts(data: Data, locate: Locate, isResource: boolean): DocumentFacts {
