@@ -183,6 +183,19 @@ function measureOrUnknown(run: () => Measurement): Measurement {
   }
 }
 
+/** An alert's own windows can show that the numbers are impossible, even if their totals didn't. */
+function judgeOrUnknown(
+  measurement: Measurement,
+  judge: (given: Measurement) => Reading["byTarget"],
+): EvaluatedMeasurement {
+  try {
+    return { ...measurement, byTarget: judge(measurement) };
+  } catch (error) {
+    if (!(error instanceof QueryError)) throw error;
+    return { ...measurement, ...createUnknownResult(error.message, ""), numbers: measurement.numbers, byTarget: [] };
+  }
+}
+
 /** Decides each incident once for all of an SLO's label sets. A missed one is a problem of the first set only. */
 function judgeTogether(results: readonly BacktestResult[]): readonly TargetResult[] {
   const incidents = results[0]!.incidents.map((_, index) =>
@@ -218,7 +231,7 @@ export function replay(
           );
     const readAs = (numbers: NumberKind | undefined): EvaluatedMeasurement => {
       const measurement = measureOrUnknown(() => measureObjective(objective, history, { ...options, numbers }));
-      return { ...measurement, byTarget: judge(measurement) };
+      return judgeOrUnknown(measurement, judge);
     };
     const first = readAs(options.numbers);
     const choice =

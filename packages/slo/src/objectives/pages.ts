@@ -1,4 +1,5 @@
 import { naturalLogarithm } from "@fieldbook/kernel";
+import { QueryError } from "../promql/expression.ts";
 import { absent } from "../promql/time-series.ts";
 import type { Measured } from "./measure.ts";
 import type { BudgetAlert, BurnCondition } from "./service-objective.ts";
@@ -50,6 +51,10 @@ export function toSpans(firing: readonly boolean[]): readonly Span[] {
 export const mergeTimelines = (timelines: readonly (readonly boolean[])[], length: number): readonly boolean[] =>
   Array.from({ length }, (_, minute) => timelines.some((firing) => firing[minute]));
 
+/** The range in which the logarithms below can be computed. No real traffic is outside it. */
+const minEvents = 1e-250;
+const maxFailures = 1e250;
+
 /** Approximates ln(n!) with Stirling's formula. */
 const logFactorial = (count: number): number =>
   count < 2
@@ -62,10 +67,12 @@ const logFactorial = (count: number): number =>
  *
  * Of n events, m = n × (1 − target) fail on average. When an alert fires, the actual count k is many times m, so P(N ≥
  * k) is close to the Poisson probability of exactly k.
+ *
+ * @throws QueryError if the alert fired on numbers that can't be real, such as errors with no events.
  */
 export function firesByChance(
   measured: Measured,
-  { conditions }: BudgetAlert,
+  { name, conditions }: BudgetAlert,
   target: number,
   minute: number,
 ): boolean {
@@ -77,6 +84,15 @@ export function firesByChance(
   const failures = Math.max(1, Math.round(events * measured.shares(triggered.long)[minute]!));
   const mean = events * (1 - target);
   if (failures <= mean) return true;
+  if (!(events >= minEvents && failures <= maxFailures)) {
+    const cause = events < minEvents ? "errors with no requests" : "an impossible number of errors";
+    throw new QueryError(
+      `${name} would fire in minute ${minute} of the history, on ${cause}, so it can't be checked. ` +
+        "If the history is a table, check that --numbers matches it. Otherwise, export another period.",
+    );
+  }
+  // With a target of 100%, no failure is due to chance.
+  if (mean === 0) return false;
   const logProbability = failures * naturalLogarithm(mean) - logFactorial(failures) - mean;
   const windowsPerMonth = 43_200 / triggered.long;
   return logProbability + naturalLogarithm(windowsPerMonth) >= 0;

@@ -186,3 +186,28 @@ describe("a cell with no number", () => {
     expect([code, out]).toEqual([0, expect.not.stringContaining("has no number")]);
   });
 });
+
+it("is unknown if a table's numbers overflow", async () => {
+  const huge: Column = (minute) => (minute === 60 ? 1e308 : 0);
+  const columns = { total: (minute: number) => huge(minute) || 6_000, errors: huge };
+  const { code, out } = await backtest(columns, "", "--numbers", "counts");
+  expect([code, out]).toEqual([2, expect.stringMatching(/^checkout: unknown\n.*an impossible number of errors/)]);
+});
+
+describe("errors that are scraped before the first request", () => {
+  const counters = { total: (minute: number) => 6_000 * Math.max(1, minute), errors: (minute: number) => minute };
+  const counts = {
+    total: (minute: number) => (minute === 0 ? 0 : 6_000),
+    errors: (minute: number) => 1 - (minute % 2),
+  };
+
+  it.each<[string, Record<string, Column>, readonly string[]]>([
+    ["counters", counters, []],
+    ["declared counters", counters, ["--numbers", "counters"]],
+    ["counts", counts, ["--numbers", "counts"]],
+    ["rates", counts, ["--numbers", "rates"]],
+  ])("make the verdict unknown in %s", async (_, columns, flags) => {
+    const { code, out } = await backtest(columns, "counter: true", ...flags);
+    expect([code, out]).toEqual([2, expect.stringMatching(/^checkout: unknown\n.*errors with no requests.*--numbers/)]);
+  });
+});
