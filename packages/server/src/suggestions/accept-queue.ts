@@ -16,6 +16,7 @@ import type { Store } from "../data/store.ts";
 import { readPost } from "../threads/read-threads.ts";
 import { ThreadError } from "../threads/thread-error.ts";
 import { reply } from "../threads/write-threads.ts";
+import { resultOpenings } from "./accept-result.ts";
 import { hasBranchPerSuggestion } from "./accept-settings.ts";
 import { pushEdit } from "./push-edit.ts";
 import type { AcceptedEdit, Outcome, PushSettings } from "./push-edit.ts";
@@ -41,7 +42,7 @@ const formatOutput = (output: string): string =>
 function describeOutcome(outcome: Outcome, isForReview: boolean): string {
   if (outcome.state === "refused") {
     const output = outcome.output === undefined ? "" : `\n\n${formatOutput(outcome.output)}`;
-    return `The suggestion was accepted, but couldn't be applied. ${outcome.reason}${output}`;
+    return `${resultOpenings.refused}${outcome.reason}${output}`;
   }
   const { commit, branch, warnings } = outcome;
   const next = isForReview ? "once that branch is merged and pulled" : "once the server pulls it";
@@ -49,7 +50,7 @@ function describeOutcome(outcome: Outcome, isForReview: boolean): string {
     warnings.length === 0
       ? ""
       : `\n\nThat branch builds with warnings that the published site doesn't have, from this edit or an earlier one:\n\n${formatOutput(warnings.join("\n"))}`;
-  return `Accepted, and pushed to \`${branch}\` as \`${commit.slice(0, 10)}\`. The page changes ${next}.${notes}`;
+  return `${resultOpenings.pushed}${branch}\` as \`${commit.slice(0, 10)}\`. The page changes ${next}.${notes}`;
 }
 
 const isNotFound = (error: unknown): boolean => error instanceof ThreadError && error.problem === "not-found";

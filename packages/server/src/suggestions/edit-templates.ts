@@ -9,6 +9,7 @@ import { canAcceptEdit } from "../threads/permissions.ts";
 import type { Subjects } from "../threads/submit-thread.ts";
 import { findEditUrl } from "../threads/suggestions.ts";
 import type { CachedThread } from "../threads/thread-cache.ts";
+import { canCloseItself } from "./close-published.ts";
 import type { ApplicableEdit } from "./edit-planner.ts";
 import { findSuggestion, hashDiff, planPost } from "./thread-edits.ts";
 
@@ -40,6 +41,11 @@ function renderAcceptForm(thread: Thread, post: Post, plan: ApplicableEdit): Htm
   </form>`;
 }
 
+const describeClosing = (thread: Thread): string =>
+  canCloseItself(thread)
+    ? "This thread closes once its newest suggestion is published, unless someone has replied or reopened the thread since that suggestion was posted."
+    : "This thread stays open until an editor resolves it.";
+
 const renderNote = (content: Html): Html => markup`<p class="threads-muted">${content}</p>`;
 
 /** Renders each suggestion's diff and Accept button, or else says how it can be applied. */
@@ -61,10 +67,7 @@ export async function renderEditSection(
       return renderNote(
         markup`${subject} was accepted. Edits are built and pushed one at a time, and the result will be posted here.`,
       );
-    if (state === "pushed")
-      return renderNote(
-        markup`${subject} has been pushed. This thread closes once its newest suggestion is published, unless someone has reopened the thread since that suggestion was posted.`,
-      );
+    if (state === "pushed") return renderNote(markup`${subject} has been pushed. ${describeClosing(thread)}`);
     const plan = await planPost(store, subjects, thread, post);
     if (plan !== undefined && "problem" in plan)
       return renderNote(

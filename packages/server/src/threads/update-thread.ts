@@ -94,8 +94,9 @@ async function announceProposal(
 /**
  * Edits, resolves, or reopens a thread, or accepts or rejects a decision.
  *
+ * @param postCount Set it if the change must not follow a new post, which doesn't change the version.
  * @returns The new version.
- * @throws ThreadError if the thread doesn't exist, the actor lacks permission, or the version is stale.
+ * @throws ThreadError if the thread doesn't exist, the actor lacks permission, or the version or post count is stale.
  */
 export async function updateThread(
   store: Store,
@@ -103,6 +104,7 @@ export async function updateThread(
   threadId: string,
   version: number,
   update: ThreadUpdate,
+  postCount?: number,
 ): Promise<number> {
   const { kind, lens, title, reason } = update;
   const state = update.state ?? (update.outcome === undefined ? undefined : "resolved");
@@ -134,6 +136,7 @@ export async function updateThread(
       })
       .where("id", "=", threadId)
       .where("version", "=", version)
+      .$if(postCount !== undefined, (query) => query.where("post_count", "=", postCount!))
       .executeTakeFirst();
     if (numUpdatedRows === 0n) throw createConflictError();
     if (kind === "decision" && row.kind !== "decision" && outcome === null)
