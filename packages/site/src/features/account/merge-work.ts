@@ -3,24 +3,23 @@ import type { SavedWork, WorkItem } from "@fieldbook/content/internal";
 import { parseFields } from "../../shared/storage.ts";
 import { getMarkKey } from "../course/progress.ts";
 import { getDraftKey, getOtherVersionPrefix } from "../exercise/exercise-data.ts";
-import { getQuestionKey, mergeAnswers } from "../practice/saved-answers.ts";
+import { mergeAnswers } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
 import { isOtherVersion, keepConflict } from "./conflicts.ts";
+import {
+  correctFirstAnswerTimes,
+  findFirstAnswerTime,
+  isFirstAnswerTime,
+  isQuestion,
+  keepEarlierTime,
+} from "./first-answers.ts";
 import { descendsFrom } from "./lineage.ts";
-import { getSigningDay, isNewerChoice, mergeDecision } from "./merge-decision.ts";
+import { isNewerChoice, mergeDecision } from "./merge-decision.ts";
 import { formatFields, mergeFields } from "./merge-fields.ts";
 import { switchAccount } from "./switch-account.ts";
-import { fingerprint, isUnsaved, loadState, storeState } from "./sync-state.ts";
+import { fingerprint, getLastChangeTime, isUnsaved, loadState, storeState } from "./sync-state.ts";
 import type { SyncState } from "./sync-state.ts";
 import { hasFields, isDecision, isWork, readItems, toStorageKey, writeItem } from "./work-items.ts";
-
-/** Returns when an item was edited, by the server's clock. Work from 0.4.0 has no time, except for a decision's date. */
-export function getEditTime({ editedAt, clockOffset, known }: SyncState, key: string, value: string | null): number {
-  const time = editedAt[key] ?? editedAt[toStorageKey(key)];
-  if (time !== undefined) return time + clockOffset;
-  const isNew = (known[key]?.changedAt ?? 0) === 0;
-  return isNew && isDecision(key) ? getSigningDay(parseFields(value)) : 0;
-}
 
 /** Keeps an item that lost as a whole. A later mark, guess, or score replaces an earlier one, as it does in one browser. */
 function keepLosingItem(storage: Storage, { key, changedAt }: WorkItem, value: string | null): void {
@@ -38,16 +37,31 @@ function keepLosingItem(storage: Storage, { key, changedAt }: WorkItem, value: s
 
 function isRemoteNewer(state: SyncState, base: string | null, local: string | null, remote: WorkItem): boolean {
   const { key, value, changedAt } = remote;
-  const editedAt = Math.max(state.known[key]?.changedAt ?? 0, getEditTime(state, key, local));
+  const editedAt = getLastChangeTime(state, key, local);
   if (isDecision(key) && state.editedAt[key] === undefined)
     return isNewerChoice(parseFields(base), parseFields(value), parseFields(local)) ?? changedAt > editedAt;
   const isUndatedCompletion = editedAt === 0 && key.startsWith(getMarkKey("")) && local === "done";
   return changedAt > editedAt && !isUndatedCompletion;
 }
 
+/** The browser's and the server's items before a merge, by key. */
+interface Copies {
+  readonly local: ReadonlyMap<string, string>;
+  readonly remote: ReadonlyMap<string, WorkItem>;
+}
+
+/** Returns the copy of a question that has the earlier first answer. A copy with no time counts from its last edit. */
+function findAnsweredFirst(state: SyncState, copies: Copies, { key, value, changedAt }: WorkItem): string | null {
+  const local = copies.local.get(key) ?? null;
+  const localTime = findFirstAnswerTime((name) => copies.local.get(name), key, local);
+  const remoteTime = findFirstAnswerTime((name) => copies.remote.get(name)?.value, key, value);
+  return (localTime ?? getLastChangeTime(state, key, local)) < (remoteTime ?? changedAt) ? local : value;
+}
+
 /** Resolves a difference between the browser and the server. Returns the value to keep. */
-function resolve(storage: Storage, state: SyncState, local: string | null, remote: WorkItem): string | null {
+function resolve(storage: Storage, state: SyncState, copies: Copies, remote: WorkItem): string | null {
   const { key, value, changedAt } = remote;
+  const local = copies.local.get(key) ?? null;
   const known = state.known[key];
   // A restore brought back a version that this browser's copy already builds on.
   if (known !== undefined && remote.lineage !== undefined && descendsFrom(known, remote)) return local;
@@ -57,7 +71,8 @@ function resolve(storage: Storage, state: SyncState, local: string | null, remot
   if (isSuccessor && !isUnsaved(state, key, local)) return value;
   const base = isSuccessor ? (known?.base ?? null) : null;
   const [older, newer] = isRemoteNewer(state, base, local, remote) ? [local, value] : [value, local];
-  if (key.startsWith(getQuestionKey(""))) return mergeAnswers(older, newer);
+  if (isQuestion(key)) return mergeAnswers(older, newer, findAnsweredFirst(state, copies, remote));
+  if (isFirstAnswerTime(key)) return keepEarlierTime(local, value);
   const sides = [parseFields(base), parseFields(older), parseFields(newer)] as const;
   const result = isDecision(key) ? mergeDecision(...sides) : hasFields(key) ? mergeFields(...sides) : undefined;
   if (result === undefined) {
@@ -69,9 +84,13 @@ function resolve(storage: Storage, state: SyncState, local: string | null, remot
   return formatFields(result.merged);
 }
 
+/** No page shows the time of a first answer, so a change to one doesn't count. */
+const serializeWork = (storage: Storage): string =>
+  JSON.stringify([...readItems(storage)].filter(([key]) => !isFirstAnswerTime(key)));
+
 /** Merges the server's items into `storage`, and updates the stored state. Returns whether any work changed. */
 export function mergeWork(storage: Storage, saved: SavedWork): boolean {
-  const original = JSON.stringify([...readItems(storage)]);
+  const original = serializeWork(storage);
   const { account, keepsNumbers } = saved;
   switchAccount(storage, account);
   const base = loadState(storage);
@@ -90,8 +109,9 @@ export function mergeWork(storage: Storage, saved: SavedWork): boolean {
     if (changedAt <= (remote.get(key)?.changedAt ?? 0)) continue;
     state.editedAt[key] = Math.max(state.editedAt[key] ?? 0, changedAt - state.clockOffset);
   }
-  const items = readItems(storage);
   try {
+    correctFirstAnswerTimes(storage, base, state.clockOffset);
+    const items = readItems(storage);
     for (const item of remote.values()) {
       const { key, value, changedAt, lineage } = item;
       // A later version of the site may save kinds of work that this one doesn't know.
@@ -103,7 +123,7 @@ export function mergeWork(storage: Storage, saved: SavedWork): boolean {
         continue;
       }
       const local = items.get(key) ?? null;
-      const merged = local === value ? local : resolve(storage, state, local, item);
+      const merged = local === value ? local : resolve(storage, state, { local: items, remote }, item);
       if (merged !== local) writeItem(storage, key, merged);
       known[key] = version;
     }
@@ -111,5 +131,5 @@ export function mergeWork(storage: Storage, saved: SavedWork): boolean {
     // Even if storage fills up partway, the state has to match what was written.
     storeState(storage, state);
   }
-  return JSON.stringify([...readItems(storage)]) !== original;
+  return serializeWork(storage) !== original;
 }

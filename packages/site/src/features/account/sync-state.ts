@@ -1,8 +1,10 @@
 /** What this browser knows about the account's copy. It's in local storage, so tabs share it and a sign-out clears it. */
 import { hashText } from "@fieldbook/kernel";
 import { syncStateKey } from "../../shared/page-account.ts";
+import { parseFields } from "../../shared/storage.ts";
 import type { Write } from "./lineage.ts";
-import { readItems } from "./work-items.ts";
+import { getSigningDay } from "./merge-decision.ts";
+import { isDecision, readItems, toStorageKey } from "./work-items.ts";
 
 /**
  * Written once, so it's missing if a tab stored its state just as a sign-out cleared everything else. Trusting that
@@ -77,3 +79,15 @@ export function listUnsaved(storage: Storage, state: SyncState): (readonly [key:
     .map((key) => [key, items.get(key) ?? null] as const)
     .filter(([key, value]) => isUnsaved(state, key, value));
 }
+
+/** Returns when an item was edited, by the server's clock. Work from 0.4.0 has no time, except for a decision's date. */
+export function getEditTime({ editedAt, clockOffset, known }: SyncState, key: string, value: string | null): number {
+  const time = editedAt[key] ?? editedAt[toStorageKey(key)];
+  if (time !== undefined) return time + clockOffset;
+  const isNew = (known[key]?.changedAt ?? 0) === 0;
+  return isNew && isDecision(key) ? getSigningDay(parseFields(value)) : 0;
+}
+
+/** Returns when the browser's copy of an item last changed, whether by an edit or by a sync. */
+export const getLastChangeTime = (state: SyncState, key: string, value: string | null): number =>
+  Math.max(state.known[key]?.changedAt ?? 0, getEditTime(state, key, value));

@@ -3,10 +3,11 @@ import type { SavedWork, WorkChange, WorkUpdate } from "@fieldbook/content/inter
 import { parseFields } from "../../shared/storage.ts";
 import { decisionsKey, parseEntries } from "../decision/entry-keys.ts";
 import { pinSignatures } from "../decision/signature.ts";
+import { isQuestion, recordFirstAnswer } from "./first-answers.ts";
 import { extendLineage, getNextWrite } from "./lineage.ts";
 import { isSameChoice } from "./merge-decision.ts";
-import { getEditTime, mergeWork } from "./merge-work.ts";
-import { fingerprint, listUnsaved, loadState, storeState } from "./sync-state.ts";
+import { mergeWork } from "./merge-work.ts";
+import { fingerprint, getEditTime, listUnsaved, loadState, storeState } from "./sync-state.ts";
 import type { SyncState } from "./sync-state.ts";
 import { isDecision, isNumbers, isWork, toItems } from "./work-items.ts";
 
@@ -23,6 +24,7 @@ const maxRounds = 20;
 export function recordEdit(storage: Storage, storageKey: string, previous: string | null): void {
   if (!isWork(storageKey)) return;
   const state = loadState(storage);
+  if (isQuestion(storageKey)) recordFirstAnswer(storage, state, storageKey, previous);
   const before = toItems(storageKey, previous);
   const after = toItems(storageKey, storage.getItem(storageKey));
   for (const key of new Set([...before.keys(), ...after.keys()])) {

@@ -3,6 +3,7 @@ import type { NumbersPrefix } from "@fieldbook/content/internal";
 import { listKeys } from "../../shared/storage.ts";
 import { isPortable } from "../course/progress-file.ts";
 import { decisionsKey, findChoiceOwner, omitKeys, parseEntries } from "../decision/entry-keys.ts";
+import { firstAnswerPrefix } from "../practice/saved-answers.ts";
 
 const numbersPrefix: NumbersPrefix = "numbers:";
 
@@ -11,7 +12,7 @@ export const calculatorPrefix = "fieldbook-numbers:";
 export const alertFormKey = "fieldbook-service";
 
 /** Work that isn't part of the course's export, by key prefix. */
-const otherWork = ["fieldbook-checks", reviewKey, "fieldbook-map:", "fieldbook-drill-attempt:"];
+const otherWork = ["fieldbook-checks", reviewKey, "fieldbook-map:", "fieldbook-drill-attempt:", firstAnswerPrefix];
 
 /** The inputs of the calculators and the alert form, which need the reader's consent. */
 const ownNumbers = [calculatorPrefix, alertFormKey];

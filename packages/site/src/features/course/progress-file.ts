@@ -4,7 +4,7 @@ import { decisionsKey, findChoiceOwner, parseEntries as parseDecisions } from ".
 import { getResultKey } from "../drill/drill-data.ts";
 import { getDraftKey, otherVersionsPrefix } from "../exercise/exercise-data.ts";
 import { getGuessKey } from "../guess/guess-key.ts";
-import { getQuestionKey } from "../practice/saved-answers.ts";
+import { firstAnswerPrefix, getQuestionKey } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
 import { lastVisitKey } from "./last-visit.ts";
 import { answerPrefixes, lastChapterKey, getMarkKey, recordPrefixes } from "./progress.ts";
@@ -103,5 +103,6 @@ export function importProgress(storage: Storage, text: string): readonly string[
 }
 
 export function resetProgress(storage: Storage): void {
-  for (const key of [...listKeys(storage).filter(isProgress), lastVisitKey]) storage.removeItem(key);
+  const keys = listKeys(storage).filter((key) => isProgress(key) || key.startsWith(firstAnswerPrefix));
+  for (const key of [...keys, lastVisitKey]) storage.removeItem(key);
 }

@@ -1,0 +1,98 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { exportProgress, resetProgress } from "../course/progress-file.ts";
+import { createAccount, createBrowser, loseResponse, useTestClock } from "./sync.fixture.ts";
+import { readItems } from "./work-items.ts";
+
+useTestClock();
+
+const key = "fieldbook-question:a";
+const hour = 3_600_000;
+
+type Browser = ReturnType<typeof createBrowser>;
+
+function answer(browser: Browser, choice: number): void {
+  const first = browser.storage.getItem(key)?.split(" ")[0] ?? choice;
+  browser.edit(key, `${first} ${choice}`);
+}
+
+async function syncAll(browsers: readonly Browser[]): Promise<readonly (string | null)[]> {
+  for (const browser of [...browsers, ...browsers]) await browser.sync();
+  expect(browsers.flatMap((browser) => browser.unsaved())).toEqual([]);
+  return browsers.map(({ storage }) => storage.getItem(key));
+}
+
+it.each(["first", "last"])("keeps the first answer if its browser asks again, and syncs %s", async (order) => {
+  const account = createAccount();
+  const a = createBrowser(account);
+  const b = createBrowser(account);
+  answer(a, 0);
+  answer(b, 1);
+  answer(a, 2);
+  expect(await syncAll(order === "first" ? [a, b] : [b, a])).toEqual(["0 2", "0 2"]);
+});
+
+const step = fc.record({
+  browser: fc.nat(1),
+  action: fc.constantFrom("answer", "answer", "sync", "save", "lose the request", "lose the response"),
+  choice: fc.nat(2),
+});
+
+it("keeps the first answer in any order of answers, syncs, and lost messages, with wrong clocks", async () => {
+  const skews = fc.array(fc.constantFrom(0, hour, -hour), { minLength: 2, maxLength: 2 });
+  const property = fc.asyncProperty(skews, fc.array(step, { maxLength: 14, size: "max" }), async (clocks, steps) => {
+    const account = createAccount();
+    const browsers = clocks.map((skew) => createBrowser(account, {}, skew));
+    for (const { browser: index, action, choice } of steps) {
+      const browser = browsers[index]!;
+      if (action === "answer") answer(browser, choice);
+      else if (action === "sync" || action === "save") await browser.sync(account.exchange, action === "sync");
+      else {
+        const send =
+          action === "lose the response" ? loseResponse(account.exchange) : () => Promise.reject(new Error("Lost"));
+        // With nothing to save, there's no request to lose.
+        await browser.sync(send, false).catch((error: unknown) => expect(error).toEqual(new Error("Lost")));
+      }
+    }
+    const first = steps.find(({ action }) => action === "answer")?.choice;
+    const [inA, inB] = await syncAll(browsers);
+    expect(inB).toBe(inA);
+    expect(inA?.split(" ")[0]).toBe(first?.toString());
+  });
+  await fc.assert(property, { seed: 1, numRuns: 1_000 });
+});
+
+it("keeps an earlier release's answer first, even if it's asked again", async () => {
+  const account = createAccount();
+  const upgraded = createBrowser(account, { [key]: "0 1" });
+  const other = createBrowser(account);
+  answer(other, 1);
+  answer(upgraded, 2);
+  expect(await syncAll([other, upgraded])).toEqual(["0 2", "0 2"]);
+});
+
+it.each([
+  ["before", -hour, "0 1"],
+  ["after", hour, "1 0"],
+])("dates an answer that an earlier release saved %s this one by its last edit", async (_, offset, merged) => {
+  const account = createAccount();
+  const browser = createBrowser(account);
+  answer(browser, 1);
+  account.items.set(key, { key, value: "0 0", changedAt: Date.now() + offset });
+  expect(await syncAll([browser])).toEqual([merged]);
+});
+
+it("starts over after a reset, and leaves the times out of an export, which earlier releases would reject", async () => {
+  const account = createAccount();
+  const a = createBrowser(account);
+  const b = createBrowser(account);
+  answer(a, 0);
+  await syncAll([a, b]);
+  expect(JSON.parse(exportProgress(a.storage))).toHaveProperty("entries", { [key]: "0 0" });
+  resetProgress(a.storage);
+  await syncAll([a, b]);
+  expect([...readItems(b.storage)]).toEqual([]);
+  answer(b, 1);
+  answer(a, 0);
+  expect(await syncAll([a, b])).toEqual(["1 0", "1 0"]);
+});
