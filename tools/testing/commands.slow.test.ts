@@ -17,3 +17,9 @@ it("exits with Vitest's exit code", async () => {
   const { exitCode, output } = await runProgram("npm", ["test", "--", "no/such/path"]);
   expect([exitCode, output]).toEqual([1, expect.stringContaining("No test files found")]);
 });
+
+it("names the slow files under a path after its fast tests have passed", async () => {
+  const { exitCode, output } = await runProgram("npm", ["test", "--", "tools/testing/tiers", "tools/testing/commands"]);
+  expect([exitCode, output]).toEqual([0, expect.stringContaining("  tools/testing/commands.slow.test.ts\n")]);
+  expect(output).toContain("Run them with: npm run test:slow -- tools/testing/tiers tools/testing/commands\n");
+});

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { planRun, suggestCommand } from "./plan-run.ts";
+import { repoPath } from "../shared/paths.mjs";
+import { describeLeftOut, describeOtherTier, isInOtherTier, planRun } from "./plan-run.ts";
 
 it.each([
   ["", "fast", "sources", ""],
@@ -25,10 +26,30 @@ it.each([
 it.each([
   [["packages/server/src/crash"], "npm run test:slow -- packages/server/src/crash"],
   [["--slow", "tools/testing/tiers"], "npm test -- tools/testing/tiers"],
-  [["--slow", "testing/tiers", "-t", "every test"], 'npm test -- testing/tiers -t "every test"'],
-  [["tools/testing"], undefined],
-  [["no/such/path"], undefined],
-  [[], undefined],
-])("for %j, suggests %s", (args, command) => {
-  expect(suggestCommand(planRun(args))).toBe(command);
+  [["--slow", "testing/tiers", "-t", "every $test"], "npm test -- testing/tiers -t 'every $test'"],
+  [["--package", "packages/server/src/crash"], "npm run test:slow -- --package packages/server/src/crash"],
+])("for %j, which would run nothing, suggests %s", (args, command) => {
+  expect(isInOtherTier(planRun(args))).toBe(true);
+  expect(describeOtherTier(planRun(args))).toContain(`Run them with: ${command}\n`);
+});
+
+it.each([[["tools/testing"]], [["no/such/path"]], [[]]])("leaves %j to Vitest", (args) => {
+  expect(isInOtherTier(planRun(args))).toBe(false);
+});
+
+it.each(["tools/testing", "./tools/testing/", "Testing/Commands", repoPath("tools", "testing")])(
+  "names the slow files under %s",
+  (path) => {
+    expect(describeLeftOut(planRun([path]))).toContain("  tools/testing/commands.slow.test.ts\n");
+  },
+);
+
+it("names nightly files too, and no fast ones", () => {
+  const text = describeLeftOut(planRun(["packages/cli/src/commands/propose"]));
+  expect(text).toContain("propose.nightly.test.ts");
+  expect(text).not.toContain("complete-suggestion.test.ts");
+});
+
+it.each([[[]], [["tools/testing/tiers"]], [["--slow", "tools/testing"]]])("names no files for %j", (args) => {
+  expect(describeLeftOut(planRun(args))).toBeUndefined();
 });

@@ -1,5 +1,7 @@
+import { relative, resolve } from "node:path";
 import { parseCLI } from "vitest/node";
-import { listTestFiles } from "./tiers.mjs";
+import { repoPath } from "../shared/paths.mjs";
+import { allTiers, listTestFiles } from "./tiers.mjs";
 import type { Tier } from "./tiers.mjs";
 
 export interface RunPlan {
@@ -32,11 +34,35 @@ export function planRun(args: readonly string[]): RunPlan {
   };
 }
 
-/** Returns the command to use instead, if all of the tests under a plan's paths are in the other command's tiers. */
-export function suggestCommand({ tiers, testsPackage, paths, vitestArgs }: RunPlan): string | undefined {
-  const hasMatch = (files: readonly string[]) => files.some((file) => paths.some((path) => file.includes(path)));
-  if (hasMatch(listTestFiles(tiers, testsPackage))) return undefined;
-  const args = vitestArgs.map((arg) => (arg.includes(" ") ? JSON.stringify(arg) : arg)).join(" ");
-  if (hasMatch(listTestFiles(["fast"], false))) return `npm test -- ${args}`;
-  return hasMatch(listTestFiles(["slow", "nightly"], false)) ? `npm run test:slow -- ${args}` : undefined;
+/** Lists the files that paths select. Like Vitest, it ignores case, a line number, and how the path is spelled. */
+function selectFiles(files: readonly string[], paths: readonly string[]): readonly string[] {
+  const filters = paths
+    .map((path) => path.replace(/:\d+$/, ""))
+    .flatMap((path) => [path, relative(repoPath(""), resolve(repoPath(""), path)) + (path.endsWith("/") ? "/" : "")])
+    .map((path) => path.toLowerCase());
+  return files.filter((file) => filters.some((filter) => file.toLowerCase().includes(filter)));
 }
+
+const quote = (arg: string): string => (/^[\w./:=@,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", `'\\''`)}'`);
+
+function formatCommand(script: string, { testsPackage, vitestArgs }: RunPlan): string {
+  return `${script} -- ${[...(testsPackage ? ["--package"] : []), ...vitestArgs].map(quote).join(" ")}`;
+}
+
+/** Whether a plan has paths that only select the other command's tests, so that it would run nothing. */
+export const isInOtherTier = (plan: RunPlan): boolean =>
+  selectFiles(listTestFiles(plan.tiers, plan.testsPackage), plan.paths).length === 0 &&
+  selectFiles(listTestFiles(allTiers, false), plan.paths).length > 0;
+
+/** Names the slow and nightly files that a fast run leaves out under its paths, and the command that runs them. */
+export function describeLeftOut(plan: RunPlan): string | undefined {
+  if (!plan.tiers.includes("fast")) return undefined;
+  const files = selectFiles(listTestFiles(["slow", "nightly"], false), plan.paths).toSorted();
+  if (files.length === 0) return undefined;
+  const list = files.map((file) => `  ${file}\n`).join("");
+  return `These slow and nightly files didn't run:\n${list}Run them with: ${formatCommand("npm run test:slow", plan)}\n`;
+}
+
+/** Explains a plan for which `isInOtherTier` holds. */
+export const describeOtherTier = (plan: RunPlan): string =>
+  describeLeftOut(plan) ?? `Those tests are in the fast tier. Run them with: ${formatCommand("npm test", plan)}\n`;

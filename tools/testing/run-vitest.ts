@@ -7,7 +7,7 @@ import { compileCache } from "../serving/server.mjs";
 import { binPath, pinnedNode, repoPath } from "../shared/paths.mjs";
 import { runProgram } from "../shared/run-program.mjs";
 import { makeMemoryDir } from "./memory-dir.mjs";
-import { planRun, suggestCommand } from "./plan-run.ts";
+import { describeLeftOut, describeOtherTier, isInOtherTier, planRun } from "./plan-run.ts";
 
 /** Installs the package in a directory that's deleted on exit, and returns the path of its command. */
 async function installCli(): Promise<string> {
@@ -21,9 +21,8 @@ async function installCli(): Promise<string> {
 }
 
 const plan = planRun(process.argv.slice(2));
-const suggestion = suggestCommand(plan);
-if (suggestion !== undefined) {
-  process.stderr.write(`Those tests are in another tier. Run: ${suggestion}\n`);
+if (isInOtherTier(plan)) {
+  process.stderr.write(describeOtherTier(plan));
   process.exit(1);
 }
 
@@ -43,3 +42,4 @@ const reporters = ["--reporter=default", `--reporter=${repoPath("tools", "testin
 // Simulations create a lot of short-lived garbage. A larger young generation saves about 10% of CPU time.
 const command = ["--max-semi-space-size=64", binPath("vitest"), "run", ...reporters, ...vitestArgs];
 process.exitCode = (await runProgram(pinnedNode, command, { show: true, env })).exitCode;
+process.stdout.write(describeLeftOut(plan) ?? "");
