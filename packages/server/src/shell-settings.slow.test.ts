@@ -10,7 +10,7 @@ async function runSql(url: string | undefined, text: string): Promise<unknown[]>
   const client = new pg.Client(url);
   await client.connect();
   try {
-    return (await client.query(text)).rows;
+    return (await client.query<object>(text)).rows;
   } finally {
     await client.end();
   }
@@ -87,7 +87,9 @@ describeEachStore(
       // The second open is an upgrade, which adds more tables.
       for (const settings of [shared, shared, empty])
         await (await openFieldbookStore({ ...settings, onWarning })).close();
-      const warning = expect.stringMatching(/^Warning: adding Fieldbook's tables to .* such as public\.orders\./);
+      const warning: unknown = expect.stringMatching(
+        /^Warning: adding Fieldbook's tables to .* such as public\.orders\./,
+      );
       expect(warnings).toEqual([warning, warning]);
       expect(await runSql(shared.databaseUrl, "select * from orders")).toEqual([{ id: 7 }]);
     });

@@ -19,7 +19,7 @@ async function createShop() {
   const client = await connect(url);
   onTestFinished(() => client.end());
   await client.query("create table orders as select 7 as id");
-  const listTables = async () => (await client.query("select relname from pg_stat_user_tables")).rows;
+  const listTables = async () => (await client.query<object>("select relname from pg_stat_user_tables")).rows;
   const expectUnchanged = async (): Promise<void> => expect(await listTables()).toEqual([{ relname: "orders" }]);
   return { settings: { DATABASE_URL: url, FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) }, expectUnchanged };
 }
@@ -83,7 +83,10 @@ it("verifies a claim without adding tables to any database", async () => {
   const { settings, expectUnchanged } = await createShop();
   const args = ["verify", "a-freeze-bounds-the-overrun", "--json", "--threads", "1"];
   const withShop = await runFieldbookWith({ ...settings, ...accountSettings }, ...args);
-  expect(withShop).toMatchObject({ code: 0, err: expect.stringMatching(/weren't replayed.*another application's/) });
+  expect(withShop).toMatchObject({
+    code: 0,
+    err: expect.stringMatching(/weren't replayed.*another application's/) as string,
+  });
   await expectUnchanged();
 
   const emptyUrl = await postgres.newDatabase();
@@ -98,11 +101,11 @@ it("stops a data command that has nothing to read, and warns in one that sets up
   const { settings, expectUnchanged } = await createShop();
   for (const args of [["audit"], ["backup", "-o", join(dir, "shop.backup")]]) {
     const result = await runFieldbookWith(settings, "data", ...args);
-    expect(result).toMatchObject({ code: 2, err: expect.stringContaining("another application's tables") });
+    expect(result).toMatchObject({ code: 2, err: expect.stringContaining("another application's tables") as string });
   }
   await expectUnchanged();
 
-  const warned = { code: 0, err: expect.stringContaining("Warning: adding Fieldbook's tables") };
+  const warned = { code: 0, err: expect.stringContaining("Warning: adding Fieldbook's tables") as string };
   const backup = repoFile("packages/server/src/data/released.dump");
   expect(await runFieldbookWith(settings, "data", "restore", backup)).toMatchObject(warned);
   const newServer = { ...(await createShop()).settings, FIELDBOOK_URL: "http://127.0.0.1:4321" };
