@@ -57,9 +57,11 @@ describe.skipIf(whyNoChromium !== undefined)("answers", () => {
   it("are offered by symptom in search, even if a chapter matches well", async () => {
     await site.visit("/answers/", {}, async (page) => {
       await page.locator(".answer-search").click();
-      await page.getByRole("searchbox").fill("vector clocks");
-      await page.getByText("results for “vector clocks”").waitFor();
-      expect(await page.locator(".search-count a").last().getAttribute("href")).toBe("/answers/#emergencies");
+      for (const query of ["hysteresis", "disk full"]) {
+        await page.getByRole("searchbox").fill(query);
+        await page.getByText(`for “${query}”`).waitFor();
+        expect(await page.locator(".search-count a").last().getAttribute("href")).toBe("/answers/#emergencies");
+      }
     });
   });
 

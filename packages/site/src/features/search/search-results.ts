@@ -99,9 +99,8 @@ export class SearchResults {
     else this.#count.textContent = lacksPhrase ? "" : uiText.bestResults(results.length, query);
     if (lacksPhrase) this.#count.prepend(uiText.phraseNotFound, " ");
     // The notices for a weak match and for no results already link to the emergencies.
-    if (isWeak || results.length === 0) return;
-    if (triageUrl !== undefined) this.#count.append(" ", renderTriageLine(triageUrl));
-    else if (emergencies.length > 0) this.#count.append(" ", renderEmergenciesLine(emergencies));
+    const offersEmergencies = isWeak || results.length === 0;
+    if (!offersEmergencies && emergencies.length > 0) this.#count.append(" ", renderTriageLine(emergencies, triageUrl));
   }
 }
 
@@ -181,17 +180,16 @@ function renderResult({
 const offerEmergencies = (links: readonly SiteLink[]): readonly (Node | string)[] =>
   links.length === 0 ? [createLink("/answers/", uiText.answers)] : [uiText.ifBroken, " ", ...createLinks(links)];
 
-/** Renders the link to the triage page. Keep it outside the result list, so that Enter still opens the first result. */
-function renderTriageLine(url: string): HTMLElement {
-  const line = createText("span", `${uiText.unsureWhatIsWrong} `, "search-triage");
-  line.append(createLink(url, uiText.startWithTriage));
-  return line;
-}
-
-/** A symptom can match a chapter well and no emergency at all, so even a good match comes with these links. */
-function renderEmergenciesLine(links: readonly SiteLink[]): HTMLElement {
+/**
+ * Renders the links to triage and the list of symptoms, since even a good match may not be the reader's outage. Keep it
+ * outside the result list, so that Enter still opens the first result.
+ *
+ * @param triageUrl Set if the results include an emergency.
+ */
+function renderTriageLine(emergencies: readonly SiteLink[], triageUrl: string | undefined): HTMLElement {
   const line = createText("span", "", "search-triage");
-  line.append(...offerEmergencies(links));
+  const links = emergencies.map((link) => (link.url === triageUrl ? { ...link, title: uiText.startWithTriage } : link));
+  line.append(triageUrl === undefined ? uiText.ifBroken : uiText.unsureWhatIsWrong, " ", ...createLinks(links));
   return line;
 }
 
