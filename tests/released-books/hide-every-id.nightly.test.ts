@@ -1,0 +1,21 @@
+import { describe, expect, it } from "vitest";
+import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { toKey } from "./descent.ts";
+import { olderCases } from "./older-cases.ts";
+import { findHiddenSections, findProblems, toBatches } from "./override-targets.ts";
+import { targets } from "./released-targets.ts";
+
+shareResults();
+
+const batches = toBatches(targets, 10).map((batch, index) => ({ batch, index, version: batch[0]!.version }));
+
+describe.each([true, false])("an edition that hides released blocks (pinned: %s)", { retry: 0 }, (isPinned) => {
+  it.each(batches)("only changes their descendants ($version, batch $index)", ({ batch }) => {
+    expect(findProblems(batch, { action: "hide", isPinned })).toEqual([]);
+  });
+});
+
+it("still has each of the older cases", () => {
+  const listed = targets.filter((target) => Object.hasOwn(olderCases, toKey(target)));
+  expect(Object.fromEntries(toBatches(listed, 1).flatMap(findHiddenSections))).toEqual(olderCases);
+});
