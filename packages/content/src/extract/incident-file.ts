@@ -3,7 +3,7 @@ import { toPrintable, toSingleLine } from "@fieldbook/kernel/printable";
 import type { Code, Heading, Nodes, RootContent } from "mdast";
 import { basename } from "node:path";
 import { parseDocument } from "yaml";
-import { ContentError } from "../content-error.ts";
+import { ContentError, findContentError } from "../content-error.ts";
 import { parseFenceAttributes } from "../parse/fence-attributes.ts";
 import { readMarkdown } from "../parse/markdown.ts";
 import { isFaultBlock, toText } from "./runbook-steps.ts";
@@ -157,3 +157,7 @@ export function parseIncidentFile(markdown: string, path: string): IncidentFile 
     whatHappened: readText("whatHappened"),
   };
 }
+
+/** Whether `fieldbook rehearse` accepts this Markdown as an incident. */
+export const isPlayable = (markdown: string, path: string): boolean =>
+  findContentError(() => parseIncidentFile(markdown, path)) === undefined;

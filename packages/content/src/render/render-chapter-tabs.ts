@@ -121,7 +121,7 @@ export function renderOrdinaryPage(page: Chapter, options: RenderOptions, file =
   const citations = new CitationNumbers(page.sources);
   const withAnchors = withHeadingAliases(page);
   const render = (blocks: readonly Block[]) => renderBlocks(blocks, withAnchors, { ...options, isVerbatim: true });
-  const root = element("div", {}, renderIncidentPage(page.blocks, file, render));
+  const root = element("div", {}, renderIncidentPage(page, file, render));
   citations.rewrite(root);
   const sources = [element("h2", { id: "sources" }, [text(sourcesHeading)]), renderNumberedSources(citations.sources)];
   return {

@@ -26,10 +26,21 @@ it("shows the command, and folds the fault and the hints", () => {
   for (const { id } of book.pages[0]!.blocks) expect(html).toContain(`id="${id}"`);
 });
 
-it("folds a list that has the fault in it", () => {
-  expect(render("1. Run:\n\n   ~~~sh fault\n   break-it\n   ~~~\n").folded).toEqual([
-    expect.stringContaining("break-it"),
-  ]);
+const steps = "1. Run:\n\n   ~~~sh fault\n   break-it\n   ~~~\n";
+
+it.each(["## Alert", "# Alert"])("folds a list that has the fault in it, below %j", (heading) => {
+  expect(render(`${heading}\n\nDown.\n\n## Fault\n\n${steps}`).folded).toEqual([expect.stringContaining("break-it")]);
+});
+
+it.each([
+  ["no alert", `${steps}\n## Hints\n\nLook.\n`],
+  ["an empty alert", `## Alert\n\n## Steps\n\n${steps}`],
+  ["two faults", `${page("sh fault")}\n${steps}`],
+  ["an unknown option", page("sh fault quietly")],
+])("leaves a page alone if it can't be played, because it has %s", (_, markdown) => {
+  const { html } = render(markdown);
+  expect(html).toContain("break-it");
+  expect(html).not.toMatch(/<details|fieldbook rehearse/);
 });
 
 it("quotes and escapes the file's name", () => {

@@ -1,6 +1,6 @@
-/** Lays out an edition's page that has a `sh fault` block, so that a player sees the command before any spoiler. */
+/** Lays out an edition's page that can be played as an incident, so that a player sees the command before any spoiler. */
 import type { Element, ElementContent } from "hast";
-import type { Block } from "../chapter.ts";
+import type { Block, Chapter } from "../chapter.ts";
 import { containsFault, getIncidentSection } from "../extract/incident-file.ts";
 import { element, text } from "./elements.ts";
 
@@ -49,11 +49,11 @@ function renderCommand(file: string): Element {
  * @param file The page's path in its edition.
  */
 export function renderIncidentPage(
-  blocks: readonly Block[],
+  { blocks, isIncident }: Pick<Chapter, "blocks" | "isIncident">,
   file: string,
   render: (blocks: readonly Block[]) => ElementContent[],
 ): ElementContent[] {
-  if (!blocks.some(hasFault)) return render(blocks);
+  if (isIncident !== true) return render(blocks);
   const body = groupBlocks(blocks).flatMap(({ label, blocks: members }) =>
     label === undefined
       ? render(members)
