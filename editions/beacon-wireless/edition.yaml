@@ -16,7 +16,7 @@ pages:
     why: We run two regions, and each has to be able to handle the full load.
   - hide: physics/consistency-models
     why: We use an off-the-shelf database, and our engineers can read this chapter in the original handbook.
-    pin: 8674aafb643f
+    pin: 22c557ccb2cf
 
 course:
   why: New engineers join the on-call rotation in their second week.
