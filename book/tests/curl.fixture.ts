@@ -1,6 +1,7 @@
 import { runProgram } from "@fieldbook/trials";
 import { once } from "node:events";
 import { createServer } from "node:http";
+import type { IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 
 /** An HTTP status, or no response at all. */
@@ -14,11 +15,15 @@ export interface MockServer {
 }
 
 /** Starts an HTTP server on a loopback address. */
-export async function startMockServer(behave: () => Behavior, host = "127.0.0.1", port = 0): Promise<MockServer> {
+export async function startMockServer(
+  behave: (headers: IncomingHttpHeaders) => Behavior,
+  host = "127.0.0.1",
+  port = 0,
+): Promise<MockServer> {
   const requests: string[] = [];
   const server = createServer((request, response) => {
     requests.push(`${request.method} ${request.headers.host}`);
-    const behavior = behave();
+    const behavior = behave(request.headers);
     if (behavior !== "hang") response.writeHead(behavior).end();
   });
   await once(server.listen(port, host), "listening");

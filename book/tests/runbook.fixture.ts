@@ -7,8 +7,10 @@ import type { TrialContext } from "@fieldbook/trials";
 export const quoteRunbook =
   ({ blocks }: Pick<TrialContext, "blocks">, heading: string) =>
   (command: string): string => {
+    // A long command is wrapped with backslashes, to fit a phone.
+    const text = blocks[`${heading}.runbook`]?.replaceAll(/\\\n */gu, "");
     // Not an AssertionError, which a control would count as its expected failure.
-    if (blocks[`${heading}.runbook`]?.includes(command) !== true) {
+    if (text?.includes(command) !== true) {
       throw new Error(`The runbook #${heading} doesn't say "${command}". Restore the step, or update its test.`);
     }
     return command;

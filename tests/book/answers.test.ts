@@ -184,16 +184,18 @@ it.each([
   expect(listTexts(page, question).slice(1).join("\n")).toMatch(inOrder(...phrases));
 });
 
-it("steps that we haven't run say so above the first one, and tested steps don't", () => {
-  const admission = /^Basis:.*haven.t (?:run|used) (?:th(?:is|em|e(?:se)? steps)|the (?:checklists|rest|other steps))/u;
+it("steps that we haven't run say so above the first one, and fully tested steps don't", () => {
+  const admission =
+    /^Basis:.*haven.t (?:run|used) (?:th(?:is|em|e(?:se)? steps)|the (?:checklists|fixes|rest|other steps))/u;
   const notice = /^We haven.t run these steps/u;
   const pages = answerPages.flatMap(({ heading, body }) => {
     const start = body.findIndex(
       (block) => block.kind === "list" && block.content.type === "list" && block.content.ordered === true,
     );
     const basis = body.find(({ text }) => text.startsWith("Basis:"));
-    const isTested = basis?.kind === "paragraph" && basis.content.data?.runbook?.test !== undefined;
+    const hasTest = basis?.kind === "paragraph" && basis.content.data?.runbook?.test !== undefined;
     const isUnrun = admission.test(basis?.text ?? "");
+    const isTested = hasTest && !isUnrun;
     const hasNotice = body.slice(0, start).some(({ text }) => notice.test(text));
     return start < 0 ? [] : { id: heading.id, isTested, isUnrun, hasNotice };
   });

@@ -1,5 +1,5 @@
 import { bookDir } from "@fieldbook/book/folder";
-import { extractCodeBlocks, parseCodeMeta, readSnippetResult } from "@fieldbook/content";
+import { extractCodeBlocks, listRunbooks, parseCodeMeta, readSnippetResult } from "@fieldbook/content";
 import type { Chapter, CodeBlock } from "@fieldbook/content";
 import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
 import { describe, expect, it } from "vitest";
@@ -45,6 +45,15 @@ describe("snippets", () => {
   });
 });
 
+/** Lists the IDs of each rehearsed runbook's read-only queries, which are its `text` blocks. */
+const listRunbookQueries = (chapter: Chapter): readonly (readonly string[])[] =>
+  listRehearsals(bookDir, chapter).map(({ basisId }) =>
+    listRunbooks(chapter)
+      .find((runbook) => runbook.basisId === basisId)!
+      .blocks.filter((block) => block.kind === "code" && block.content.type === "code" && block.content.lang === "text")
+      .map(({ id }) => id),
+  );
+
 /** Lists the ways in which a chapter exceeds the limits on printed code and on its summary. */
 function findLimitProblems(chapter: Chapter): string[] {
   const { blocks, path } = chapter;
@@ -60,8 +69,10 @@ function findLimitProblems(chapter: Chapter): string[] {
     ...(lines.length > 20 ? [`${at} has over 20 lines: make it a recipe`] : []),
     ...(lines.some((line) => line.length > 80) ? [`${at} has over 80 columns`] : []),
   ]);
-  const rehearsed = listRehearsedBlocks(chapter);
-  const snippets = new Set(printed.map(({ group }) => group).filter((group) => !rehearsed.has(group)));
+  const queries = listRunbookQueries(chapter);
+  if (queries.some(({ length }) => length > 3)) problems.push(`${path} has a runbook with over three queries`);
+  const inRunbooks = new Set([...listRehearsedBlocks(chapter), ...queries.flat()]);
+  const snippets = new Set(printed.map(({ group }) => group).filter((group) => !inRunbooks.has(group)));
   if (snippets.size > 3) problems.push(`${path} prints over three snippets`);
   const [list, extra] = blocks.filter(
     ({ kind, section }) => section === "summary" && !["heading", "lens"].includes(kind),

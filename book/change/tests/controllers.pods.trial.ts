@@ -1,13 +1,18 @@
-/** The API server and the scheduler are real. There are no kubelets, so the test writes what one would report. */
+/** The API server and the scheduler are real. There are no kubelets, so the test writes what one would report, and serves logs. */
 import { Supervisor, waitFor } from "@fieldbook/harness";
+import { createCertificate } from "@fieldbook/harness/internal";
 import { startKubernetes, trial } from "@fieldbook/trials";
 import type { TestKubernetes, TrialContext } from "@fieldbook/trials";
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { openShell } from "../../operate/tests/kubectl.fixture.ts";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 const namespace = "shop";
+const page = "pods-won-t-start-or-nodes-aren-t-ready";
 const nodes = ["node-1", "node-2", "node-3"];
 
 function mockKubelets(cluster: TestKubernetes) {
@@ -25,6 +30,8 @@ function mockKubelets(cluster: TestKubernetes) {
   const createPod = async (name: string, cpu: string): Promise<string> =>
     create("Pod", name, { containers: [{ name: "web", image: "web", resources: { requests: { cpu } } }] });
   return {
+    create,
+    setStatus,
     setReady,
     createPod,
     async addNode(node: string): Promise<void> {
@@ -42,13 +49,74 @@ function mockKubelets(cluster: TestKubernetes) {
   };
 }
 
+/** Expects the nodes and the crashing pod to exist. */
+async function testLaterSteps(
+  cluster: TestKubernetes,
+  shell: (script: string) => Promise<string>,
+  context: TrialContext,
+) {
+  const { testCase } = context;
+  const run = async (command: string): Promise<string> =>
+    shell(
+      quoteRunbook(
+        context,
+        page,
+      )(command)
+        .replace("POD", "crashing")
+        .replace("NAMESPACE", namespace)
+        .replace("CONTAINER", "web")
+        .replace("NODE", "node-1"),
+    );
+  const { create, setStatus, runPod } = mockKubelets(cluster);
+
+  await testCase("A crashed container left logs", async () => {
+    const kubelet = createServer(createCertificate(), (request, response) => response.end(request.url));
+    await once(kubelet.listen(0, "127.0.0.1"), "listening");
+    try {
+      const addresses = [{ type: "InternalIP", address: "127.0.0.1" }];
+      const daemonEndpoints = { kubeletEndpoint: { Port: (kubelet.address() as AddressInfo).port } };
+      for (const node of nodes) await setStatus(`node/${node}`, { addresses, daemonEndpoints });
+      const request = await run("kubectl logs POD -n NAMESPACE -c CONTAINER --previous");
+      assert.equal(request, "/containerLogs/shop/crashing/web?previous=true");
+      return "step 4 asks the pod's node for the previous run's logs";
+    } finally {
+      kubelet.closeAllConnections();
+      kubelet.close();
+    }
+  });
+  await testCase("A node is short of disk space, and evicts a pod", async () => {
+    await runPod("evicted", "Failed", {});
+    await setStatus("pod/evicted", { reason: "Evicted" });
+    const conditions = ["Ready", "DiskPressure"].map((type) => ({ type, status: "True" }));
+    await setStatus("node/node-1", { conditions });
+    assert.match(await run("kubectl get pods -A -o wide"), /^shop +evicted +0\/1 +Evicted /mu);
+    assert.match(await run("kubectl describe node NODE"), /DiskPressure +True/u);
+    return "step 2 shows Evicted, and step 5 shows DiskPressure";
+  });
+  await testCase("The namespace's quota is used up", async () => {
+    await create("ResourceQuota", "pods", { hard: { pods: "1" } });
+    await setStatus("resourcequota/pods", { hard: { pods: "1" }, used: { pods: "1" } });
+    await waitFor("the quota is enforced", async () =>
+      shell(`kubectl run probe --image=web -n ${namespace} --dry-run=server`).then(
+        () => false,
+        (error: unknown) => String(error).includes("exceeded quota"),
+      ),
+    );
+    await cluster.kubectl(namespace, ["create", "deployment", "over-quota", "--image=web"]);
+    const event = /FailedCreate .*exceeded quota/u;
+    await waitFor("the controller reports why", async () => event.test(await run("kubectl get events -n NAMESPACE")));
+    assert.doesNotMatch(await run("kubectl get pods -A -o wide"), /over-quota/u);
+    return "step 2 shows no pod, and step 6 shows FailedCreate with the quota";
+  });
+}
+
 async function testCommands(
   cluster: TestKubernetes,
   shell: (script: string) => Promise<string>,
   context: TrialContext,
 ) {
   const { testCase } = context;
-  const quote = quoteRunbook(context, "pods-won-t-start-or-nodes-aren-t-ready");
+  const quote = quoteRunbook(context, page);
   const listNodeStatuses = async () => (await shell(quote("kubectl get nodes"))).match(/(?<=^node-\d +)\w+/gmu);
   const listPods = async (): Promise<string> => shell(quote("kubectl get pods -A -o wide"));
   const describePod = async (pod: string): Promise<string> =>
@@ -73,6 +141,7 @@ async function testCommands(
   });
   for (const [name, pod, phase, reason] of [
     ["A pod's image can't be pulled", "no-image", "Pending", "ImagePullBackOff"],
+    ["A pod is waiting for its container", "creating", "Pending", "ContainerCreating"],
     ["A pod keeps crashing", "crashing", "Running", "CrashLoopBackOff"],
   ] as const) {
     await testCase(name, async () => {
@@ -82,6 +151,7 @@ async function testCommands(
       return `steps 2 and 3 show ${reason}`;
     });
   }
+  await testLaterSteps(cluster, shell, context);
   await testCase("One node stops reporting, and then another", async () => {
     await kubelets.setReady("node-2", "Unknown");
     assert.deepEqual(await listNodeStatuses(), ["Ready", "NotReady", "Ready"]);

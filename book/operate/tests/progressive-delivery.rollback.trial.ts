@@ -64,6 +64,13 @@ async function testRolloutInProgress(shell: Shell, { blocks, testCase, control }
     assert.deepEqual([await countPods(shell, "web:good"), await countPods(shell, "web:bad")], [replicas, 0]);
     return `all ${replicas} pods run the good version`;
   });
+  await testCase("GOOD names the bad revision by mistake", async () => {
+    await startBadRollout(shell);
+    await shell("kubectl rollout pause deployment/web");
+    assert.match(await shell(`GOOD=2\n${script}`), /successfully rolled out/u);
+    assert.equal(await countPods(shell, "web:bad"), replicas);
+    return `it reports success, and all ${replicas} pods run the bad version`;
+  });
   await testCase("applying a fix to a paused rollout, and then resuming", async () => {
     await startBadRollout(shell);
     await shell("kubectl rollout pause deployment/web; kubectl set image deployment/web web=web:fixed");

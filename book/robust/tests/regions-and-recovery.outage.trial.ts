@@ -1,51 +1,52 @@
-import { freePort, trial } from "@fieldbook/trials";
+/** The API server is real. There are no kubelets, so the test writes what one would report. */
+import { startKubernetes, trial } from "@fieldbook/trials";
 import assert from "node:assert/strict";
-import { runCurl, startMockServer } from "../../tests/curl.fixture.ts";
-import type { Behavior, MockServer } from "../../tests/curl.fixture.ts";
+import { openShell } from "../../operate/tests/kubectl.fixture.ts";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
-const addresses = ["127.0.0.2", "127.0.0.3", "127.0.0.4"];
+const nodes = ["a", "b", "c"].flatMap((zone) => [1, 2].map((number) => ({ name: `${zone}${number}`, zone })));
 
-const cases: Readonly<Record<string, readonly Behavior[]>> = {
-  "Every zone is healthy": [200, 200, 200],
-  "One zone has no healthy servers": [200, 503, 200],
-  "One zone is silent": [200, 200, "hang"],
-  "The whole region is silent": ["hang", "hang", "hang"],
+const cases: Readonly<Record<string, { readonly down: readonly string[]; readonly zones: readonly string[] }>> = {
+  "Every zone is healthy": { down: [], zones: [] },
+  "One zone is down": { down: ["b1", "b2"], zones: ["b", "b"] },
+  "Nodes fail in different zones": { down: ["a1", "c2"], zones: ["a", "c"] },
 };
 
 export default trial({
-  tools: ["curl"],
+  tools: ["kubernetes"],
   async run(context) {
-    const command = quoteRunbook(context, "a-zone-or-region-is-down")("curl -i -m 5 --connect-to ::ADDRESS: URL");
-    const port = await freePort();
-    // Nothing listens on this name's own address, so a response can only come from the chosen zone.
-    const host = `localhost:${port}`;
-    const probe = async (address: string): Promise<string> => {
-      const result = await runCurl(command.replace("ADDRESS", address).replace("URL", `http://${host}/`));
-      return result.includes("timed out") ? "timeout" : result;
-    };
-    let behaviors: readonly Behavior[] = [];
-    const zones: MockServer[] = [];
+    const command = quoteRunbook(
+      context,
+      "a-zone-or-region-is-down",
+    )("kubectl get nodes -L topology.kubernetes.io/zone");
+    const cluster = await startKubernetes({ runsPods: false });
     try {
-      for (const [index, address] of addresses.entries())
-        zones.push(await startMockServer(() => behaviors[index]!, address, port));
-      for (const [name, zoneBehaviors] of Object.entries(cases)) {
-        await context.testCase(name, async () => {
-          behaviors = zoneBehaviors;
-          const results = await Promise.all(addresses.map(probe));
-          assert.deepEqual(
-            results,
-            behaviors.map((behavior) => (behavior === "hang" ? "timeout" : String(behavior))),
-          );
-          return results.join(", ");
+      const shell = await openShell(cluster, context.dir);
+      for (const { name, zone } of nodes) {
+        const node = {
+          apiVersion: "v1",
+          kind: "Node",
+          metadata: { name, labels: { "topology.kubernetes.io/zone": zone } },
+        };
+        await cluster.kubectl("default", ["create", "-f", "-"], JSON.stringify(node));
+      }
+      for (const [title, { down, zones }] of Object.entries(cases)) {
+        await context.testCase(title, async () => {
+          for (const { name } of nodes) {
+            const status = { conditions: [{ type: "Ready", status: down.includes(name) ? "Unknown" : "True" }] };
+            await shell(
+              `kubectl patch node/${name} --subresource=status --type=merge -p '${JSON.stringify({ status })}'`,
+            );
+          }
+          const rows = (await shell(command)).trim().split("\n").slice(1);
+          assert.equal(rows.length, nodes.length);
+          const shown = rows.filter((row) => row.includes("NotReady")).map((row) => row.split(" ").at(-1));
+          assert.deepEqual(shown, zones);
+          return zones.length === 0 ? "every node is Ready" : `the NotReady nodes' zones are ${zones.join(" and ")}`;
         });
       }
-      await context.testCase("The command only reads", () => {
-        assert.deepEqual(new Set(zones.flatMap(({ requests }) => requests)), new Set([`GET ${host}`]));
-        return "each zone gets a GET for the URL's own host name";
-      });
     } finally {
-      await Promise.all(zones.map(async (zone) => zone.stop()));
+      await cluster.stop();
     }
   },
 });

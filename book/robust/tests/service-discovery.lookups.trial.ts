@@ -5,91 +5,140 @@ import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 import { startAuthority, startUnbound } from "./service-discovery.servers.fixture.ts";
 import type { Response, Server } from "./service-discovery.servers.fixture.ts";
 
-const address = "127.0.0.2";
-const healthy = `NOERROR ${address}`;
-const commands = { resolver: "dig NAME", authority: "dig @SERVER NAME", unchecked: "dig +cd NAME" };
+const page = "dns-lookups-are-failing";
+const healthy = "NOERROR with an address";
+const alias = { type: "CNAME", target: "lb.example" } as const;
+
+const healthyZone: Readonly<Record<string, Response>> = {
+  example: { type: "NS", target: "ns.example" },
+  "ns.example": ["127.0.0.1"],
+  "api.example": ["127.0.0.2"],
+  "lb.example": ["127.0.0.3"],
+  "www.other": ["127.0.0.4"],
+};
 
 /** The zone is unsigned, so trusting a key for it fails validation, as a stale DS record does. */
 const brokenDnssec = `server:
   module-config: "validator iterator"
   trust-anchor: "example. DS 1 8 2 ${"ab".repeat(32)}"`;
 
-interface Scene {
-  /** Runs one of the page's commands, and returns its status and address, or "timeout". */
-  readonly dig: (command: keyof typeof commands) => Promise<string>;
-  readonly setResponse: (response: Response) => void;
+interface Fault {
+  readonly records?: Readonly<Record<string, Response>>;
+  /** Extra config for the failing machine's resolver. */
+  readonly config?: string;
+  readonly hasBrokenUpstream?: true;
+  /** Set if that resolver looked up the name while it was missing. */
+  readonly hasCachedAbsence?: true;
 }
 
-/** Stands in for `/etc/resolv.conf` and port 53, so that every query goes to one of the test's servers. */
-const redirectDig = (resolver: Server, authority: Server): string => `dig() {
-  case $1 in
-    @127.0.0.1) command dig -r -p ${authority.port} "$@" ;;
-    *) command dig -r -p ${resolver.port} @127.0.0.1 "$@" ;;
-  esac
-}`;
+/** Runs one of the page's commands on a network, and returns its output. */
+type Dig = (command: string, name?: string) => Promise<string>;
 
-async function withServers(context: TrialContext, config: string, test: (scene: Scene) => Promise<string>) {
-  const quote = quoteRunbook(context, "dns-lookups-are-failing");
-  let response: Response = [address];
-  const authority = await startAuthority(() => response);
-  let resolver: Server | undefined;
+/** Stands in for `/etc/resolv.conf` and port 53, so that every query goes to one of the test's servers. */
+function createDig(context: TrialContext, resolver: Server, authority: Server): Dig {
+  const prelude = `dig() {
+    case $1 in
+      @127.0.0.1) command dig -r -p ${authority.port} "$@" ;;
+      @*) return 1 ;;
+      *) command dig -r -p ${resolver.port} @127.0.0.1 "$@" ;;
+    esac
+  }`;
+  return async (command, name = "") => {
+    const line = quoteRunbook(
+      context,
+      page,
+    )(command)
+      .replace(/[A-Z_]+$/u, name)
+      .replace("SERVER_IP", "127.0.0.1");
+    return (await runProgram("bash", ["-c", `${prelude}\n${line}`])).stdout.trim();
+  };
+}
+
+function summarize(output: string): string {
+  const status = /status: (\w+)/u.exec(output)?.[1];
+  if (status === undefined) return output.includes("no servers could be reached") ? "timeout" : output;
+  if (/\sIN\s+A\s+[\d.]+$/mu.test(output)) return `${status} with an address`;
+  return status === "NOERROR" && output.includes("CNAME") ? "CNAME" : status;
+}
+
+/** Follows the steps, and returns the table's first matching row. After a CNAME, it starts again with the target. */
+async function diagnose(here: Dig, elsewhere: Dig, name: string): Promise<readonly string[]> {
+  const first = summarize(await here("dig NAME", name));
+  const unrelated = summarize(await here("dig OTHER_NAME", "www.other"));
+  const lookUp = async (command: string, value: string) => (await here(command, value)) || elsewhere(command, value);
+  const serverName = await lookUp("dig +short +cd NS DOMAIN", "example");
+  assert.equal(await lookUp("dig +short +cd SERVER_NAME", serverName), "127.0.0.1");
+  const direct = summarize(await here("dig @SERVER_IP NAME", name));
+  if (unrelated !== healthy) return ["The unrelated name fails too"];
+  if (direct === "CNAME") return ["Step 2 shows a CNAME", ...(await diagnose(here, elsewhere, alias.target))];
+  if (direct !== healthy) return ["Step 2 fails"];
+  if (first === healthy) return ["Steps 1 and 2 work"];
+  if (first === "NXDOMAIN") return ["NXDOMAIN in step 1"];
+  if (first === "SERVFAIL" && summarize(await here("dig +cd NAME", name)) === healthy)
+    return ["SERVFAIL, unless you add +cd"];
+  const isHealthyElsewhere = summarize(await elsewhere("dig NAME", name)) === healthy;
+  return [isHealthyElsewhere ? "Only step 1 fails" : "Step 1 fails on another network too"];
+}
+
+async function diagnoseFault(context: TrialContext, fault: Fault): Promise<readonly string[]> {
+  let records = { ...healthyZone, ...fault.records };
+  const authority = await startAuthority((name) => records[name] ?? "NXDOMAIN");
+  const brokenUpstream = await startAuthority(() => "SERVFAIL");
+  const servers = [authority, brokenUpstream];
+  const startNetwork = async (upstream: Server, config = ""): Promise<Dig> => {
+    const otherZone = `stub-zone:\n  name: "other."\n  stub-addr: 127.0.0.1@${upstream.port}\n`;
+    const resolver = await startUnbound(context.dir, upstream, otherZone + config);
+    servers.push(resolver);
+    return createDig(context, resolver, authority);
+  };
   try {
-    resolver = await startUnbound(context.dir, authority, config);
-    const prelude = redirectDig(resolver, authority);
-    const dig: Scene["dig"] = async (command) => {
-      const line = quote(commands[command]).replace("SERVER", "127.0.0.1").replace("NAME", "api.example");
-      const { stdout } = await runProgram("bash", ["-c", `${prelude}\n${line}`]);
-      const status = /status: (\w+)/u.exec(stdout)?.[1];
-      if (status === undefined) return /no servers could be reached/u.test(stdout) ? "timeout" : stdout;
-      return [status, ...(/\sIN\s+A\s+([\d.]+)$/mu.exec(stdout)?.slice(1) ?? [])].join(" ");
-    };
-    return await test({ dig, setResponse: (next) => (response = next) });
+    const here = await startNetwork(fault.hasBrokenUpstream ? brokenUpstream : authority, fault.config);
+    if (fault.hasCachedAbsence) {
+      records = { ...healthyZone, "api.example": "NXDOMAIN" };
+      await here("dig NAME", "api.example");
+      records = healthyZone;
+    }
+    return await diagnose(here, await startNetwork(authority), "api.example");
   } finally {
-    await resolver?.stop();
-    await authority.stop();
+    await Promise.all(servers.map(async (server) => server.stop()));
   }
 }
 
-async function expectSteps({ dig }: Scene, first: string, second: string): Promise<string> {
-  assert.deepEqual([await dig("resolver"), await dig("authority")], [first, second]);
-  return `step 1: ${first}; step 2: ${second}`;
-}
+const cases: readonly (readonly [name: string, fault: Fault, ...rows: string[]])[] = [
+  ["DNS is healthy", {}, "Steps 1 and 2 work"],
+  ["The record is deleted", { records: { "api.example": "NXDOMAIN" } }, "Step 2 fails"],
+  ["The record is restored, but the resolver cached its absence", { hasCachedAbsence: true }, "NXDOMAIN in step 1"],
+  ["The name server is failing", { records: { "api.example": "SERVFAIL" } }, "Step 2 fails"],
+  ["DNSSEC validation fails", { config: brokenDnssec }, "SERVFAIL, unless you add +cd"],
+  [
+    "The resolver drops the name's queries",
+    { config: 'server:\n  local-zone: "api.example." deny' },
+    "Only step 1 fails",
+  ],
+  ["The resolver's upstream is failing", { hasBrokenUpstream: true }, "The unrelated name fails too"],
+  ["The name is a healthy CNAME", { records: { "api.example": alias } }, "Step 2 shows a CNAME", "Steps 1 and 2 work"],
+  [
+    "A CNAME's target is deleted",
+    { records: { "api.example": alias, "lb.example": "NXDOMAIN" } },
+    "Step 2 shows a CNAME",
+    "Step 2 fails",
+  ],
+  [
+    "A CNAME's target gets no response",
+    { records: { "api.example": alias, "lb.example": "silence" } },
+    "Step 2 shows a CNAME",
+    "Step 2 fails",
+  ],
+];
 
 export default trial({
   tools: ["dig", "unbound"],
   async run(context) {
-    const testCase = async (name: string, test: (scene: Scene) => Promise<string>, config = ""): Promise<void> =>
-      context.testCase(name, async () => withServers(context, config, test));
-
-    await testCase("DNS is healthy", async (scene) => expectSteps(scene, healthy, healthy));
-    await testCase("The record is deleted", async (scene) => {
-      scene.setResponse("NXDOMAIN");
-      return expectSteps(scene, "NXDOMAIN", "NXDOMAIN");
-    });
-    await testCase("The record is restored, but the resolver cached its absence", async (scene) => {
-      scene.setResponse("NXDOMAIN");
-      await scene.dig("resolver");
-      scene.setResponse([address]);
-      return expectSteps(scene, "NXDOMAIN", healthy);
-    });
-    await testCase("The name server is failing", async (scene) => {
-      scene.setResponse("SERVFAIL");
-      assert.equal(await scene.dig("unchecked"), "SERVFAIL");
-      return expectSteps(scene, "SERVFAIL", "SERVFAIL");
-    });
-    await testCase(
-      "DNSSEC validation fails",
-      async (scene) => {
-        const steps = await expectSteps(scene, "SERVFAIL", healthy);
-        assert.equal(await scene.dig("unchecked"), healthy);
-        return `${steps}; with +cd: ${healthy}`;
-      },
-      brokenDnssec,
-    );
-    await testCase(
-      "The resolver drops queries",
-      async (scene) => expectSteps(scene, "timeout", healthy),
-      'server:\n  local-zone: "api.example." deny',
-    );
+    for (const [name, fault, ...rows] of cases) {
+      await context.testCase(name, async () => {
+        assert.deepEqual(await diagnoseFault(context, fault), rows.map(quoteRunbook(context, page)));
+        return `the steps lead to "${rows.join('", and then "')}"`;
+      });
+    }
   },
 });

@@ -7,8 +7,14 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** A list of addresses, or a failure mode. */
-export type Response = readonly string[] | "silence" | "SERVFAIL" | "NXDOMAIN" | "dangling CNAME";
+/** A record whose value is another name. */
+interface NameRecord {
+  readonly type: "NS" | "CNAME";
+  readonly target: string;
+}
+
+/** A list of addresses, another name, or a failure mode. */
+export type Response = readonly string[] | NameRecord | "silence" | "SERVFAIL" | "NXDOMAIN" | "dangling CNAME";
 
 export interface Server {
   readonly port: number;
@@ -24,16 +30,28 @@ const record = (name: Buffer, type: number, ttl: number, data: Buffer): Buffer =
 const zone = Buffer.from("\u0007example\u0000");
 const soa = record(zone, 6, 900, Buffer.concat([root, root, ...[1, 900, 900, 900, 900].map(u32)]));
 
+const encodeName = (name: string): Buffer =>
+  Buffer.concat([...name.split(".").flatMap((label) => [Buffer.from([label.length]), Buffer.from(label)]), root]);
+
+function readQueriedName(query: Buffer): string {
+  const labels: string[] = [];
+  for (let at = 12; query[at] !== 0; at += query[at]! + 1)
+    labels.push(query.toString("ascii", at + 1, at + 1 + query[at]!));
+  return labels.join(".");
+}
+
 function buildAnswers(response: Response): readonly Buffer[] {
   if (response === "dangling CNAME") return [record(queriedName, 5, 1, Buffer.from("\u0004gone\u0000"))];
   if (typeof response === "string") return [];
+  if ("target" in response)
+    return [record(queriedName, response.type === "NS" ? 2 : 5, 1, encodeName(response.target))];
   return response.map((address) => record(queriedName, 1, 1, Buffer.from(address.split(".").map(Number))));
 }
 
 /** Starts a mock authoritative server on loopback. Its records have a TTL of 1 s and a negative TTL of 900 s. */
-export async function startAuthority(respond: () => Response): Promise<Server> {
+export async function startAuthority(respond: (name: string) => Response): Promise<Server> {
   const socket = createSocket("udp4").on("message", (query, sender) => {
-    const response = respond();
+    const response = respond(readQueriedName(query));
     if (response === "silence") return;
     const answers = buildAnswers(response);
     const authority = answers.length === 0 && response !== "SERVFAIL" ? [soa] : [];

@@ -55,7 +55,7 @@ const readScript = (block: Block) => (block.kind === "code" ? parseRunbookSteps(
 /** Outlines steps such as `**3. Pause jobs**`, right after the blocks that say who they're for and what not to do. */
 function outlineParagraphs(body: readonly Block[]): Outline | undefined {
   const steps = body.flatMap(readParagraphStep);
-  const start = body.findIndex((block) => block.kind === "code" || getStepNumber(block) !== undefined);
+  const start = body.findIndex((block) => readScript(block) !== undefined || getStepNumber(block) !== undefined);
   const last = body
     .slice(0, start)
     .findLastIndex(

@@ -1,0 +1,97 @@
+/** Editions replace an emergency page one block at a time, so a correction must leave each entry where it was. */
+import { listAnswerPages } from "@fieldbook/content";
+import type { Block } from "@fieldbook/content";
+import { describe, expect, it } from "vitest";
+import editedBlocks from "../../book/edited-blocks.json" with { type: "json" };
+import { book as stock } from "../../packages/site/src/build/data/site-book.fixture.ts";
+import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { build, readChapters } from "./released-edition.ts";
+
+shareResults();
+
+const earlierVersions = ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"];
+const edits = new Map<string, string>(Object.entries(editedBlocks));
+const getCurrentId = (id: string): string => edits.get(id) ?? id;
+
+const stockPages = listAnswerPages(stock).filter(
+  ({ id, topic }) => topic.isEmergency || id.endsWith("a-manual-failover"),
+);
+
+/** Lists a release's blocks on those pages, each with an edition's text for it. */
+function listEntries(version: string) {
+  const chapters = readChapters(version);
+  return stockPages
+    .flatMap(({ url, chapter, heading }) => {
+      const blocks = chapters.find(({ id }) => id === chapter.id)?.blocks ?? [];
+      const start = blocks.findIndex(({ id }) => id === heading.id);
+      const end = blocks.findIndex(({ kind }, index) => index > start && kind === "heading");
+      const body = start < 0 ? [] : blocks.slice(start + 1, end);
+      return body.map((block) => ({ url, block, target: `${chapter.id}#${block.id}` }));
+    })
+    .map((entry, index) => ({ ...entry, text: `Ours${index}x` }));
+}
+
+const replaceAll = async (entries: ReturnType<typeof listEntries>, isPinned: boolean) =>
+  build(
+    "blocks",
+    entries.map(({ target, block, text }) => ({ action: "replace", target, text, base: isPinned ? block : undefined })),
+  );
+
+/** A recipe's description goes away with its file. */
+const isDescription = (block: Block): boolean =>
+  block.kind === "paragraph" && block.content.data?.recipe === "description";
+
+const describeBlock = ({ hash, text, override }: Block): string => (override === undefined ? hash : text);
+
+it("lists only edits of a released block into one that the book has today", () => {
+  const chapters = [...earlierVersions, "0.9.0"].flatMap(readChapters);
+  const released = new Set(chapters.flatMap(({ blocks }) => blocks.map(({ id }) => id)));
+  const current = new Set(listAnswerPages(stock).flatMap(({ body }) => body.map(({ id }) => id)));
+  expect([...edits].filter(([from, to]) => !released.has(from) || current.has(from) || !current.has(to))).toEqual([]);
+});
+
+describe.each([true, false])("an edition (pinned: %s)", { timeout: 300_000 }, (isPinned) => {
+  // Each half's neighbors are bystanders, which must stay.
+  it.each([0, 1])("replaces exactly its own blocks of 0.9.0, for every other block from %i", async (half) => {
+    const entries = listEntries("0.9.0").filter((_, index) => index % 2 === half);
+    expect(new Set(entries.map(({ url }) => url)).size).toBe(stockPages.length);
+    const { book, pages, findUrls } = await replaceAll(entries, isPinned);
+    // To fix this, list the block in book/edited-blocks.json.
+    expect(book.edition!.overrides.filter(({ state }) => state === "base gone").map(({ id }) => id)).toEqual([]);
+    for (const { url, body } of stockPages) {
+      const own = entries.filter((entry) => entry.url === url);
+      const findText = (id?: string) => own.find(({ block }) => getCurrentId(block.id) === id)?.text;
+      const expected = body
+        .filter((block, index) => !isDescription(block) || findText(body[index + 1]?.id) === undefined)
+        .map(({ id, hash }) => findText(id) ?? hash);
+      expect.soft(pages.get(url)!.body.map(describeBlock), url).toEqual(expected);
+      for (const { text } of own) expect.soft(findUrls(text), text).toEqual([url]);
+    }
+  });
+
+  it.each(earlierVersions)(
+    "for %s shows all its text, and replaces no block that's newer than 0.9.0",
+    async (version) => {
+      const entries = listEntries(version);
+      expect(entries).not.toEqual([]);
+      const { book, pages } = await replaceAll(entries, isPinned);
+      // Some of these blocks have since moved to another page.
+      const blocks = book.parts.flatMap(({ chapters }) => chapters).flatMap((chapter) => chapter.blocks);
+      const missing = entries.filter(({ text }) => !blocks.some((block) => block.text.includes(text)));
+      expect(missing.map(({ target }) => target)).toEqual([]);
+      const replaced = new Set(entries.flatMap(({ block }) => edits.get(block.id) ?? []));
+      expect(blocks.filter(({ id }) => replaced.has(id)).map(({ text }) => text)).toEqual([]);
+      const released = new Set(listEntries("0.9.0").map(({ block }) => getCurrentId(block.id)));
+      for (const { url, body } of stockPages) {
+        const shown = new Set(pages.get(url)!.body.map(({ id }) => id));
+        const lost = body.filter(({ id }) => !released.has(id) && !shown.has(id));
+        expect
+          .soft(
+            lost.map(({ text }) => text),
+            url,
+          )
+          .toEqual([]);
+      }
+    },
+  );
+});
