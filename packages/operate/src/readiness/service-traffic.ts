@@ -1,12 +1,11 @@
 /**
- * Decides whether a Service sends requests to a pod that declares no port. A worker often has a Service only so that
- * Prometheus can scrape it, and then it needs no readiness probe. So a Service's port only counts with evidence:
+ * Decides whether a Service sends requests to a pod that declares no port. That's what a Service is for, but a worker
+ * often has one only so that Prometheus can scrape it, and then it needs no readiness probe. So for each port:
  *
- * 1. An Ingress or a Gateway route forwards requests to it.
- * 2. The Service is a LoadBalancer or a NodePort, which exposes it outside the cluster.
- * 3. It's 80 or 443, where a plain URL leads, and nothing scrapes it.
- *
- * A name is never evidence. But a port that's named for metrics casts doubt on the last two, so it stays unknown.
+ * 1. If an Ingress or a Gateway route forwards requests to it, it counts.
+ * 2. Otherwise, if it's named for metrics, it's unknown. A name is never enough for a pass or a failure.
+ * 3. Otherwise, if it's scraped and only reachable inside the cluster, it's unknown too, since it may serve both.
+ * 4. Any other port counts.
  */
 import type { Data } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
@@ -98,15 +97,17 @@ function mayScrape({ client }: Fact, labels: Data, port: ServicePort): boolean {
   return isSamePort && Object.entries(client.labels).every(([key, value]) => labels[key] === value);
 }
 
+const metricsWords = ["metrics", "prometheus", "monitoring", "telemetry", "exporter"];
+
 /** @param clients The routes and monitors that are deployed with the Service. */
 export function getsRequests(service: Fact, exposure: ServiceExposure, clients: readonly Fact[]): boolean {
   // A Service skips a pod that doesn't declare a named target port.
   const reachable = exposure.ports.filter(({ target }) => Number(target) > 0);
   return reachable.some((port) => {
     if (clients.some((client) => routesTo(client, service, port))) return true;
-    if ((port.name || getName(service)).includes("metrics")) return false;
-    if (exposure.isExternal) return true;
+    const name = port.name || getName(service);
+    if (metricsWords.some((word) => name.includes(word))) return false;
     const isScraped = port.isAnnotated || clients.some((client) => mayScrape(client, exposure.labels, port));
-    return ["80", "443"].includes(port.number) && !isScraped;
+    return exposure.isExternal || !isScraped;
   });
 }

@@ -60,36 +60,36 @@ describe("a pod with no probe or port", () => {
     object("Ingress", `rules: [{ http: { paths: [{ backend: { service: { name: ${name}, port: { ${port} } } } }] } }]`);
   const monitor = (app: string): string =>
     object("ServiceMonitor", `selector: { matchLabels: { app: ${app} } }, endpoints: [{ port: http }]`);
-  const internal = withPort("name: http, port: 8080");
+  const forMetrics = withPort("name: metrics, port: 8080");
   const labeled = withMetadata("labels: { app: web }", withPort("name: http, port: 80"));
   const scraped = (port: number): string =>
     withMetadata(`annotations: { prometheus.io/scrape: "true", prometheus.io/port: "${port}" }`, service());
 
   it.each([
     ["a metrics port", [withPort("name: metrics, port: 9090")], "unknown"],
-    ["an unnamed port", [withPort("port: 9090")], "unknown"],
-    ["a port that's only named http", [internal], "unknown"],
+    ["a monitoring port", [withPort("name: http-monitoring, port: 9090")], "unknown"],
+    ["an unnamed port", [withPort("port: 9090")], "failed"],
+    ["an internal port", [withPort("name: http, port: 8080")], "failed"],
     ["metrics on port 80", [withPort("name: http-metrics, port: 80, targetPort: 9090")], "unknown"],
     ["metrics on a NodePort", [withPort("name: metrics, port: 9090", "type: NodePort")], "unknown"],
     ["metrics and port 443", [withPort("name: metrics, port: 9090 }, { name: tls, port: 443")], "failed"],
-    ["a load balancer", [withPort("port: 8080", "type: LoadBalancer")], "failed"],
+    ["a scraped load balancer", [scraped(8080).replace("ports:", "type: LoadBalancer, ports:")], "failed"],
     ["a scrape annotation", [scraped(8080)], "unknown"],
     ["a scrape annotation for another port", [scraped(9090)], "failed"],
     ["a ServiceMonitor", [labeled, monitor("web")], "unknown"],
     ["another Service's monitor", [labeled, monitor("mail")], "failed"],
     ["a ServiceMonitor and an Ingress", [labeled, monitor("web"), ingress("web", "name: http")], "failed"],
-    ["an Ingress", [internal, ingress("web", "number: 8080")], "failed"],
-    ["an Ingress to a port named metrics", [withPort("name: metrics, port: 1"), ingress("web", "number: 1")], "failed"],
-    ["an Ingress to another port", [internal, ingress("web", "number: 81")], "unknown"],
-    ["another Service's Ingress", [internal, ingress("mail", "number: 8080")], "unknown"],
+    ["an Ingress", [forMetrics, ingress("web", "number: 8080")], "failed"],
+    ["an Ingress to another port", [forMetrics, ingress("web", "number: 81")], "unknown"],
+    ["another Service's Ingress", [forMetrics, ingress("mail", "number: 8080")], "unknown"],
     [
       "an Ingress in another namespace",
-      [inNamespace("a", internal), inNamespace("b", ingress("web", "number: 8080"))],
+      [inNamespace("a", forMetrics), inNamespace("b", ingress("web", "number: 8080"))],
       "unknown",
     ],
     [
       "an HTTPRoute",
-      [internal, object("HTTPRoute", "rules: [{ backendRefs: [{ name: web, port: 8080 }] }]")],
+      [forMetrics, object("HTTPRoute", "rules: [{ backendRefs: [{ name: web, port: 8080 }] }]")],
       "failed",
     ],
   ])("behind a Service with %s", async (_, objects, result) => {
@@ -102,7 +102,7 @@ describe("a pod with no probe or port", () => {
 
   it("doesn't count an Ingress that's only in an unlisted overlay", async () => {
     const files = {
-      ...base(`${manifest}---\n${internal}`),
+      ...base(`${manifest}---\n${forMetrics}`),
       ...overlay("prod"),
       "public/kustomization.yaml": "resources: [../base, ingress.yaml]",
       "public/ingress.yaml": ingress("web", "number: 8080"),
