@@ -172,7 +172,7 @@ const listQuestionIds = (book: SiteBook): readonly string[] =>
     ),
   );
 
-it("drops the questions and rules about a section that an edition hides or replaces, but not one that it adds to", async () => {
+it("only asks about a changed section in the Practice tab, and drops its rules, unless the edition just adds to it", async () => {
   const blocks = [
     { replace: findParagraph("operate/error-budgets", "alerting-on-the-burn-rate"), why, text: "We page on errors." },
     { hide: findParagraph("operate/fleet", "cached-logins"), why },
@@ -182,9 +182,10 @@ it("drops the questions and rules about a section that an edition hides or repla
   const book = await readEdition({ blocks });
   const kept = listQuestionIds(book);
   const dropped = listQuestionIds(handbook).filter((id) => !kept.includes(id));
-  expect(dropped).toEqual(["3cbce3674e78", "1a48b2a72078", "monday-locked-out", "a86ebd4aa7ec"]);
+  expect(dropped).toEqual(["monday-locked-out"]);
+  const unasked = ["3cbce3674e78", "1a48b2a72078", "monday-locked-out", "a86ebd4aa7ec"];
   const pages = planRecall(book).lessons.map(({ lesson }) => renderLessonEnd(book, lesson.chapter));
-  expect([...pages, buildRefresherPage(book).html].join("")).not.toMatch(new RegExp(dropped.join("|")));
+  expect([...pages, buildRefresherPage(book).html].join("")).not.toMatch(new RegExp(unasked.join("|")));
   expect(pages[7]).toContain("asked-fbfdbf7c719e");
   const takeaways = renderTakeaways(book);
   expect(takeaways.match(/<li value=/g)).toHaveLength(19);
