@@ -15,7 +15,7 @@ export const findBareNpx = (text: string): readonly string[] =>
   ).filter((command) => !command.startsWith("npx --no-install "));
 
 /** Text from earlier releases: the changelog's entries, and the handbook's text that an edition has pinned. */
-const releasedText = /(?:^|\/)(?:CHANGELOG\.md|base\/[0-9a-f]{12}\.txt)$/;
+const releasedText = /(?:^|\/)(?:CHANGELOG\.md|changelog\.json|changelog\/index\.html|base\/[0-9a-f]{12}\.txt)$/;
 
 /** Lists the files that have such a command. Their paths are relative to `dir`. */
 export const listFilesWithBareNpx = (dir: string, files: readonly string[]): readonly string[] =>

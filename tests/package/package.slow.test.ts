@@ -15,7 +15,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, relative } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { listSearchEntries } from "@fieldbook/content/internal";
 import { runSystem } from "@fieldbook/engine";
 import { whyNoChromium } from "@fieldbook/export/chromium";
@@ -143,6 +143,7 @@ it("has every manual, and every file that its Markdown links to", () => {
 });
 
 it("never has npx look for Fieldbook on npm, in its site, manuals, messages, or a new edition", () => {
+  onTestFinished(() => rmSync(join(dir, "scanned"), { recursive: true, force: true }));
   expect(runFieldbook("edition", "new", "scanned").code).toBe(0);
   const entries = globSync(["node_modules/fieldbook/**", "scanned/{**,.github/**}"], { cwd: dir, withFileTypes: true });
   const files = entries

@@ -102,6 +102,12 @@ function locateChapterFile({ id, path }: Chapter, { edition }: SiteBook): readon
   return dir === undefined ? [bookDir, `${id}.md`] : [dir, editionFile];
 }
 
+/** Earlier versions ran the handbook's commands with npx, which can download a package that isn't ours. */
+const dropNpx = (version: ChapterVersion): ChapterVersion => ({
+  ...version,
+  text: version.text.replaceAll(/\bnpx\s+(?=fieldbook\b)/g, ""),
+});
+
 /** Returns a version history page for each chapter, plus an index. */
 export function buildVersionPages(book: SiteBook): readonly Page[] {
   const chapters = listChaptersInOrder(book);
@@ -115,7 +121,7 @@ export function buildVersionPages(book: SiteBook): readonly Page[] {
       const versions = readChapterHistory(dir, file, readFileSync(join(dir, file), "utf8"), stored);
       const [newest] = versions;
       const summary = newest === undefined ? "no history" : `${versions.length}, latest: ${getName(newest)}`;
-      return { summary, page: buildVersionPage(chapter, versions) };
+      return { summary, page: buildVersionPage(chapter, dir === bookDir ? versions.map(dropNpx) : versions) };
     };
     const renderStock = () => reuse("history", ["versions", chapter.id, chapter.title, commit], render);
     // Inside node_modules, Git would find the user's repository instead of the handbook's.
