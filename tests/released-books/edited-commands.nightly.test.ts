@@ -55,7 +55,7 @@ describe("what was written for 0.9.0's commands", { timeout: 300_000 }, () => {
     const { book, chapters, find } = await buildChapters([]);
     const before = released.map(({ id, blocks }): AnchorChapter => ({
       id,
-      blocks: blocks.map((block) => ({ ...block, section: undefined })),
+      blocks: blocks.flatMap(({ kind, ...block }) => (kind === "lens" ? [] : { ...block, kind, section: undefined })),
     }));
     const revisions = [indexRevision(chapters.map(anchorChapter)), indexRevision(before)] as const;
     for (const { page, id, kind, text } of edited) {
