@@ -1,5 +1,8 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import pg from "pg";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { describeEachStore } from "./data/each-store.fixture.ts";
 import { openStore } from "./data/store.ts";
 import { openFieldbookStore } from "./open-fieldbook-store.ts";
@@ -31,6 +34,8 @@ describeEachStore(
       ["our table names", 'create table "user" (id int); create table session (id int); create table post (id int)'],
       ["a table in another schema", "create schema shop; create table shop.orders (id int)"],
       ["only a view", "create view answer as select 42"],
+      ["only a materialized view", "create materialized view answer as select 42"],
+      ["only a partitioned table", "create table orders (id int) partition by range (id)"],
       ["an empty migration table", "create table fieldbook_migration (name text, applied_at bigint)"],
       ["its own fieldbook_migration", "create table fieldbook_migration as select 1 as version"],
       [
@@ -45,6 +50,15 @@ describeEachStore(
       expect(settings.databaseUrl).toBeUndefined();
       expect(lines).toEqual([expect.stringMatching(/^Using SQLite, .* has another application's tables\.\n$/)]);
       expect(await listRelations(databaseUrl)).toEqual(before);
+    });
+
+    it("uses SQLite if DATABASE_URL_FILE names another application's database", async () => {
+      const { databaseUrl } = await newSettings();
+      await runSql(databaseUrl, "create table orders (id int)");
+      const dir = mkdtempSync(join(tmpdir(), "fieldbook-secret-"));
+      onTestFinished(() => rmSync(dir, { recursive: true }));
+      writeFileSync(join(dir, "url"), databaseUrl!);
+      expect((await choose({ DATABASE_URL_FILE: join(dir, "url") })).settings.databaseUrl).toBeUndefined();
     });
 
     it("sees tables that its role can't read", async () => {

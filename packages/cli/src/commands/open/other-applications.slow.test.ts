@@ -110,4 +110,9 @@ it("stops a data command that has nothing to read, and warns in one that sets up
   expect(await runFieldbookWith(settings, "data", "restore", backup)).toMatchObject(warned);
   const newServer = { ...(await createShop()).settings, FIELDBOOK_URL: "http://127.0.0.1:4321" };
   expect(await runFieldbookWith(newServer, "data", "owner-link")).toMatchObject(warned);
+
+  const sqlite = { FIELDBOOK_DATA: join(dir, "to-move") };
+  expect((await runFieldbookWith(sqlite, "data", "restore", backup)).code).toBe(0);
+  const target = (await createShop()).settings.DATABASE_URL;
+  expect(await runFieldbookWith(sqlite, "data", "move", "--to", target)).toMatchObject(warned);
 });
