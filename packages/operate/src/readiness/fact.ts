@@ -47,7 +47,7 @@ export interface ServiceExposure {
 /** An object that forwards requests to a Service, or scrapes it. With no port, it may use any of them. */
 export type ServiceClient = { readonly port: string | undefined } & (
   | { readonly kind: "route"; readonly service: string }
-  | { readonly kind: "monitor"; readonly labels: Readonly<Record<string, unknown>> }
+  | { readonly kind: "monitor"; readonly selector: Readonly<Record<string, unknown>> }
 );
 
 /** The fields that match a pod to Services and to other pods. */

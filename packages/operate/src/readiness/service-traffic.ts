@@ -56,7 +56,7 @@ const listMonitorClients = (spec: Data): readonly ServiceClient[] =>
     .map(asData)
     .map(({ port, targetPort }) => ({
       kind: "monitor",
-      labels: asData(asData(spec["selector"])["matchLabels"]),
+      selector: asData(spec["selector"]),
       port: toPort(port ?? targetPort),
     }));
 
@@ -90,11 +90,22 @@ function routesTo(fact: Fact, service: Fact, port: ServicePort): boolean {
   return isSamePort && mayShareNamespace(fact, service) && hasAffixesOf(service, fact);
 }
 
+function meetsExpression({ key, operator, values }: Data, labels: Data): boolean {
+  const value = labels[asText(key)];
+  if (operator === "In") return asList(values).includes(value);
+  if (operator === "NotIn") return !asList(values).includes(value);
+  return operator === "DoesNotExist" ? value === undefined : value !== undefined;
+}
+
+const matchesSelector = ({ matchLabels, matchExpressions }: Data, labels: Data): boolean =>
+  Object.entries(asData(matchLabels)).every(([key, value]) => labels[key] === value) &&
+  asList(matchExpressions).every((expression) => meetsExpression(asData(expression), labels));
+
 /** A ServiceMonitor can select Services in any namespace. */
 function mayScrape({ client }: Fact, labels: Data, port: ServicePort): boolean {
   if (client?.kind !== "monitor") return false;
   const isSamePort = client.port === undefined || [port.name, port.target].includes(client.port);
-  return isSamePort && Object.entries(client.labels).every(([key, value]) => labels[key] === value);
+  return isSamePort && matchesSelector(client.selector, labels);
 }
 
 const metricsWords = ["metrics", "prometheus", "monitoring", "telemetry", "exporter"];

@@ -60,6 +60,8 @@ describe("a pod with no probe or port", () => {
     object("Ingress", `rules: [{ http: { paths: [{ backend: { service: { name: ${name}, port: { ${port} } } } }] } }]`);
   const monitor = (app: string): string =>
     object("ServiceMonitor", `selector: { matchLabels: { app: ${app} } }, endpoints: [{ port: http }]`);
+  const monitorWhere = (expression: string): string =>
+    object("ServiceMonitor", `selector: { matchExpressions: [{ ${expression} }] }, endpoints: [{ port: http }]`);
   const forMetrics = withPort("name: metrics, port: 8080");
   const labeled = withMetadata("labels: { app: web }", withPort("name: http, port: 80"));
   const scraped = (port: number): string =>
@@ -74,10 +76,16 @@ describe("a pod with no probe or port", () => {
     ["metrics on a NodePort", [withPort("name: metrics, port: 9090", "type: NodePort")], "unknown"],
     ["metrics and port 443", [withPort("name: metrics, port: 9090 }, { name: tls, port: 443")], "failed"],
     ["a scraped load balancer", [scraped(8080).replace("ports:", "type: LoadBalancer, ports:")], "failed"],
+    ["a scraped NodePort", [scraped(8080).replace("ports:", "type: NodePort, ports:")], "failed"],
     ["a scrape annotation", [scraped(8080)], "unknown"],
     ["a scrape annotation for another port", [scraped(9090)], "failed"],
     ["a ServiceMonitor", [labeled, monitor("web")], "unknown"],
     ["another Service's monitor", [labeled, monitor("mail")], "failed"],
+    ["a monitor for its app", [labeled, monitorWhere("key: app, operator: In, values: [web]")], "unknown"],
+    ["a monitor for another app", [labeled, monitorWhere("key: app, operator: In, values: [mail]")], "failed"],
+    ["a monitor for all other apps", [labeled, monitorWhere("key: app, operator: NotIn, values: [web]")], "failed"],
+    ["a monitor for a label that it lacks", [labeled, monitorWhere("key: team, operator: Exists")], "failed"],
+    ["a monitor for unlabeled Services", [labeled, monitorWhere("key: app, operator: DoesNotExist")], "failed"],
     ["a ServiceMonitor and an Ingress", [labeled, monitor("web"), ingress("web", "name: http")], "failed"],
     ["an Ingress", [forMetrics, ingress("web", "number: 8080")], "failed"],
     ["an Ingress to another port", [forMetrics, ingress("web", "number: 81")], "unknown"],
