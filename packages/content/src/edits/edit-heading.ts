@@ -16,7 +16,7 @@ import { getSpan, mapSource } from "./source-map.ts";
 /** Returns the moved heading that a block starts with, if the block is from a file in an edition's `answers/`. */
 export function findMovedHeading(block: Block): string | undefined {
   if (block.override?.file === undefined) return undefined;
-  // The build generates a node that has no position.
+  // An answer's title is its only heading at depth 3. Any other node that the build generates has no position.
   if (block.kind === "heading")
     return block.depth === 3 || block.content.every(({ position }) => position === undefined) ? block.text : undefined;
   if (block.kind !== "paragraph" || block.content.type !== "paragraph") return undefined;
