@@ -1,10 +1,12 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
+import { readPublishedText } from "../anchors/published-text.ts";
 import { describeEachStore } from "../data/each-store.fixture.ts";
 import { deletePost } from "../threads/delete-content.ts";
 import { readThread } from "../threads/read-threads.ts";
 import { updateThread } from "../threads/update-thread.ts";
 import { editPost, reply } from "../threads/write-threads.ts";
 import { ada, ben, file, gateway, setUp, toBody } from "./accept.fixture.ts";
+import { closePublishedSuggestions } from "./close-published.ts";
 
 describeEachStore(
   ({ open }) => {
@@ -81,12 +83,22 @@ describeEachStore(
 
     it("doesn't resolve a thread that got a reply while it was being checked", async () => {
       const store = await open();
-      const { suggest } = await setUp(store);
+      const { served, locate, suggest, start } = await setUp(store);
       const { threadId } = await suggest(0, "Wait 5 seconds.");
-      const { version, postCount } = await readThread(store.db, threadId);
-      await reply(store, ben, threadId, "Wait.");
-      const resolving = updateThread(store, ada, threadId, version, { state: "resolved" }, postCount);
-      await expect(resolving).rejects.toMatchObject({ problem: "changed" });
+      // This reply keeps the thread open while the page is published.
+      const earlier = await reply(store, ben, threadId, "Not yet.");
+      served.write(file, gateway.replace("3 s", "5 s"));
+      await start();
+      await deletePost(store, ben, earlier, 1);
+      const transaction = store.db.transaction();
+      const execute = transaction.execute.bind(transaction);
+      vi.spyOn(store.db, "transaction").mockReturnValueOnce(transaction);
+      vi.spyOn(transaction, "execute").mockImplementationOnce(async (resolveThread) => {
+        await reply(store, ben, threadId, "Wait.");
+        return execute(resolveThread);
+      });
+      const closing = closePublishedSuggestions(store, readPublishedText(locate("site"))!);
+      await expect(closing).rejects.toMatchObject({ problem: "changed" });
       expect((await readThread(store.db, threadId)).state).toBe("open");
     });
 

@@ -32,6 +32,18 @@ it.each(["first", "last"])("keeps the first answer if its browser asks again, an
   expect(await syncAll(order === "first" ? [a, b] : [b, a])).toEqual(["0 2", "0 2"]);
 });
 
+it("keeps the earlier time if two browsers give the same first answer, so that a third can't beat it", async () => {
+  const account = createAccount();
+  const a = createBrowser(account);
+  const b = createBrowser(account);
+  const c = createBrowser(account);
+  answer(a, 0);
+  answer(b, 1);
+  answer(c, 0);
+  const merged = await syncAll([a, c, b]);
+  expect(merged.map((answers) => answers?.split(" ")[0])).toEqual(["0", "0", "0"]);
+});
+
 const step = fc.record({
   browser: fc.nat(1),
   action: fc.constantFrom("answer", "answer", "sync", "save", "lose the request", "lose the response"),
