@@ -5,5 +5,6 @@ import type { Incident } from "../incident.ts";
 export function addPreventedBy(incident: Incident): Incident {
   const checks = ["service", ...Object.keys(incident.lessons)];
   const preventedBy = Object.fromEntries(checks.map((check) => [check, getPreventingStepId(incident, check)]));
-  return Object.assign(incident, { preventedBy });
+  // It isn't enumerable, or `{ ...incident, lessons }` would copy it, and it would override the new lessons.
+  return Object.defineProperty(incident, "preventedBy", { value: preventedBy, writable: true, configurable: true });
 }
