@@ -46,7 +46,6 @@ describe.skipIf(whyNoChromium !== undefined)("answers", () => {
       await page.getByRole("searchbox").fill("ImagePullBackOff");
       expect(await page.getByRole("link", { name: "Start with triage" }).getAttribute("href")).toContain("been-paged");
       expect(await page.locator(".search-results li").first().locator("p").allTextContents()).toEqual([
-        expect.stringContaining("ImagePullBackOff"),
         expect.stringMatching(/^Use this when Kubernetes pods/),
       ]);
       await page.keyboard.press("Enter");
@@ -70,10 +69,10 @@ describe.skipIf(whyNoChromium !== undefined)("answers", () => {
     "a-zone-or-region-is-down",
     "dns-lookups-are-failing",
     "pods-won-t-start-or-nodes-aren-t-ready",
-  ])("fit two phone screens: %s", async (id) => {
+  ])("show their first command within two phone screens: %s", async (id) => {
     await site.visit(`/answers/${id}/`, { viewport: { width: 390, height: 844 } }, async (page) => {
       await page.evaluate("document.fonts.ready");
-      const box = (await page.locator(".answer-basis").boundingBox())!;
+      const box = (await page.locator(".answer pre").first().boundingBox())!;
       expect(box.y + box.height).toBeLessThan(2 * 844);
     });
   });

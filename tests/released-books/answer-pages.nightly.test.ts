@@ -18,13 +18,20 @@ shareResults();
 
 const stockPages = listAnswerPages(stock);
 
+/** A link to one of these may lead to an answer's page, but an edition's entry for it doesn't follow. */
+const cutHeadings = new Set(
+  stock.parts
+    .flatMap(({ chapters }) => chapters)
+    .flatMap((chapter) => (chapter.cutHeadings ?? []).map((id) => `${chapter.id}#${id}`)),
+);
+
 /** Lists a release's blocks that are on an answer's page today. */
 const listMovedBlocks = (version: string) =>
   readChapters(version).flatMap(({ id, blocks }) =>
     blocks.flatMap((base, index) => {
       const target = `${id}#${base.id}`;
       const url = findAnswerUrl(stock, target)?.split("#")[0];
-      return url === undefined ? [] : { target, base, url, below: blocks.slice(index + 1) };
+      return url === undefined || cutHeadings.has(target) ? [] : { target, base, url, below: blocks.slice(index + 1) };
     }),
   );
 

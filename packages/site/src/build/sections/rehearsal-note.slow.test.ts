@@ -68,7 +68,8 @@ it("exports the steps that were run as Markdown, and keeps the notes out of sear
   const entry = listSearchEntries(new Map([[chapter.id, markdown]])).find(({ id }) =>
     id.endsWith("#a-manual-failover"),
   );
-  expect(entry!.text).not.toMatch(/Restored service|Fill in|-XAtq/u);
+  // The page's own prose quotes "Fill in".
+  expect(entry!.text).not.toMatch(/Restored service|Fill in(?!")|-XAtq/u);
 });
 
 it("offers every rehearsal, easiest first", () => {
