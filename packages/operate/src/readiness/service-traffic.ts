@@ -117,7 +117,7 @@ export function getsRequests(service: Fact, exposure: ServiceExposure, clients: 
   return reachable.some((port) => {
     if (clients.some((client) => routesTo(client, service, port))) return true;
     const name = port.name || getName(service);
-    if (metricsWords.some((word) => name.includes(word))) return false;
+    if (name.split("-").some((word) => metricsWords.includes(word))) return false;
     const isScraped = port.isAnnotated || clients.some((client) => mayScrape(client, exposure.labels, port));
     return exposure.isExternal || !isScraped;
   });

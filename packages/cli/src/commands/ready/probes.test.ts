@@ -70,6 +70,7 @@ describe("a pod with no probe or port", () => {
   it.each([
     ["a metrics port", [withPort("name: metrics, port: 9090")], "unknown"],
     ["a monitoring port", [withPort("name: http-monitoring, port: 9090")], "unknown"],
+    ["a name that only contains the word", [withPort("name: biometrics, port: 9090")], "failed"],
     ["an unnamed port", [withPort("port: 9090")], "failed"],
     ["an internal port", [withPort("name: http, port: 8080")], "failed"],
     ["metrics on port 80", [withPort("name: http-metrics, port: 80, targetPort: 9090")], "unknown"],
