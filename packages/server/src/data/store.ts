@@ -194,8 +194,10 @@ export const corruptDataMessage = (reason: string): string =>
 /** Returns the parts of a database URL that are safe to show. */
 export function withoutPassword(url: string): string {
   try {
-    const { host, pathname } = new URL(url);
-    return `${host}${pathname}`;
+    const { host, pathname, search, hash, password } = new URL(url);
+    // With an unescaped "/", "?", or "#" in the password, its start is parsed as the port, and the rest as what follows.
+    const isMisparsed = pathname.includes("@") || (password === "" && `${search}${hash}`.includes("@"));
+    return isMisparsed ? "DATABASE_URL" : `${host}${pathname}`;
   } catch {
     return "DATABASE_URL";
   }
