@@ -158,6 +158,10 @@ export interface Chapter extends FrontMatter {
   readonly isEditionPage?: true;
 }
 
+/** Whether the handbook wrote a block. An edition's page can include one of our answers, whose blocks name their file. */
+export const isHandbookText = ({ override, file }: Block, { isEditionPage }: Chapter): boolean =>
+  override === undefined && (isEditionPage !== true || file !== undefined);
+
 /** Returns the chapter's name for use in lists. */
 export const getChapterSubject = ({ subject, title }: Pick<Chapter, "subject" | "title">): string => subject ?? title;
 

@@ -1,4 +1,5 @@
 /** Finds the sections of a chapter that get their own pages. Editions are applied first, so their text wins. */
+import { isHandbookText } from "../chapter.ts";
 import type { Block, Chapter, HeadingBlock } from "../chapter.ts";
 import { pinAnswer } from "../editions/pins.ts";
 import { listRunbooks } from "../extract/runbooks.ts";
@@ -104,7 +105,7 @@ export function listRemovedAnswers(chapter: Chapter): readonly BaseAnswer[] {
 /** Whether any edition has replaced, added, or hidden one of an answer's blocks. */
 export function isChangedAnswer({ heading, body }: Pick<AnswerSection, "heading" | "body">, chapter: Chapter): boolean {
   const blocks = [heading, ...body];
-  if (blocks.some(({ override }) => override !== undefined)) return true;
+  if (!blocks.every((block) => isHandbookText(block, chapter))) return true;
   // A hidden block leaves nothing behind, so compare the answer with the one that it continues.
   const base = chapter.baseAnswers?.find((answer) => findSuccessor(chapter, answer) === heading);
   return base?.isChanged ?? base?.blocks?.some(({ hash }) => !blocks.some((block) => block.hash === hash)) ?? false;
@@ -121,6 +122,7 @@ export const recordBaseAnswers = (chapter: Chapter, change: "blocks" | "page"): 
     anchors: [heading.id, ...[...chapter.formerIds].flatMap(([former, id]) => (id === heading.id ? former : []))],
     pin: pinAnswer([heading, ...body]).hash,
     blocks: change === "page" ? undefined : [heading, ...body].map(({ id, hash }) => ({ id, hash })),
-    ...(isChangedAnswer({ heading, body }, chapter) && { isChanged: true }),
+    // Replacing the whole page discards a base edition's changes.
+    ...(change === "blocks" && isChangedAnswer({ heading, body }, chapter) && { isChanged: true }),
   })),
 ];

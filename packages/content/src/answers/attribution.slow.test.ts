@@ -62,6 +62,35 @@ it("has no line for a full replacement, or for a company's own answer", () => {
   expect(listLines()).toEqual([undefined, undefined, untouched]);
 });
 
+/** Replaces the chapter with a copy that includes both answers. */
+function copyChapter(dir: string, base: string, afterFirst = "", frontMatter = ""): void {
+  const plan = `base: ${base}\npages:\n  - { replace: operate/series, why: Ours. }\n`;
+  write("edition.yaml", `title: Copy\nowner: Acme\n${plan}`, dir);
+  const answers = `::answer{id="how-many"}\n\n${afterFirst}\n\n::answer{id="how-big"}`;
+  write("pages/operate/series.md", `---\ntitle: Ours\n${frontMatter}---\n\n## In production\n\n${answers}\n`, dir);
+}
+
+it.each([
+  ["", [untouched, untouched]],
+  ["Ask us first.", [changed, untouched]],
+  ["### Who approves?\n\nAda does.", [untouched, undefined, untouched]],
+])("has the line on the answers that a company's copy of a chapter includes, with %j between them", (text, lines) => {
+  copyChapter(paths.dir, "fieldbook", text);
+  expect(listLines()).toEqual(lines);
+});
+
+it("forgets a base edition's change once the chapter is replaced", () => {
+  changeParagraph("hide");
+  const child = join(paths.tmp, "child");
+  copyChapter(child, "ours");
+  expect(listLines(child)).toEqual([untouched, untouched]);
+});
+
+it("reports a review in the front matter of a company's copy of the chapter", () => {
+  copyChapter(paths.dir, "fieldbook", "", "owner: Ada\nreviewed: 2026-12-01\n");
+  expect(listLines()[0]).toContain("on 2026-12-01");
+});
+
 it("reports the company's review, but not one in the handbook's ledger", () => {
   write("ledger.yaml", review, paths.book);
   expect(listLines()).toEqual([untouched, untouched]);

@@ -1,4 +1,5 @@
 /** Says who wrote a stock answer. The line is part of the page's frame, so it has no block, pin, or thread. */
+import { isHandbookText } from "../chapter.ts";
 import type { AnswerPage } from "./answer-pages.ts";
 import { isChangedAnswer } from "./answer-sections.ts";
 
@@ -38,8 +39,9 @@ export function describeAttribution(
   text = englishAttribution,
 ): string | undefined {
   const { chapter, body } = page;
-  if (chapter.isEditionPage === true || body.every(({ override }) => override !== undefined)) return undefined;
+  if (!body.some((block) => isHandbookText(block, chapter))) return undefined;
   if (company === undefined) return text.stock;
-  const reviewed = chapter.review?.isFromEdition === true ? chapter.review.day : undefined;
+  const isOwnReview = chapter.isEditionPage === true || chapter.review?.isFromEdition === true;
+  const reviewed = isOwnReview ? chapter.review?.day : undefined;
   return `${text.stock} ${text.describeInvolvement({ company, isChanged: isChangedAnswer(page, chapter), reviewed })}`;
 }

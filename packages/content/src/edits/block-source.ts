@@ -1,4 +1,5 @@
 /** Finds the file and lines that each block came from. */
+import { isHandbookText } from "../chapter.ts";
 import type { Block, Chapter } from "../chapter.ts";
 
 /** The first line of a block, and the first line of the next one in its file, if there is one. Both are 1-based. */
@@ -30,11 +31,14 @@ export interface BlockSource extends LineRange {
 
 type Origin = Pick<BlockSource, "edition" | "file" | "entry">;
 
-function findOrigin({ override, file }: Block, chapter: Chapter): Origin {
+function findOrigin(block: Block, chapter: Chapter): Origin {
+  const { override, file } = block;
   const [dir, ...rest] = (override?.place.path ?? file ?? chapter.path).split("/");
-  // An edition's page can include one of the handbook's answers, whose blocks name their own file.
-  const isHandbookText = override === undefined && (chapter.isEditionPage !== true || file !== undefined);
-  return { edition: isHandbookText ? undefined : dir, file: rest.join("/"), entry: override?.entry?.[1] };
+  return {
+    edition: isHandbookText(block, chapter) ? undefined : dir,
+    file: rest.join("/"),
+    entry: override?.entry?.[1],
+  };
 }
 
 /** The build generates some blocks, such as a title for an edition's passage whose answer has been removed. */

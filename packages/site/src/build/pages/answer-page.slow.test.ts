@@ -22,6 +22,18 @@ it("says who wrote a stock answer below its title, outside the text that threads
   expect(getHeader(buildAnswerPage(page, book).html)).toContain(
     `</h1><p class="answer-attribution" lang="en">${line}</p>`,
   );
-  const copy = { ...page, chapter: { ...page.chapter, isEditionPage: true as const } };
-  expect(buildAnswerPage(copy, book).html).not.toContain(line);
+});
+
+it("tells our answer in a company's copy of its chapter from one that the company wrote there", () => {
+  const place = { path: "ours/edition.yaml", line: 1 };
+  const { id } = page.chapter;
+  const replaced = { edition: "Ours", target: "page", id, action: "replace", why: "", place, state: "fits" } as const;
+  const chapter = { ...page.chapter, isEditionPage: true as const, overrides: [replaced] };
+  const included = buildAnswerPage({ ...page, chapter }, book).html;
+  expect(included).toContain("General advice from Fieldbook");
+  expect(included).not.toContain("Ours’s default");
+  const body = page.body.map((block) => ({ ...block, file: undefined }));
+  const own = buildAnswerPage({ ...page, chapter, body }, book).html;
+  expect(own).not.toContain("General advice from Fieldbook");
+  expect(own).toContain("Ours’s default");
 });

@@ -27,7 +27,11 @@ it("has no unused sentence", () => {
 it("doesn't describe a company's own steps with our sentence", () => {
   const parts = book.parts.map((part) => ({
     ...part,
-    chapters: part.chapters.map((chapter) => ({ ...chapter, isEditionPage: true as const })),
+    chapters: part.chapters.map((chapter) => ({
+      ...chapter,
+      isEditionPage: true as const,
+      blocks: chapter.blocks.map((block) => ({ ...block, file: undefined })),
+    })),
   }));
   expect(buildEmergencyPreviews({ ...book, parts })["/answers/dns-lookups-are-failing/"]).toEqual({
     title: "DNS lookups are failing. What do I do now?",

@@ -1,5 +1,5 @@
 /** What the search dialog shows for each emergency. A result may be for another outage, so it has no instructions. */
-import { listAnswerPages, typeset } from "@fieldbook/content";
+import { isHandbookText, listAnswerPages, typeset } from "@fieldbook/content";
 import type { AnswerPage } from "@fieldbook/content";
 import type { EmergencyPreview } from "../../features/search/site-search.ts";
 import type { SiteBook } from "../data/site-book.ts";
@@ -53,7 +53,7 @@ function findAudience({ id, chapter, body }: AnswerPage): string | undefined {
   const opening = paragraphs.find(({ override }) => override?.action !== "add") ?? paragraphs[0];
   const sentence = audienceSentence.exec(opening?.text ?? "")?.[0];
   if (sentence !== undefined) return typeset(sentence);
-  const hasStockText = chapter.isEditionPage !== true && body.some(({ override }) => override === undefined);
+  const hasStockText = body.some((block) => isHandbookText(block, chapter));
   return hasStockText ? declaredAudiences[id.slice("answers/".length)] : undefined;
 }
 

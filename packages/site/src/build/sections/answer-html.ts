@@ -1,5 +1,5 @@
-import { chapterUrl, findAnswerUrl, listAnswers, renderExcerpt, typeset } from "@fieldbook/content";
-import type { AnswerPage, Chapter, RenderOptions } from "@fieldbook/content";
+import { chapterUrl, findAnswerUrl, isHandbookText, listAnswers, renderExcerpt, typeset } from "@fieldbook/content";
+import type { AnswerPage, Block, Chapter, RenderOptions } from "@fieldbook/content";
 import { answerText } from "../../shared/i18n/answer-text.ts";
 import { companyText } from "../../shared/i18n/company-text.ts";
 import type { ListedAnswer } from "../data/answers.ts";
@@ -30,9 +30,11 @@ export function renderChapterAnswers(chapter: Chapter): string {
 
 /** Says that an edition wrote an answer's default, or changed some other part of it. */
 export function renderEditionMark({ chapter, body }: AnswerPage, { edition }: SiteBook): string {
-  const lead = body.find(({ kind }) => kind === "paragraph" || kind === "list");
-  const own = lead?.override ?? chapter.overrides?.find(({ target }) => target === "page");
-  const override = own ?? body.find((block) => block.override !== undefined)?.override;
+  const pageOverride = chapter.overrides?.find(({ target }) => target === "page");
+  const findOverride = (block: Block | undefined) =>
+    block !== undefined && isHandbookText(block, chapter) ? undefined : (block?.override ?? pageOverride);
+  const own = findOverride(body.find(({ kind }) => kind === "paragraph" || kind === "list"));
+  const override = own ?? body.map(findOverride).find((item) => item !== undefined);
   if (override === undefined) return "";
   const describe = own === undefined ? answerText.changedBy : companyText.ownDefault;
   return ` <small class="own-default">${escapeHtml(describe(edition?.edition.company ?? override.edition))}</small>`;
