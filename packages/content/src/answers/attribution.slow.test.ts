@@ -97,7 +97,7 @@ it("reports the company's review, but not one in the handbook's ledger", () => {
   changeParagraph("replace", "text: Never four.");
   write("ledger.yaml", review);
   expect(listLines()).toEqual([
-    `${stock} Acme reviewed it on 2026-12-01, and has changed it.`,
-    `${stock} Acme reviewed it on 2026-12-01, and hasn’t changed it.`,
+    `${stock} Acme has changed it, and last reviewed its chapter on 2026-12-01.`,
+    `${stock} Acme hasn’t changed it, and last reviewed its chapter on 2026-12-01.`,
   ]);
 });

@@ -20,8 +20,9 @@ export interface AttributionText {
 export const englishAttribution: AttributionText = {
   stock: "General advice from Fieldbook, drafted by an AI model.",
   describeInvolvement({ company, isChanged, reviewed }) {
+    // A review covers the chapter as it was then, and we may have added or rewritten this answer since.
     if (reviewed !== undefined)
-      return `${company} reviewed it on ${reviewed}, and ${isChanged ? "has" : "hasn’t"} changed it.`;
+      return `${company} ${isChanged ? "has" : "hasn’t"} changed it, and last reviewed its chapter on ${reviewed}.`;
     return isChanged
       ? `${company} has changed it, but hasn’t recorded a review.`
       : `${company} hasn’t reviewed or changed it.`;

@@ -9,7 +9,7 @@ const germanAttribution: AttributionText = {
   stock: "Allgemeiner Rat von Fieldbook, entworfen von einem KI-Modell.",
   describeInvolvement({ company, isChanged, reviewed }) {
     if (reviewed !== undefined)
-      return `${company} hat ihn am ${reviewed} geprüft und ${isChanged ? "" : "nicht "}geändert.`;
+      return `${company} hat ihn ${isChanged ? "" : "nicht "}geändert und das Kapitel zuletzt am ${reviewed} geprüft.`;
     return isChanged
       ? `${company} hat ihn geändert, aber keine Prüfung vermerkt.`
       : `${company} hat ihn weder geprüft noch geändert.`;
