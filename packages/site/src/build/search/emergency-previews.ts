@@ -1,6 +1,7 @@
 /** What the search dialog shows for each emergency. A result may be for another outage, so it has no instructions. */
 import { isHandbookText, listAnswerPages, typeset } from "@fieldbook/content";
 import type { AnswerPage } from "@fieldbook/content";
+import { splitSentences } from "@fieldbook/content/anchors";
 import type { EmergencyPreview } from "../../features/search/site-search.ts";
 import type { SiteBook } from "../data/site-book.ts";
 
@@ -31,6 +32,9 @@ export const declaredAudiences: Readonly<Record<string, string>> = {
   "the-primary-database-is-down-should-i-fail-over":
     "Use this when the primary database can’t be reached, and you have a standby.",
   "we-re-under-a-ddos-attack-what-do-we-do-now": "Use this when unwanted traffic is overwhelming your site.",
+  // Its opening, "Use this when many customers are affected," would fit any outage.
+  "when-logins-fail-or-devices-can-t-reconnect":
+    "Use this when many customers’ devices can’t log in, or can’t reconnect.",
   "why-am-i-getting-database-deadlocks-and-how-do-i-fix-them":
     "Use this when the database aborts transactions with a deadlock error.",
   "why-are-we-running-out-of-ephemeral-ports-with-sockets-stuck-in-time-wait":
@@ -43,18 +47,23 @@ export const declaredAudiences: Readonly<Record<string, string>> = {
     "Use this when a message, job, email, or charge is processed more than once.",
 };
 
-/** The opening sentence of a runbook, in the form that the guide to writing a chapter asks for. */
-const audienceSentence = /^Use this (?:when|for) .*?\.["”]?(?=\s|$)/s;
+/** Returns a paragraph's first sentence, if it says who the page is for. */
+function readAudience(paragraph: string): string | undefined {
+  if (!/^Use this (?:when|for) /.test(paragraph)) return undefined;
+  const { start, end } = splitSentences(paragraph)[0]!;
+  return typeset(paragraph.slice(start, end));
+}
 
-/** Our sentence describes our steps, so it isn't shown for a company's own. */
 function findAudience({ id, chapter, body }: AnswerPage): string | undefined {
   const paragraphs = body.filter(({ kind }) => kind === "paragraph");
   // A note that an edition added can come before the opening.
   const opening = paragraphs.find(({ override }) => override?.action !== "add") ?? paragraphs[0];
-  const sentence = audienceSentence.exec(opening?.text ?? "")?.[0];
-  if (sentence !== undefined) return typeset(sentence);
-  const hasStockText = body.some((block) => isHandbookText(block, chapter));
-  return hasStockText ? declaredAudiences[id.slice("answers/".length)] : undefined;
+  const written = readAudience(opening?.text ?? "");
+  const handbookBlocks = body.filter((block) => isHandbookText(block, chapter));
+  // Our sentence describes our steps, so it isn't shown for a company's own.
+  if (handbookBlocks.length === 0) return written;
+  const declared = declaredAudiences[id.slice("answers/".length)];
+  return opening !== undefined && handbookBlocks.includes(opening) ? (declared ?? written) : (written ?? declared);
 }
 
 /** Returns each emergency's preview, by its page's URL. */
