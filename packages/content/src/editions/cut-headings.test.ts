@@ -136,6 +136,18 @@ it("gives the ID to a replacement with the same heading, which another edition c
   expect(readText(assembleTeamEdition())).toContain("In production\nPage Ann.\nTroubleshooting DNS?");
 });
 
+it("forwards a cut heading's links to another chapter, until an edition brings the heading back", () => {
+  editBase(`${chapter}.md`, cutSection, "");
+  const keys = "moved: { troubleshooting: physics/reads#quorums }\ncutHeadings: [troubleshooting]\nring:";
+  editBase(`${chapter}.md`, "ring:", keys);
+  writeEntries({ hide: target });
+  const book = assemble();
+  expect(book.overrides).toMatchObject([{ id: target, state: "base gone" }]);
+  expect(getChapter(book).moved).toHaveProperty("troubleshooting");
+  writeEntries({ replace: target, text: "### Troubleshooting\n\nPage Ann." });
+  expect(getChapter(assemble()).moved).toEqual({});
+});
+
 it("rejects a cut heading whose links aren't forwarded", () => {
   editBase(`${chapter}.md`, "ring:", "cutHeadings: [on-paper]\nring:");
   expect(catchErrorMessage()).toMatch(/series\.md:6.*"cutHeadings" lists "on-paper", but links to it lead nowhere/s);

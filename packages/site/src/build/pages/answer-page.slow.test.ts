@@ -1,6 +1,8 @@
 import { listAnswerPages } from "@fieldbook/content";
 import { expect, it } from "vitest";
 import { book } from "../data/site-book.fixture.ts";
+import type { SiteBook } from "../data/site-book.ts";
+import { renderAttribution } from "../sections/attribution.ts";
 import { buildAnswerPage } from "./answer-page.ts";
 
 const page = listAnswerPages(book).find(({ id }) => id === "answers/a-manual-failover")!;
@@ -36,4 +38,9 @@ it("tells our answer in a company's copy of its chapter from one that the compan
   const own = buildAnswerPage({ ...page, chapter, body }, book).html;
   expect(own).not.toContain("General advice from Fieldbook");
   expect(own).toContain("Ours’s default");
+});
+
+it("names an edition's company as text, in preference to its owner", () => {
+  const edition = { edition: { company: "Lark & <Spur>", owner: "Platform" } } as SiteBook["edition"];
+  expect(renderAttribution(page, { ...book, edition })).toContain("Lark &amp; &lt;Spur&gt; hasn’t reviewed");
 });
