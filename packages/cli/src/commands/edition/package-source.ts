@@ -82,10 +82,10 @@ export function findCloneSource(clone: string): PackageSource | undefined {
   return parseSource(`${url.startsWith("git:") ? "" : "git+"}${url}#${commit}`, clone);
 }
 
-/** Finds where the running Fieldbook came from. npm keeps no record of a global install, so it's its own source. */
+/** Finds where the running Fieldbook came from. If that's unknown, as after a global install, uses the installed files. */
 export function findPackageSource(): PackageSource | undefined {
   if (packageDir === undefined) return findCloneSource(sourceDir);
-  // After an install from Git, this directory has no manifest.
+  // npm can't pack an install from Git, whose built files are in a subdirectory with no package.json.
   const canPack = existsSync(join(packageDir, "package.json"));
   return findInstalledSource(packageDir) ?? (canPack ? { installedDir: packageDir } : undefined);
 }
