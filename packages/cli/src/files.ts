@@ -1,4 +1,3 @@
-import { isInRepository } from "@fieldbook/lab/installation";
 import { assertInputSize, decodeInput, describeForeignFormat } from "@fieldbook/schema/internal";
 import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
@@ -16,14 +15,6 @@ function describeFileError(error: unknown): string {
   return reasons[code] ?? (error instanceof Error ? error.message : String(error));
 }
 
-/** The manuals name their sample files by their paths in a clone. */
-function formatSampleHint(path: string): string {
-  const isSample = /^(?:docs\/examples|editions)\//.test(path) && isInRepository(path);
-  return isSample && !existsSync(path)
-    ? " To copy the manuals' sample files here, see `fieldbook docs 'reference/package#sample-files'`."
-    : "";
-}
-
 /** Just under the longest string that Node can hold. */
 const maxTextBytes = 500_000_000;
 
@@ -37,7 +28,7 @@ export function readFileBytes(
     try {
       return read();
     } catch (error) {
-      throw new UserError(`Can't read ${path}: ${describeFileError(error)}.${formatSampleHint(path)}`);
+      throw new UserError(`Can't read ${path}: ${describeFileError(error)}.`);
     }
   };
   assertInputSize(
