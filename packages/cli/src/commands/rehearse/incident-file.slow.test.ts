@@ -24,6 +24,13 @@ it("takes one of our names for our incident, even if a file has that name", () =
   expect(String(stderr)).toContain("--traffic is only for the PostgreSQL incidents");
 });
 
+it("takes an example's name for the user's file, if one has that name", () => {
+  writeTempFile("forgotten-job", "# Mine\n");
+  const [command, ...args] = fieldbookCommand;
+  const { stderr } = spawnSync(command, [...args, "rehearse", "forgotten-job", "--runbook"], { cwd: dir });
+  expect(String(stderr)).toContain("forgotten-job:1: There's no fault");
+});
+
 it.each([
   [["missing.md"], "Can't read missing.md"],
   [[findExample("wrong-window.md"), "--runbook"], "no runbook for your incident"],
