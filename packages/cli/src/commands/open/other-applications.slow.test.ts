@@ -1,7 +1,7 @@
 import { connect, freePort, startPostgres } from "@fieldbook/trials";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync } from "node:fs";
+import { existsSync, mkdtempSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { fieldbookScript, runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
@@ -77,6 +77,18 @@ it.each([
   expect(output).toContain("Warning: adding Fieldbook's tables");
   expect((await fetch(threadsUrl)).status).toBe(200);
   expect(existsSync(join(settings.FIELDBOOK_DATA, "fieldbook.sqlite"))).toBe(false);
+});
+
+it("only marks the data as a team's once fieldbook serve has started", async () => {
+  const { settings } = await createShop();
+  const missingDatabase = { ...settings, DATABASE_URL: `${settings.DATABASE_URL}_missing` };
+  const serve = (given: NodeJS.ProcessEnv) => start([fieldbookScript, "serve", site], given);
+  const marker = join(settings.FIELDBOOK_DATA, "serve", "url");
+  expect((await serve(missingDatabase)).exitCode).toBe(2);
+  expect(existsSync(marker)).toBe(false);
+  writeFileSync(marker, "http://127.0.0.1:4321\n");
+  expect((await serve(missingDatabase)).exitCode).toBe(2);
+  expect(existsSync(marker)).toBe(true);
 });
 
 it("verifies a claim without adding tables to any database", async () => {

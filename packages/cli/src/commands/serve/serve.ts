@@ -2,6 +2,7 @@ import { shippedSite } from "@fieldbook/lab/installation";
 import { readAllSettings, readSettings, startServer } from "@fieldbook/server/run";
 import type { ReloadableServer } from "@fieldbook/server/run";
 import { listenWith } from "@fieldbook/server/serve";
+import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import type { AddCommand, Environment } from "../../command-line.ts";
 import { listEditionDirs } from "../../edition-dirs.ts";
@@ -21,6 +22,7 @@ import {
   createStateDir,
   locateState,
   lockState,
+  readState,
   writeState,
 } from "./server-state.ts";
 import { choosePort, findSiteSource } from "./site-source.ts";
@@ -101,9 +103,15 @@ async function listen(
   if (built === undefined) writeState(environment, "edition", edition === undefined ? "" : resolve(edition));
   else if (built !== shippedSite) writeState(environment, "edition", resolve(built));
   const { dataDir, databaseUrl, publicUrl } = readSettings(environment);
+  const isFirstStart = readState(environment, "url") === undefined;
   writeState(environment, "url", publicUrl!);
   const buildEdition = edition === undefined ? undefined : createCopyBuilder(edition, resolve(address.folder));
-  const started = await startServer(address, environment, { rebuildsSite: built === undefined, buildEdition });
+  const buildOptions = { rebuildsSite: built === undefined, buildEdition };
+  const started = await startServer(address, environment, buildOptions).catch((error: unknown) => {
+    // This file marks the data as a team's, which hides the user's own comments from `fieldbook open`.
+    if (isFirstStart) rmSync(locateState(environment, "url"));
+    throw error;
+  });
   terminal.out(`The data is in ${databaseUrl === undefined ? dataDir : "PostgreSQL"}.\n`);
   return { ...started, url: started.server.url };
 }
