@@ -80,3 +80,10 @@ it.each([
   expect(result.out).not.toContain("None of the original text has changed");
   expect(result.code).toBe(code);
 });
+
+it("says that pinning won't fix an entry for a cut heading", { timeout: 120_000 }, async () => {
+  const entry = "blocks:\n  - hide: robust/service-discovery#troubleshooting\n    why: We have our own.\n";
+  writeTempFile("cut/edition.yaml", `title: Ours\nowner: Us\nbase: fieldbook\n${entry}`);
+  const { code, out } = await runFieldbook("edition", "status", join(dir, "cut"));
+  expect([code, out]).toEqual([1, expect.stringContaining("Remove it, or choose another target.")]);
+});

@@ -105,7 +105,10 @@ function describeStatus({ edition, overrides }: EditionBook, dir: string): strin
     stale === 0
       ? currentNote
       : `The original text has changed for ${stale} of them. Review the changes, update your overrides where needed, then run: fieldbook edition pin ${dir}\n`;
-  return `${edition.title}: ${pluralize(overrides.length, "override")}\n${overrides.map(describeOverride).join("")}${end}`;
+  const missingNote = overrides.some(({ state }) => state === "base gone")
+    ? "Pinning doesn't fix an override whose original text is gone. Remove it, or choose another target.\n"
+    : "";
+  return `${edition.title}: ${pluralize(overrides.length, "override")}\n${overrides.map(describeOverride).join("")}${end}${missingNote}`;
 }
 
 export interface VerifyOptions {
