@@ -84,7 +84,15 @@ it("runs the test commands", { timeout: 600_000 }, async () => {
 });
 
 it("has no shell block that neither the README's tests nor the package's run", () => {
-  expect(commands.map((command) => command.split(" ").slice(0, 3).join(" "))).toEqual([
+  expect(
+    commands.map((command) =>
+      command
+        .replace(/^(?:\w+= )+/, "")
+        .split(" ")
+        .slice(0, 3)
+        .join(" "),
+    ),
+  ).toEqual([
     "npm install -g",
     "fieldbook open",
     "npm start",

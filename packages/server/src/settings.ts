@@ -204,9 +204,11 @@ function parseConnections(text: string | undefined): number {
 
 function readMail(smtp: string | undefined, from: string | undefined): MailSettings | undefined {
   const url = parseUrl(smtp, "SMTP_URL", ["smtp:", "smtps:"]);
-  if (url === undefined && from !== undefined) return reject("SMTP_URL", "a mail server, because MAIL_FROM is set");
+  if (url === undefined && from !== undefined)
+    return reject("SMTP_URL", "a mail server, because MAIL_FROM is set. If that's another application's, unset it");
   if (url === undefined) return undefined;
-  if (from === undefined) return reject("MAIL_FROM", "a sender address, because SMTP_URL is set");
+  if (from === undefined)
+    return reject("MAIL_FROM", "a sender address, because SMTP_URL is set. If that's another application's, unset it");
   if (!/^[^\r\n]*[^\s@<>]+@[^\s@<>]+>?$/.test(from)) {
     return reject("MAIL_FROM", 'an address such as "Fieldbook <fieldbook@example.org>"', from);
   }

@@ -181,7 +181,9 @@ export function readTeamSettings(environment: Environment, publicUrl: string | u
   if (discoveryUrl === undefined) {
     const dependent = ["OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET", "OIDC_DOMAINS"].find((name) => get(name) !== undefined);
     if (dependent === undefined) return settings;
-    throw new SettingsError(`OIDC_DISCOVERY_URL is not set, but ${dependent} requires it.`);
+    throw new SettingsError(
+      `OIDC_DISCOVERY_URL is not set, but ${dependent} requires it. If that's another application's, unset it.`,
+    );
   }
   if (!/^https?:$/.test(URL.parse(discoveryUrl)?.protocol ?? "")) {
     throw new SettingsError("OIDC_DISCOVERY_URL: expected a URL that starts with https://.");
