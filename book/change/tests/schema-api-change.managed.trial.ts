@@ -29,6 +29,18 @@ export default trial({
         assert.deepEqual(await run("blocked-sessions.sql"), [readers, { blocked_by: [report.pid], count: "1" }]);
         return "only the migration is listed, as not granted, and the reads are blocked by its PID";
       });
+      await testCase("The transaction ahead of it has locked the table too", async () => {
+        await report.client.query("LOCK orders IN SHARE MODE");
+        const rows = await run<{ pid: number; granted: boolean }>("table-locks.sql");
+        assert.deepEqual(
+          new Map(rows.map(({ pid, granted }) => [pid, granted])),
+          new Map([
+            [report.pid, true],
+            [migration.pid, false],
+          ]),
+        );
+        return "both are listed, and the granted one isn't the migration";
+      });
       await testCase("The migration gets its lock, and doesn't commit", async () => {
         await report.client.query("COMMIT");
         await altered;

@@ -1,3 +1,4 @@
+import { waitFor } from "@fieldbook/harness";
 import { trial } from "@fieldbook/trials";
 import assert from "node:assert/strict";
 import { startQuery, withMonitor } from "../../tests/monitor.fixture.ts";
@@ -5,8 +6,25 @@ import { startQuery, withMonitor } from "../../tests/monitor.fixture.ts";
 export default trial({
   tools: ["postgresql"],
   run: async (context) =>
-    withMonitor(context, async ({ openSession, run, waitForBlocked }) => {
+    withMonitor(context, async ({ superuser, openSession, run, waitForBlocked }) => {
       const { testCase } = context;
+      // This comes first, because creating a slot waits for open transactions.
+      await testCase("A subscription's worker is idle", async () => {
+        const { host, port, user, database } = superuser;
+        await superuser.query("CREATE PUBLICATION feed");
+        await superuser.query("SELECT pg_create_logical_replication_slot('feed', 'pgoutput')");
+        await superuser.query(`CREATE SUBSCRIPTION feed
+          CONNECTION 'host=${host} port=${port} user=${user} dbname=${database}'
+          PUBLICATION feed WITH (create_slot = false)`);
+        const idleWorker =
+          "SELECT pid FROM pg_stat_activity WHERE backend_type LIKE 'logical%worker' AND state = 'idle'";
+        await waitFor("the worker is idle", async () => (await superuser.query(idleWorker)).rowCount === 1);
+        const [worker] = (await superuser.query<{ pid: number }>(idleWorker)).rows;
+        const listed = await run<{ pid: number }>("idle-sessions.sql");
+        assert.ok(listed.every(({ pid }) => pid !== worker!.pid));
+        return "it isn't listed, since closing it wouldn't free a connection";
+      });
+
       const leak = async () => openSession("indexer");
       const leaked = [await leak(), await leak(), await leak()];
       const job = await openSession("job");
