@@ -1,6 +1,6 @@
 import { bookDir } from "@fieldbook/book/folder";
 import { extractCodeBlocks, listRunbooks, parseCodeMeta, readSnippetResult } from "@fieldbook/content";
-import type { Chapter, CodeBlock } from "@fieldbook/content";
+import type { Block, Chapter, CodeBlock } from "@fieldbook/content";
 import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
 import { describe, expect, it } from "vitest";
 import { listSnippetTests, chapters } from "../../tools/book/snippets.ts";
@@ -45,12 +45,18 @@ describe("snippets", () => {
   });
 });
 
-/** Lists the IDs of each rehearsed runbook's read-only queries, which are its `text` blocks. */
+/** Whether a block is SQL for psql. It's marked `text`, so that a rehearsal skips it, and has its own test. */
+function isRunbookQuery(block: Block): boolean {
+  if (block.kind !== "code" || block.content.type !== "code" || block.content.lang !== "text") return false;
+  return block.text.startsWith("SELECT ") && parseCodeMeta(block.content).test !== undefined;
+}
+
+/** Lists the IDs of each rehearsed runbook's read-only queries. */
 const listRunbookQueries = (chapter: Chapter): readonly (readonly string[])[] =>
   listRehearsals(bookDir, chapter).map(({ basisId }) =>
     listRunbooks(chapter)
       .find((runbook) => runbook.basisId === basisId)!
-      .blocks.filter((block) => block.kind === "code" && block.content.type === "code" && block.content.lang === "text")
+      .blocks.filter(isRunbookQuery)
       .map(({ id }) => id),
   );
 
