@@ -2,7 +2,6 @@
 import { listAnswerPages } from "@fieldbook/content";
 import type { Block } from "@fieldbook/content";
 import { describe, expect, it } from "vitest";
-import editedBlocks from "../../book/edited-blocks.json" with { type: "json" };
 import { book as stock } from "../../packages/site/src/build/data/site-book.fixture.ts";
 import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { build, readChapters } from "./released-edition.ts";
@@ -10,12 +9,17 @@ import { build, readChapters } from "./released-edition.ts";
 shareResults();
 
 const earlierVersions = ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"];
-const edits = new Map<string, string>(Object.entries(editedBlocks));
-const getCurrentId = (id: string): string => edits.get(id) ?? id;
-
 const stockPages = listAnswerPages(stock).filter(
   ({ id, topic }) => topic.isEmergency || id.endsWith("a-manual-failover"),
 );
+
+/** The current ID of each block that we've edited on those pages, by its released ID. */
+const edits = new Map(
+  stockPages.flatMap(({ chapter, body }) =>
+    [...chapter.formerIds].filter(([, current]) => body.some(({ id }) => id === current)),
+  ),
+);
+const getCurrentId = (id: string): string => edits.get(id) ?? id;
 
 /** Lists a release's blocks on those pages, each with an edition's text for it. */
 function listEntries(version: string) {
@@ -41,22 +45,22 @@ const replaceAll = async (entries: ReturnType<typeof listEntries>, isPinned: boo
 const isDescription = (block: Block): boolean =>
   block.kind === "paragraph" && block.content.data?.recipe === "description";
 
+/** Identifies our block by its hash, and an edition's by its text. */
 const describeBlock = ({ hash, text, override }: Block): string => (override === undefined ? hash : text);
 
-it("lists only edits of a released block into one that the book has today", () => {
+it("only forwards IDs that were released", () => {
   const chapters = [...earlierVersions, "0.9.0"].flatMap(readChapters);
   const released = new Set(chapters.flatMap(({ blocks }) => blocks.map(({ id }) => id)));
-  const current = new Set(listAnswerPages(stock).flatMap(({ body }) => body.map(({ id }) => id)));
-  expect([...edits].filter(([from, to]) => !released.has(from) || current.has(from) || !current.has(to))).toEqual([]);
+  expect([...edits.keys()].filter((id) => id.startsWith("b-") && !released.has(id))).toEqual([]);
 });
 
 describe.each([true, false])("an edition (pinned: %s)", { timeout: 300_000 }, (isPinned) => {
-  // Each half's neighbors are bystanders, which must stay.
-  it.each([0, 1])("replaces exactly its own blocks of 0.9.0, for every other block from %i", async (half) => {
-    const entries = listEntries("0.9.0").filter((_, index) => index % 2 === half);
+  // It replaces every second block, so the ones in between show whether an entry removed too much.
+  it.each([0, 1])("replaces exactly its own blocks of 0.9.0, starting with block %i", async (first) => {
+    const entries = listEntries("0.9.0").filter((_, index) => index % 2 === first);
     expect(new Set(entries.map(({ url }) => url)).size).toBe(stockPages.length);
     const { book, pages, findUrls } = await replaceAll(entries, isPinned);
-    // To fix this, list the block in book/edited-blocks.json.
+    // To fix this, map the block's released ID to its current one in the chapter's `formerly`.
     expect(book.edition!.overrides.filter(({ state }) => state === "base gone").map(({ id }) => id)).toEqual([]);
     for (const { url, body } of stockPages) {
       const own = entries.filter((entry) => entry.url === url);

@@ -186,6 +186,24 @@ it.each([
   expect(body.includes("runbook-outline")).toBe(hasOutline);
 });
 
+it("keeps an edited list's former ID, and still links its outline to each step", () => {
+  writeQueue("Use a table.\n\n1. **A**\n2. **B**\n3. **C**\n4. **D**\n5. **E**\n6. **F**");
+  const { id } = listAnswerPages(assemble())[0]!.body[1]!;
+  editBase(`${chapter}.md`, "brokers: queue", `b-0123456789ab: ${id}`);
+  const book = assemble();
+  const { body } = renderAnswer(listAnswerPages(book)[0]!, { ...book, renderClaim: () => "" });
+  expect(body).toContain(`<li id="${id}-step-1"><span id="b-0123456789ab"></span><strong>A`);
+  expect(body).toContain(`<li id="${id}-step-6"><strong>F`);
+});
+
+it("starts an outline with the settings, even if a query for psql comes before them", () => {
+  const blocks = ["Use a table.", "```text\nSELECT 1;\n```", "```sh settings\nA=1\n```", "**1. A**", "**2. B**"];
+  writeQueue(blocks.join("\n\n"));
+  const book = assemble();
+  const { body } = renderAnswer(listAnswerPages(book)[0]!, { ...book, renderClaim: () => "" });
+  expect(body).toContain("Before you start");
+});
+
 it("names each alternative in an outline, so that they don't read as one sequence", () => {
   const [first, second] = ["1. **A**\n2. **B**\n3. **C**", "4. **D**\n5. **E**\n6. **F**"];
   writeQueue(

@@ -23,7 +23,7 @@ import { removesBlock } from "./patch.ts";
 import type { BlockAction, Patch } from "./patch.ts";
 import { ignoreNewTitles, isAnswerPin, pinBlock, pinParts } from "./pins.ts";
 import { readPassage } from "./read-passage.ts";
-import { findEditedBlockId, findReleasedHeading, listRewordedSplits } from "./released-book.ts";
+import { findReleasedHeading, listRewordedSplits } from "./released-book.ts";
 import { isTakenFrom, findSplitOffBlocks, isVerbatimIn } from "./split-paragraph.ts";
 
 export interface PatchContext extends OwnAnswerContext {
@@ -95,18 +95,10 @@ function findRewording({ home, rewordedHashes }: Target): FoundBlock | undefined
   return block && { chapter: home, index: home.blocks.indexOf(block), block };
 }
 
-/** Returns the block that the book lists as a target's edited version. Unlike a match by words, this needs no pin. */
-function findEditedBlock({ home, blockId }: Target, vocabulary: Vocabulary): FoundBlock | undefined {
-  if (home.blocks.some(({ id }) => id === blockId)) return undefined;
-  const editedId = findEditedBlockId(blockId, vocabulary);
-  return editedId === undefined ? undefined : findBlock(home, editedId, undefined, []);
-}
-
 /** Returns the target's successor, or nothing if the entry would remove text that it wasn't written for. */
 function findSuccessor(target: Target, chapters: readonly Chapter[], vocabulary: Vocabulary): Successor {
   const { home, blockId, pin, pinnedText, merge } = target;
   const found =
-    findEditedBlock(target, vocabulary) ??
     findBlock(home, blockId, pinnedText, chapters, () => findReleasedHeading(home.id, blockId, vocabulary)) ??
     findRewording(target);
   const page = findMergedPage(target, found?.block, chapters);

@@ -34,11 +34,6 @@ export function findReleasedHeading(page: string, blockId: string, book: BookFil
   return Object.entries(sections[page] ?? {}).find(([, ids]) => ids.split(" ").includes(blockId))?.[0];
 }
 
-/** Returns a released block's ID after we edited its text, from a list that contributors keep. */
-export function findEditedBlockId(blockId: string, book: BookFiles): string | undefined {
-  return (readJson("edited-blocks.json", book) as Readonly<Partial<Record<string, string>>>)[blockId];
-}
-
 /** Returns the hashes of the paragraphs that reword all or part of a pinned one. Contributors keep this list. */
 export function listRewordedSplits(pin: string | undefined, book: BookFiles): readonly string[] {
   const splits = readJson("split-paragraphs.json", book) as Readonly<Partial<Record<string, readonly string[]>>>;
