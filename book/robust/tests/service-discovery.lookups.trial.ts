@@ -7,7 +7,9 @@ import type { Response, Server } from "./service-discovery.servers.fixture.ts";
 
 const page = "dns-lookups-are-failing";
 const healthy = "NOERROR with an address";
+const goBack = "go back to your own name";
 const alias = { type: "CNAME", target: "lb.example" } as const;
+const externalAlias = { type: "CNAME", target: "lb.other" } as const;
 
 const healthyZone: Readonly<Record<string, Response>> = {
   example: { type: "NS", target: "ns.example" },
@@ -15,6 +17,7 @@ const healthyZone: Readonly<Record<string, Response>> = {
   "api.example": ["127.0.0.2"],
   "lb.example": ["127.0.0.3"],
   "www.other": ["127.0.0.4"],
+  "lb.other": ["127.0.0.5"],
 };
 
 /** The zone is unsigned, so trusting a key for it fails validation, as a stale DS record does. */
@@ -61,23 +64,32 @@ function summarize(output: string): string {
   return status === "NOERROR" && output.includes("CNAME") ? "CNAME" : status;
 }
 
-/** Follows the steps, and returns the table's first matching row. After a CNAME, it starts again with the target. */
+/** Returns the first matching row from `NXDOMAIN` on, for a name whose record is fine. */
+async function diagnoseLookup(here: Dig, elsewhere: Dig, name: string, result: string): Promise<string> {
+  if (result === healthy) return "Steps 1 and 2 work";
+  if (result === "NXDOMAIN") return "NXDOMAIN in step 1";
+  if (result === "SERVFAIL" && summarize(await here("dig +cd NAME", name)) === healthy)
+    return "SERVFAIL, unless you add +cd";
+  const isHealthyElsewhere = summarize(await elsewhere("dig NAME", name)) === healthy;
+  return isHealthyElsewhere ? "Only step 1 fails" : "Step 1 fails on another network too";
+}
+
+/** Follows the steps, and returns the table's rows that the reader uses, in order. */
 async function diagnose(here: Dig, elsewhere: Dig, name: string): Promise<readonly string[]> {
   const first = summarize(await here("dig NAME", name));
   const unrelated = summarize(await here("dig OTHER_NAME", "www.other"));
   const lookUp = async (command: string, value: string) => (await here(command, value)) || elsewhere(command, value);
   const serverName = await lookUp("dig +short +cd NS DOMAIN", "example");
   assert.equal(await lookUp("dig +short +cd SERVER_NAME", serverName), "127.0.0.1");
-  const direct = summarize(await here("dig @SERVER_IP NAME", name));
+  const direct = await here("dig @SERVER_IP NAME", name);
   if (unrelated !== healthy) return ["The unrelated name fails too"];
-  if (direct === "CNAME") return ["Step 2 shows a CNAME", ...(await diagnose(here, elsewhere, alias.target))];
-  if (direct !== healthy) return ["Step 2 fails"];
-  if (first === healthy) return ["Steps 1 and 2 work"];
-  if (first === "NXDOMAIN") return ["NXDOMAIN in step 1"];
-  if (first === "SERVFAIL" && summarize(await here("dig +cd NAME", name)) === healthy)
-    return ["SERVFAIL, unless you add +cd"];
-  const isHealthyElsewhere = summarize(await elsewhere("dig NAME", name)) === healthy;
-  return [isHealthyElsewhere ? "Only step 1 fails" : "Step 1 fails on another network too"];
+  if (summarize(direct) === "CNAME") {
+    const targetRows = await diagnose(here, elsewhere, /\sCNAME\s+(\S+)/u.exec(direct)![1]!);
+    if (targetRows.at(-1) !== "Steps 1 and 2 work") return ["Step 2 shows a CNAME", ...targetRows];
+    return ["Step 2 shows a CNAME", goBack, await diagnoseLookup(here, elsewhere, name, first)];
+  }
+  if (summarize(direct) !== healthy) return ["Step 2 fails"];
+  return [await diagnoseLookup(here, elsewhere, name, first)];
 }
 
 async function diagnoseFault(context: TrialContext, fault: Fault): Promise<readonly string[]> {
@@ -94,9 +106,10 @@ async function diagnoseFault(context: TrialContext, fault: Fault): Promise<reado
   try {
     const here = await startNetwork(fault.hasBrokenUpstream ? brokenUpstream : authority, fault.config);
     if (fault.hasCachedAbsence) {
-      records = { ...healthyZone, "api.example": "NXDOMAIN" };
+      const restored = records;
+      records = { ...restored, "api.example": "NXDOMAIN" };
       await here("dig NAME", "api.example");
-      records = healthyZone;
+      records = restored;
     }
     return await diagnose(here, await startNetwork(authority), "api.example");
   } finally {
@@ -116,7 +129,13 @@ const cases: readonly (readonly [name: string, fault: Fault, ...rows: string[]])
     "Only step 1 fails",
   ],
   ["The resolver's upstream is failing", { hasBrokenUpstream: true }, "The unrelated name fails too"],
-  ["The name is a healthy CNAME", { records: { "api.example": alias } }, "Step 2 shows a CNAME", "Steps 1 and 2 work"],
+  [
+    "The name is a healthy CNAME",
+    { records: { "api.example": alias } },
+    "Step 2 shows a CNAME",
+    goBack,
+    "Steps 1 and 2 work",
+  ],
   [
     "A CNAME's target is deleted",
     { records: { "api.example": alias, "lb.example": "NXDOMAIN" } },
@@ -128,6 +147,20 @@ const cases: readonly (readonly [name: string, fault: Fault, ...rows: string[]])
     { records: { "api.example": alias, "lb.example": "silence" } },
     "Step 2 shows a CNAME",
     "Step 2 fails",
+  ],
+  [
+    "DNSSEC validation fails for a CNAME whose target is healthy",
+    { records: { "api.example": externalAlias }, config: brokenDnssec },
+    "Step 2 shows a CNAME",
+    goBack,
+    "SERVFAIL, unless you add +cd",
+  ],
+  [
+    "A CNAME is restored, but the resolver cached its absence",
+    { records: { "api.example": externalAlias }, hasCachedAbsence: true },
+    "Step 2 shows a CNAME",
+    goBack,
+    "NXDOMAIN in step 1",
   ],
 ];
 
