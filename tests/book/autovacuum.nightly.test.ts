@@ -30,6 +30,8 @@ it("keeps a table's deleted rows until autovacuum is turned back on", { timeout:
     await client.query(`CREATE TABLE ${table} (note text STORAGE EXTERNAL);
       INSERT INTO ${table} SELECT repeat('x', 5000) FROM generate_series(1, 500)`);
   }
+  // A TOAST table with any setting of its own no longer inherits its table's.
+  await client.query("ALTER TABLE orders SET (toast.autovacuum_vacuum_threshold = 10)");
 
   await client.query(/ALTER TABLE orders SET \([^)]+\)/u.exec(page)![0]);
   await deleteRows("orders");

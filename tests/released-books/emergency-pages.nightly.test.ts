@@ -54,6 +54,16 @@ it("only forwards IDs that were released", () => {
   expect([...edits.keys()].filter((id) => id.startsWith("b-") && !released.has(id))).toEqual([]);
 });
 
+// The tests below trust `formerly`, so this one catches an ID that's mapped to the wrong block.
+it("keeps every block of 0.9.0 on its page, in order", () => {
+  const entries = listEntries("0.9.0");
+  for (const { url, body } of stockPages) {
+    const released = entries.filter((entry) => entry.url === url).map(({ block }) => getCurrentId(block.id));
+    const kept = body.map(({ id }) => id).filter((id) => released.includes(id));
+    expect.soft(kept, url).toEqual(released);
+  }
+});
+
 describe.each([true, false])("an edition (pinned: %s)", { timeout: 300_000 }, (isPinned) => {
   // It replaces every second block, so the ones in between show whether an entry removed too much.
   it.each([0, 1])("replaces exactly its own blocks of 0.9.0, starting with block %i", async (first) => {
