@@ -4,6 +4,7 @@ import { recordBaseAnswers } from "../answers/answer-sections.ts";
 import type { BookDraft, DraftPage } from "../assemble/assemble-book.ts";
 import { ContentError, findContentError } from "../content-error.ts";
 import { inlineAnswers } from "../parse/answer-file.ts";
+import { pickEditedBlocks } from "../parse/former-ids.ts";
 import { readFrontMatter } from "../parse/front-matter.ts";
 import type { Vocabulary } from "../parse/inline.ts";
 import { toTitle } from "../pages/draft-page.ts";
@@ -186,7 +187,9 @@ function overlayPage(
     const problem = findContentError(() => buildChapter(draft, vocabulary));
     if (problem !== undefined) reader.warnings.push(problem);
     const baseAnswers = page && recordBaseAnswers(buildChapter({ ...page.draft, isLenient: true }, vocabulary), "page");
-    const frontMatter = { ...draft.frontMatter, baseAnswers };
+    // A copy includes today's answers, but its front matter may predate our corrections to their blocks.
+    const formerly = { ...pickEditedBlocks(page?.draft.frontMatter.formerly), ...draft.frontMatter.formerly };
+    const frontMatter = { ...draft.frontMatter, formerly, baseAnswers };
     return { draft: { ...draft, frontMatter, isLenient: true, overrides: [{ ...override, ours: text }] }, text };
   };
   const withPages = (pages: readonly DraftPage[]): readonly PartDraft[] =>

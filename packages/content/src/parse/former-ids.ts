@@ -7,6 +7,10 @@ import type { Vocabulary } from "./inline.ts";
 
 const isHashId = (id: string): boolean => /^b-[0-9a-f]{12}$/.test(id);
 
+/** Returns the entries of `formerly` that forward an edited block, as opposed to a heading or a claim. */
+export const pickEditedBlocks = (formerly: FrontMatter["formerly"] = {}): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(formerly).filter(([, current]) => isHashId(current)));
+
 /**
  * Collects the `formerly` IDs from a page's front matter and claims.
  *
