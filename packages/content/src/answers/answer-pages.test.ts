@@ -196,6 +196,15 @@ it("keeps an edited list's former ID, and still links its outline to each step",
   expect(body).toContain(`<li id="${id}-step-6"><strong>F`);
 });
 
+it("puts a bulleted list's former ID inside its first item", () => {
+  writeQueue("Use a table.\n\n- A\n- B");
+  const { id } = listAnswerPages(assemble())[0]!.body[1]!;
+  editBase(`${chapter}.md`, "brokers: queue", `b-0123456789ab: ${id}`);
+  const book = assemble();
+  const { body } = renderAnswer(listAnswerPages(book)[0]!, { ...book, renderClaim: () => "" });
+  expect(body).toContain('<li><span id="b-0123456789ab"></span>A');
+});
+
 it("starts an outline with the settings, even if a query for psql comes before them", () => {
   const blocks = ["Use a table.", "```text\nSELECT 1;\n```", "```sh settings\nA=1\n```", "**1. A**", "**2. B**"];
   writeQueue(blocks.join("\n\n"));
