@@ -29,6 +29,12 @@ export const englishAttribution: AttributionText = {
   },
 };
 
+const involvementEnding = /(?:changed it|recorded a review|its chapter on \d{4}-\d\d-\d\d)\.$/;
+
+/** Whether a paragraph is the line as `fieldbook docs` prints it, with nothing added. */
+export const isAttribution = (text: string): boolean =>
+  text === englishAttribution.stock || (text.startsWith(englishAttribution.stock) && involvementEnding.test(text));
+
 /**
  * Returns the line below an answer's title, or `undefined` if none of its text is the handbook's.
  *

@@ -57,6 +57,13 @@ describe.each([
     return listBetweenMarks((book.pages[0] ?? findChapter(book, page)!).blocks.map(({ text }) => text));
   }
 
+  it("loses the line that says who wrote our answer, unless the company has added to it", () => {
+    const stock = "General advice from Fieldbook, drafted by an AI model.";
+    const own = `${stock} Ask Ada before you follow it.`;
+    expect(listShown([stock, `${stock} Acme hasn’t reviewed or changed it.`, own])).toEqual([own]);
+    expect(listRemovals()).toHaveLength(2);
+  });
+
   it("loses the evidence that it copied from us", () => {
     const copied = [
       "**Test status:** Rehearsed with PostgreSQL 15.14, PgBouncer 1.18.0.",

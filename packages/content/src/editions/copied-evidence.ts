@@ -1,5 +1,6 @@
 /** An edition's text often starts as a copy of ours. Our test results don't carry over, because we never ran the copy. */
 import type { Nodes, Paragraph, PhrasingContent, RootContent } from "mdast";
+import { isAttribution } from "../answers/attribution.ts";
 import { untestedBasis } from "../parse/basis.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
 import type { Vocabulary } from "../parse/inline.ts";
@@ -55,6 +56,13 @@ const removeCitations = (sentence: Segment): Segment =>
   });
 
 function reviseParagraph(node: Paragraph, isEvidence: EvidenceMatcher, { path, notices }: CopyContext): Paragraph[] {
+  const report = (line: number, text: string): void =>
+    void notices.push(`${path}:${line}: This describes the handbook's text, not yours, so it's left out: ${text}`);
+  // In a copy, the line that says who wrote an answer would be out of date, and would take its default's place.
+  if (isAttribution(toText(node.children))) {
+    report(node.position?.start.line ?? 1, toText(node.children));
+    return [];
+  }
   if (!node.children.some((child) => /Basis|Rehearsal|status/.test(toCanonicalText(child)))) return [node];
   let isChanged = false;
   const children = groupByLabel(splitSegments(node.children)).flatMap(([first = [], ...sentences]): Segment => {
@@ -66,8 +74,7 @@ function reviseParagraph(node: Paragraph, isEvidence: EvidenceMatcher, { path, n
     if (copied.length === 0) return [...first, ...own.flat()];
     isChanged = true;
     const line = (first.at(-1)?.position ?? node.position)?.start.line ?? 1;
-    for (const item of copied)
-      notices.push(`${path}:${line}: This describes the handbook's text, not yours, so it's left out: ${toText(item)}`);
+    for (const item of copied) report(line, toText(item));
     if (label === "Basis") return [...first, { type: "text", value: ` ${untestedBasis} ` }, ...own.flat()];
     const isBare = own.length === 0 && toText(first) === `${label}:`;
     return isBare ? [] : [...first, { type: "text", value: " " }, ...own.flat()];

@@ -30,7 +30,7 @@ const generatedToolLists = [
 const testWords = new Set(
   `caught checked confirmed crashed created deadlocked denied drained emptied forced found got killed killing locked
   measured moved promoted ran rehearsed renewed repeated replayed reported reproduced restarted saw simulated simulates
-  sold stand stands stood survived tested took`.split(/\s+/),
+  sold stand stands stood survived tested took turned`.split(/\s+/),
 );
 
 /** Distinguishes "We ran step 1, but haven't run step 2" from "We haven't tested it" and "The rest is our judgment." */

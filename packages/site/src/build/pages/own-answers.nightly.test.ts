@@ -78,7 +78,7 @@ async function publishCopies(copy: (page: AnswerPage) => string) {
     expect.soft(toSearchEntry(section).lead, page.id).not.toContain("Test status");
     expect
       .soft(section.markdown + buildAnswerPage(page, book).html, page.id)
-      .not.toMatch(/Restored service in|Run on \d|Rehearsed with|Example output|checked by a model/);
+      .not.toMatch(/Restored service in|Run on \d|Rehearsed with|Example output|checked by a model|General advice/);
   }
   return book;
 }
@@ -104,7 +104,7 @@ it.each([
 it("removes our evidence from every answer that was copied from `fieldbook docs`", { timeout: 180_000 }, async () => {
   const review = "**Review status:** Drafted and checked by a model; not yet reviewed by a person.";
   const findSection = indexSections(stock);
-  const book = await publishCopies((page) => `${removeAnnotations(findSection(page).markdown)}\n${review}\n`);
+  const book = await publishCopies((page) => `${removeAnnotations(findSection(page).markdown, true)}\n${review}\n`);
   expect(book.edition!.overrides).toHaveLength(answers.length);
 });
 
