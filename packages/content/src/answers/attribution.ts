@@ -29,11 +29,19 @@ export const englishAttribution: AttributionText = {
   },
 };
 
-const involvementEnding = /(?:changed it|recorded a review|its chapter on \d{4}-\d\d-\d\d)\.$/;
-
-/** Whether a paragraph is the line as `fieldbook docs` prints it, with nothing added. */
-export const isAttribution = (text: string): boolean =>
-  text === englishAttribution.stock || (text.startsWith(englishAttribution.stock) && involvementEnding.test(text));
+/** Reports whether a paragraph is only the byline that `fieldbook docs` prints below an answer's title. */
+export function isAttribution(paragraph: string): boolean {
+  const text = paragraph.replaceAll("'", "’");
+  const { stock } = englishAttribution;
+  if (text === stock) return true;
+  // A name has no sentence break, so a sentence that a company wrote can't be taken for part of one.
+  const company = /^ ((?:(?![.!?] ).)+?) has/.exec(text.slice(stock.length))?.[1];
+  if (company === undefined) return false;
+  const reviewed = /\d{4}-\d\d-\d\d(?=\.$)/.exec(text)?.[0];
+  return [true, false].some(
+    (isChanged) => text === `${stock} ${englishAttribution.describeInvolvement({ company, isChanged, reviewed })}`,
+  );
+}
 
 /**
  * Returns the line below an answer's title, or `undefined` if none of its text is the handbook's.

@@ -59,9 +59,18 @@ describe.each([
 
   it("loses the line that says who wrote our answer, unless the company has added to it", () => {
     const stock = "General advice from Fieldbook, drafted by an AI model.";
-    const own = `${stock} Ask Ada before you follow it.`;
-    expect(listShown([stock, `${stock} Acme hasn’t reviewed or changed it.`, own])).toEqual([own]);
-    expect(listRemovals()).toHaveLength(2);
+    const bylines = [
+      stock,
+      `${stock} Acme hasn’t reviewed or changed it.`,
+      `${stock} Acme has changed it, but hasn’t recorded a review.`,
+      `${stock} Acme has changed it, and last reviewed its chapter on 2026-12-01.`,
+    ];
+    const own = [
+      `${stock} Ask Ada before you follow it.`,
+      `${stock} Never run step 3. Acme has changed it, but hasn't recorded a review.`,
+    ];
+    expect(listShown([...bylines, ...own])).toEqual(own);
+    expect(listRemovals()).toHaveLength(bylines.length);
   });
 
   it("loses the evidence that it copied from us", () => {

@@ -58,7 +58,7 @@ const removeCitations = (sentence: Segment): Segment =>
 function reviseParagraph(node: Paragraph, isEvidence: EvidenceMatcher, { path, notices }: CopyContext): Paragraph[] {
   const report = (line: number, text: string): void =>
     void notices.push(`${path}:${line}: This describes the handbook's text, not yours, so it's left out: ${text}`);
-  // In a copy, the line that says who wrote an answer would be out of date, and would take its default's place.
+  // A copied byline would go out of date, and as the first paragraph it would be shown as the default advice.
   if (isAttribution(toText(node.children))) {
     report(node.position?.start.line ?? 1, toText(node.children));
     return [];
@@ -83,7 +83,7 @@ function reviseParagraph(node: Paragraph, isEvidence: EvidenceMatcher, { path, n
   return children.length === 0 ? [] : [{ ...node, children }];
 }
 
-/** Returns the nodes without the sentences of ours that report a test or a review, and adds a notice for each. */
+/** Returns the nodes without our byline and our sentences that report a test or a review, and adds a notice for each. */
 export function removeCopiedEvidence(root: RootContent, context: CopyContext): readonly RootContent[] {
   const isEvidence = createEvidenceMatcher(context.chapter, context.vocabulary);
   const revise = (node: Nodes): Nodes[] => {

@@ -104,7 +104,10 @@ it.each([
 it("removes our evidence from every answer that was copied from `fieldbook docs`", { timeout: 180_000 }, async () => {
   const review = "**Review status:** Drafted and checked by a model; not yet reviewed by a person.";
   const findSection = indexSections(stock);
-  const book = await publishCopies((page) => `${removeAnnotations(findSection(page).markdown, true)}\n${review}\n`);
+  const showsAttribution = true;
+  const book = await publishCopies(
+    (page) => `${removeAnnotations(findSection(page).markdown, showsAttribution)}\n${review}\n`,
+  );
   expect(book.edition!.overrides).toHaveLength(answers.length);
 });
 
