@@ -117,7 +117,7 @@ describe("the book as one document", () => {
 
   it("lists each answer's default, with a link to its chapter", () => {
     expect(html.split('data-piece="answers">')[1]).toMatch(
-      /href="#physics-consistency-models-+is-eventual-[^"]*" data-chapter="14b">[^<]+<\/a><\/h\d><p>Yes, if/,
+      /href="#physics-consistency-models-+is-eventual-[^"]*" data-chapter="14b">[^<]+<\/a><\/h\d><p class="answer-attribution"[^>]*>[^<]+<\/p><p>Yes, if/,
     );
   });
 
