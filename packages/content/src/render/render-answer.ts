@@ -27,7 +27,9 @@ const classesByLabel: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Styles a paragraph by its bold label, in place. The label stays inside, because threads store offsets into it. */
-function markLabel({ children: [label], properties }: Element): void {
+function markLabel({ children, properties }: Element): void {
+  // An edited block starts with an empty anchor for each of its former IDs.
+  const label = children.find((node) => node.type !== "element" || node.tagName !== "span" || node.children.length > 0);
   if (label?.type !== "element" || label.tagName !== "strong" || label.children[0]?.type !== "text") return;
   const { value } = label.children[0];
   const className = classesByLabel.get(value);

@@ -44,3 +44,10 @@ it("names an edition's company as text, in preference to its owner", () => {
   const edition = { edition: { company: "Lark & <Spur>", owner: "Platform" } } as SiteBook["edition"];
   expect(renderAttribution(page, { ...book, edition })).toContain("Lark &amp; &lt;Spur&gt; hasn’t reviewed");
 });
+
+it("styles the labels of a paragraph that has a former ID", () => {
+  const pods = listAnswerPages(book).find(({ id }) => id === "answers/pods-won-t-start-or-nodes-aren-t-ready")!;
+  const { html } = buildAnswerPage(pods, book);
+  expect(html).toMatch(/class="answer-basis"[^>]*><span id="b-/);
+  expect(html).toMatch(/class="answer-part"[^>]*><span id="b-/);
+});
