@@ -21,6 +21,7 @@ import { buildShortBookPage } from "../../packages/site/src/build/pages/short-bo
 import { buildSummaryPage } from "../../packages/site/src/build/pages/summary-pages.ts";
 import { buildUnitPages } from "../../packages/site/src/build/pages/unit-pages.ts";
 import { buildVersionPages } from "../../packages/site/src/build/pages/version-pages.ts";
+import { compareReleases } from "../releases/recordings.ts";
 import type { ReleasedBook } from "./record.ts";
 
 /*
@@ -31,7 +32,10 @@ import type { ReleasedBook } from "./record.ts";
 shareResults();
 
 const booksDir = import.meta.dirname;
-const recordings = readdirSync(booksDir).filter((name) => name.endsWith(".br"));
+/** Oldest first. */
+const recordings = readdirSync(booksDir)
+  .filter((name) => name.endsWith(".br"))
+  .toSorted(compareReleases);
 const readRecording = (name: string) =>
   JSON.parse(brotliDecompressSync(readFileSync(join(booksDir, name))).toString()) as ReleasedBook;
 const why = "Ours.";
