@@ -7,6 +7,7 @@ import { readManuals } from "@fieldbook/site/internal";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, it } from "vitest";
+import manifest from "../../package.json" with { type: "json" };
 import { buildProgram, listCommands } from "../../packages/cli/src/command-line.ts";
 import { runFieldbook } from "../../packages/cli/src/fieldbook.fixture.ts";
 import { commands } from "../../packages/cli/src/program.ts";
@@ -65,6 +66,12 @@ it("every manual that the code, the book, or the skill file names exists", () =>
   const isValid = (match: string): boolean => exists(match.replace(/(?:\.md|\/)?(#|$)/, ".md$1"));
   const pattern = /(?<![\w.-]\/)docs\/(?:guides|reference|hosting|contributing)\/[\w-]+(?:\.md|\/)?(?:#[\w-]+)?/g;
   expect(findInvalid(pattern, isValid, sources)).toEqual([]);
+});
+
+// With two downloads, `fieldbook-*.tgz` lists 0.10.0 before 0.9.0, and npm installs the last one.
+it("every tarball's name has this version or a placeholder, and no wildcard", () => {
+  const names = new Set([`fieldbook-${manifest.version}.tgz`, "fieldbook-VERSION.tgz"]);
+  expect(findInvalid(/fieldbook-[\w.*]*\.tgz/g, (name) => names.has(name))).toEqual([]);
 });
 
 it("every chapter, block, and checklist ID exists", () => {
