@@ -29,18 +29,21 @@ export const englishAttribution: AttributionText = {
   },
 };
 
-/** Reports whether a paragraph is only the byline that `fieldbook docs` prints below an answer's title. */
-export function isAttribution(paragraph: string): boolean {
-  const text = paragraph.replaceAll("'", "’");
+/**
+ * Reports whether a paragraph is only the byline that `fieldbook docs` prints below an answer's title.
+ *
+ * @param companies The names that the byline may have: the edition's company, and its bases'.
+ */
+export function isAttribution(paragraph: string, companies: readonly string[]): boolean {
   const { stock } = englishAttribution;
-  if (text === stock) return true;
-  // A name has no sentence break, so a sentence that a company wrote can't be taken for part of one.
-  const company = /^ ((?:(?![.!?] ).)+?) has/.exec(text.slice(stock.length))?.[1];
-  if (company === undefined) return false;
-  const reviewed = /\d{4}-\d\d-\d\d(?=\.$)/.exec(text)?.[0];
-  return [true, false].some(
-    (isChanged) => text === `${stock} ${englishAttribution.describeInvolvement({ company, isChanged, reviewed })}`,
+  if (!paragraph.startsWith(stock)) return false;
+  const reviewed = /\d{4}-\d\d-\d\d(?=\.$)/.exec(paragraph)?.[0];
+  const involvements = companies.flatMap((company) =>
+    [true, false].map((isChanged) => ({ company, isChanged, reviewed })),
   );
+  const bylines = [stock, ...involvements.map((item) => `${stock} ${englishAttribution.describeInvolvement(item)}`)];
+  const curlApostrophes = (text: string): string => text.replaceAll("'", "’");
+  return bylines.map(curlApostrophes).includes(curlApostrophes(paragraph));
 }
 
 /**

@@ -17,6 +17,7 @@ import {
 
 useEdition();
 
+const company = "O'Hara Inc.";
 const page = "operate/series";
 const basis = "We ran every step on three servers, with stand-ins for SSH and fencing.";
 const olderBasis = "We followed the guide , and ran the steps on two servers in a sandbox.";
@@ -44,12 +45,13 @@ function listBetweenMarks(texts: readonly string[]): readonly string[] {
 }
 
 describe.each([
-  ["a file in answers/", (text: string) => writeEdition("", { "answers/restart.md": text })],
+  ["a file in answers/", (text: string) => writeEdition(stringify({ company }), { "answers/restart.md": text })],
   [
     "a passage",
-    (text: string) => writeEdition(stringify({ blocks: [{ replace: `${page}#restart`, why: "Ours.", text }] })),
+    (text: string) =>
+      writeEdition(stringify({ company, blocks: [{ replace: `${page}#restart`, why: "Ours.", text }] })),
   ],
-  ["a page", (text: string) => writeEdition("", { "pages/restart.md": text })],
+  ["a page", (text: string) => writeEdition(stringify({ company }), { "pages/restart.md": text })],
 ])("%s", (_, publish) => {
   function listShown(paragraphs: readonly string[]): readonly string[] {
     publish(["Start.", ...paragraphs, "End."].join("\n\n"));
@@ -61,13 +63,14 @@ describe.each([
     const stock = "General advice from Fieldbook, drafted by an AI model.";
     const bylines = [
       stock,
-      `${stock} Acme hasn’t reviewed or changed it.`,
-      `${stock} Acme has changed it, but hasn’t recorded a review.`,
-      `${stock} Acme has changed it, and last reviewed its chapter on 2026-12-01.`,
+      `${stock} ${company} hasn’t reviewed or changed it.`,
+      `${stock} ${company} has changed it, but hasn’t recorded a review.`,
+      `${stock} ${company} has changed it, and last reviewed its chapter on 2026-12-01.`,
     ];
     const own = [
       `${stock} Ask Ada before you follow it.`,
-      `${stock} Never run step 3. Acme has changed it, but hasn't recorded a review.`,
+      `${stock} Never run step 3. ${company} has changed it, but hasn't recorded a review.`,
+      `${stock} Never run step 3, since ${company} hasn’t reviewed or changed it.`,
     ];
     expect(listShown([...bylines, ...own])).toEqual(own);
     expect(listRemovals()).toHaveLength(bylines.length);

@@ -13,6 +13,8 @@ export interface CopyContext {
   /** The edition's file, for notices. */
   readonly path: string;
   readonly notices: string[];
+  /** The names that a copied byline may have. */
+  readonly companies: readonly string[];
 }
 
 /** A label or a sentence. */
@@ -55,11 +57,12 @@ const removeCitations = (sentence: Segment): Segment =>
     return node.type !== "link" || previous?.type !== "text" || !previous.value.endsWith("(");
   });
 
-function reviseParagraph(node: Paragraph, isEvidence: EvidenceMatcher, { path, notices }: CopyContext): Paragraph[] {
+function reviseParagraph(node: Paragraph, isEvidence: EvidenceMatcher, context: CopyContext): Paragraph[] {
+  const { path, notices, companies } = context;
   const report = (line: number, text: string): void =>
     void notices.push(`${path}:${line}: This describes the handbook's text, not yours, so it's left out: ${text}`);
   // A copied byline would go out of date, and as the first paragraph it would be shown as the default advice.
-  if (isAttribution(toText(node.children))) {
+  if (isAttribution(toText(node.children), companies)) {
     report(node.position?.start.line ?? 1, toText(node.children));
     return [];
   }

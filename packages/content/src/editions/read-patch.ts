@@ -180,8 +180,9 @@ export function readPatches(
   const current = found && pinned && ignoreNewTitles(pinned, entry.pin, [found.block]);
   const { text } = entry;
   const passage = { location: plan.locationOf("blocks", index, "text"), chapter: page, vocabulary, report };
+  const { notices, companies } = context.reader;
   const nodes = (text === undefined ? [] : readPassage(text, passage)).flatMap((node) =>
-    removeCopiedEvidence(node, { chapter: home, vocabulary, path: location.path, notices: context.reader.notices }),
+    removeCopiedEvidence(node, { chapter: home, vocabulary, path: location.path, notices, companies }),
   );
   const hasMoved = found !== undefined && (found.chapter.id !== page || isMergedPage === true);
   const override: Override = {

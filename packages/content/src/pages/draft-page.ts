@@ -60,6 +60,12 @@ export class PageReader {
   readonly answers: LinkSource[] = [];
   readonly notices: string[] = [];
   hasDiagrams = false;
+  /** The `company` of each edition, or else its `owner`. */
+  readonly companies: readonly string[];
+
+  constructor(companies: readonly string[]) {
+    this.companies = companies;
+  }
 
   /** @param fallbackTitle For a page with no title in its front matter or its first heading. */
   draft(dir: EditionDir, file: string, id: string, vocabulary: Vocabulary, fallbackTitle?: string): ChapterDraft {
@@ -69,7 +75,7 @@ export class PageReader {
     const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|_?index))?\.\w+$/i, ""));
     const heading = takeTitle(tree, frontMatter.title, anchors);
     resolveDirectives(tree, context);
-    const copy = { chapter: { id }, vocabulary, path: source.path, notices: this.notices };
+    const copy = { chapter: { id }, vocabulary, path: source.path, notices: this.notices, companies: this.companies };
     // An answer that the page includes is still our text, from our file.
     tree.children = tree.children.flatMap((node) =>
       node.data?.file === undefined ? removeCopiedEvidence(node, copy) : node,
@@ -109,6 +115,7 @@ export class PageReader {
       vocabulary,
       path: context.source.path,
       notices: this.notices,
+      companies: this.companies,
     };
     tree.children = tree.children.flatMap((node) => removeCopiedEvidence(node, copy));
     const anchors = new Map<string, string>();
