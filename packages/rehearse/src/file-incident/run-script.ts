@@ -91,7 +91,8 @@ export async function runBlock(
   const { ok, output: raw, ended } = await sandbox.run(script, timeoutSeconds);
   const reports = listReports(raw, block.line);
   const find = (wanted: string): Report | undefined => reports.find(({ kind }) => kind === wanted);
-  const [missing, sqlError] = [find("missing"), find("sql")];
+  const missing = find("missing");
+  const sqlError = find("sql");
   const output = raw
     .slice(0, missing === undefined ? sqlError?.index : undefined)
     .replaceAll(reportPattern, "")

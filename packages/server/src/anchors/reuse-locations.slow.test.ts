@@ -59,7 +59,8 @@ describeEachStore(({ open }) => {
   it.each([false, true])("doesn't load an edited thread's old revision again (restart: %s)", async (restarts) => {
     const store = await open();
     const { publish, comment } = await startServer(store, { "pages/a": `${drain}\n\n${page}\n\n${flush}` });
-    const [edited, removed] = [await comment("pages/a", drain), await comment("pages/a", page)];
+    const edited = await comment("pages/a", drain);
+    const removed = await comment("pages/a", page);
     const { id: oldest } = await getAnchorDatabase(store)
       .selectFrom("anchor_revision")
       .select("id")
@@ -84,7 +85,8 @@ describeEachStore(({ open }) => {
       "pages/a": `${drain}\n\n${page}`,
       "pages/b": other,
     });
-    const [edited, removed] = [await comment("pages/a", drain), await comment("pages/a", page)];
+    const edited = await comment("pages/a", drain);
+    const removed = await comment("pages/a", page);
     await publish({ "pages/a": reword(drain), "pages/b": other });
     await publish({ "pages/a": reword(drain), "pages/b": `${other}\n\n${flush}` }, { restarts });
     await publish({ "pages/a": reword(drain), "pages/b": `${other}\n\n${page}\n\n${drain}` }, { restarts });
@@ -122,7 +124,8 @@ describeEachStore(({ open }) => {
   it("lists a thread under its first page again after a revert", async () => {
     const first = { "x/a": `${drain}\n\n${page}`, "x/b": other };
     const { publish, comment } = await startServer(await open(), first);
-    const [moved, bystander] = [await comment("x/a", page), await comment("x/a", drain)];
+    const moved = await comment("x/a", page);
+    const bystander = await comment("x/a", drain);
     await publish({ "x/a": drain, "x/b": `${other}\n\n${page}` });
     await publish(first);
     expect(await moved.locate()).toEqual(["moved", "x/a", page]);
@@ -131,7 +134,8 @@ describeEachStore(({ open }) => {
 
   it("keeps its author's decision about an edited sentence", async () => {
     const { publish, comment } = await startServer(await open(), { "pages/a": `${drain}\n\n${page}` });
-    const [confirmed, rejected] = [await comment("pages/a", drain), await comment("pages/a", page)];
+    const confirmed = await comment("pages/a", drain);
+    const rejected = await comment("pages/a", page);
     const edited = { "pages/a": `${reword(drain)}\n\n${reword(page)}` };
     await publish(edited);
     await confirmed.decide(true);

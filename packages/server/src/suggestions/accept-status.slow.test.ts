@@ -147,7 +147,8 @@ describeEachStore(
       if (outcome === "merged") remote("update-ref", "refs/heads/main", "develop");
       else squash("develop");
       pushAsColleague((dir) => writeFileSync(join(dir, "hotfix.txt"), "Only for production."));
-      const [published, oldTip] = [remote("rev-parse", "main"), remote("rev-parse", "develop")];
+      const published = remote("rev-parse", "main");
+      const oldTip = remote("rev-parse", "develop");
       expect(await (await suggest(2, "Verify it.")).accept()).toContain("Accepted, and pushed");
       expect(remote("rev-parse", "main", "develop^@")).toBe(`${published}\n${oldTip}`);
       expect(remote("diff", "--name-only", oldTip, "develop")).toBe(file);
