@@ -17,7 +17,10 @@ describe.skipIf(whyNoChromium !== undefined)("the course", () => {
     [[".resume .button"], "/physics/why-more-than-one-machine/"],
     [['.site-tabs [href="/practice/"]', "[data-exercise]"], "/exercises/pay-once/"],
     [['.site-tabs [href="/practice/"]', "[data-drill]"], "/on-call/nobody-can-open-the-shop/"],
-    [[".contents-open", '.site-contents [href="/practice/"]', 'main [href="/lab/raft/"]'], "/lab/raft/"],
+    [
+      [".contents-open", '.site-contents [href="/practice/"]', ":has(> * > #labs) summary", 'main [href="/lab/raft/"]'],
+      "/lab/raft/",
+    ],
     [['.site-tabs [href="/tools/"]', 'main [href="/docs/guides/test/"]'], "/docs/guides/test/"],
     [['.front-more [href="/summary/"]', "#operate-ducks-in-a-row a"], "/operate/ducks-in-a-row/#the-brief"],
   ])("navigates from the home page through %j to %s, on a phone without JavaScript", async (clicks, destination) => {

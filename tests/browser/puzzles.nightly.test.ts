@@ -35,7 +35,7 @@ describe.skipIf(whyNoChromium !== undefined)(`puzzles ${whyNoChromium ?? ""}`.tr
       await page.getByText("You are the network.").waitFor();
       expect(await findProblemsInAllLayouts(page, "main")).toEqual([]);
       await page.goto(new URL("/practice/", link).href);
-      await page.locator('[data-puzzle="two-kettles"]').getByText("Solved in 4 moves").waitFor();
+      await page.locator('dd > [data-puzzle="two-kettles"]').getByText("Solved in 4 moves").waitFor();
     });
   });
 

@@ -35,6 +35,21 @@ it("lists every puzzle, drill, exercise, and lab once", () => {
   expect(html).not.toMatch(/NaN|Infinity|undefined/);
 });
 
+it("shows two of each kind and one rehearsal, and folds the rest", () => {
+  const unfolded = html.replaceAll(/<details.*?<\/details>/gs, "");
+  const shown = unfolded.match(/<section class="practice-list">.*?<\/section>/gs)!;
+  expect(shown.map((list) => list.match(/<a /g)?.length)).toEqual([2, 2, 2, 2, 2]);
+  expect(shown[0]).toMatch(/First<\/dt><dd><a href="\/c\/puzzle-two-kettles\/"/);
+  expect(shown[1]).toMatch(/Investigation 1<.*Investigation 2</s);
+  expect(shown[2]).toMatch(/First<\/dt><dd><a href="\/on-call\/nobody-can-open-the-shop\/"/);
+  expect(unfolded.match(/href="\/practice\/rehearse-/g)).toHaveLength(1);
+});
+
+it("has no anchor that a closed fold would hide", () => {
+  for (const folded of html.match(/<\/summary>.*?<\/details>/gs)!) expect(folded).not.toContain(" id=");
+  expect(html).toContain('<summary id="with-a-team">');
+});
+
 it("names the stored result that each puzzle, drill, and exercise shows", () => {
   for (const id of Object.keys(puzzles)) expect(html).toContain(`href="/c/puzzle-${id}/" data-puzzle="${id}"`);
   for (const { kind, id, url } of book.course.steps) {
@@ -45,7 +60,7 @@ it("names the stored result that each puzzle, drill, and exercise shows", () => 
 
 it("lists the investigations under their released anchor and storage keys", () => {
   expect(html).toContain('<h3 id="incidents">Investigations</h3>');
-  expect(html.match(/start:(\d+)#card-hunt-unguided" data-incident="incident-\1"/g)).toHaveLength(40);
+  expect(html.match(/<li><a href="[^"]+start:(\d+)#card-hunt-unguided" data-incident="incident-\1"/g)).toHaveLength(40);
 });
 
 it("shows each rehearsal's alert as text, with no chart", () => {
@@ -71,7 +86,7 @@ it("lists an edition's own drill, with its text escaped", () => {
   mkdirSync(join(dir, "drills"));
   writeFileSync(join(dir, "drills", "dust.drill.yaml"), dustDrill);
   const page = buildPracticePage({ ...book, edition: { edition: { chain: [dir] } } } as unknown as SiteBook);
-  expect(page.html).toMatch(/href="\/on-call\/dust\/" data-drill="dust"[^>]*>The shop &amp; the bank are down </);
+  expect(page.html).toMatch(/href="\/on-call\/dust\/" data-drill="dust"[^>]*><b>The shop &amp; the bank are down</);
 });
 
 it("lists an edition's playable postmortems first, with their alerts as text", () => {

@@ -1,12 +1,13 @@
 import { incidentCount } from "@fieldbook/book/hunt";
 import { puzzles } from "@fieldbook/book/puzzles";
-import { chapterUrl } from "@fieldbook/content";
-import { findPurpose, systemGroups, systems } from "@fieldbook/lab";
+import { chapterUrl, toStepKey } from "@fieldbook/content";
+import { pluralize } from "@fieldbook/kernel/internal";
+import { systems } from "@fieldbook/lab";
 import { getPuzzleUrl } from "../../features/puzzle/static-puzzle.ts";
 import { drawOpening } from "../../features/puzzle/thumbnail.ts";
 import { getCardAnchor } from "../../features/stage/card-link.ts";
 import { featuredPuzzle, findCardChapter } from "../data/card-chapters.ts";
-import { getExerciseUrl } from "../data/course.ts";
+import { getExerciseUrl, sortByCourseOrder } from "../data/course.ts";
 import { readDrills } from "../data/drills.ts";
 import type { LoadedDrill } from "../data/drills.ts";
 import { listAllRehearsalOffers, renderGameInvitation } from "../data/rehearsals.ts";
@@ -14,22 +15,12 @@ import { listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
 import { escapeHtml } from "../html.ts";
 import { renderPick } from "../sections/picks.ts";
+import { renderFold, renderPracticeList } from "../sections/practice-list.ts";
+import type { PracticeItem } from "../sections/practice-list.ts";
 import { listExercises } from "./exercises-page.ts";
 import type { Page } from "./page.ts";
 
 const maxAlertChars = 200;
-
-/** Renders a link, whose `title` is HTML. A script uses `data` to replace the note with the reader's stored result. */
-function renderItem(url: string, title: string, note = "", data: Readonly<Record<string, string>> = {}): string {
-  const attributes = Object.entries(data).map(([name, value]) => ` data-${name}="${escapeHtml(value)}"`);
-  return `<li><a href="${escapeHtml(url)}"${attributes.join("")}>${title} <small>${escapeHtml(note)}</small></a></li>`;
-}
-
-/** An empty list keeps its heading, because other pages link to it. */
-function renderList(id: string, title: string, lead: string, items: readonly string[], after = ""): string {
-  const list = items.length === 0 ? "" : `<ul>${items.join("\n")}</ul>`;
-  return `<section class="practice-list"><div><h3 id="${id}">${title}</h3><p>${list === "" ? `There are no ${title.toLowerCase()} here yet.` : lead}</p></div><div>${list}${after}</div></section>`;
-}
 
 /** A group's place to start. `text` and `picture` are HTML. */
 const renderStart = (start: Record<"url" | "note" | "title" | "text" | "action" | "picture", string>): string =>
@@ -39,14 +30,15 @@ const renderStart = (start: Record<"url" | "note" | "title" | "text" | "action" 
 const renderAlert = (text: string): string =>
   `<p class="practice-alert"><b>You’ve been paged</b> ${escapeHtml(text)}</p>`;
 
-function listInvestigations(book: SiteBook): readonly string[] {
+function listInvestigations(book: SiteBook): readonly PracticeItem[] {
   const card = "hunt-unguided";
   const chapter = findCardChapter(book, card);
   if (chapter === undefined) return [];
   return Array.from({ length: incidentCount }, (_, index) => {
     const seed = index + 1;
     const url = `${chapterUrl(chapter.id)}?moves.${card}=start:${seed}#${getCardAnchor(card)}`;
-    return renderItem(url, `<span class="sr-only">Investigation </span>${seed}`, "", { incident: `incident-${seed}` });
+    const incident = `incident-${seed}`;
+    return { url, title: `Investigation ${seed}`, number: seed, step: `card:${incident}`, data: { incident } };
   });
 }
 
@@ -65,19 +57,35 @@ function renderFewMinutesGroup(book: SiteBook): string {
       action: "Play the puzzle",
       picture: drawOpening(first.id).toString(),
     });
-  const items = available.map(({ id, title }) => renderItem(getPuzzleUrl(id), escapeHtml(title), "", { puzzle: id }));
-  return `<h2 id="start">A few minutes</h2>${start ?? ""}
-${renderList("puzzles", "Puzzles", "Deliver, delay, and drop messages until something goes wrong.", items)}
-${renderList("incidents", "Investigations", "Some requests are slow. Use a heatmap to find what they have in common, and choose one fix.", listInvestigations(book))}`;
+  const puzzleList = renderPracticeList({
+    id: "puzzles",
+    title: "Puzzles",
+    lead: "Deliver, delay, and drop messages until something goes wrong.",
+    items: available.map(({ id, title }) => ({
+      url: getPuzzleUrl(id),
+      title,
+      step: `card:${id}`,
+      data: { puzzle: id },
+    })),
+    firstUrl: first && getPuzzleUrl(first.id),
+  });
+  const investigationList = renderPracticeList({
+    id: "incidents",
+    title: "Investigations",
+    lead: "Some requests are slow. Use a heatmap to find what they have in common, and choose one fix.",
+    items: listInvestigations(book),
+  });
+  return `<h2 id="start">A few minutes</h2>${start ?? ""}\n${puzzleList}\n${investigationList}`;
 }
 
 function renderDrillNotes(first: LoadedDrill | undefined): string {
   const own =
     '<p>To practice your own last incident, <a href="/docs/guides/drill/">write a drill</a> from a graph of your services.</p>';
   if (first === undefined) return own;
-  return `<details><summary>How drills work, alone and with a team</summary>
+  // Not every browser opens a <details> for a link into it, so the anchor is on the part that's always visible.
+  return `<details><summary id="with-a-team">How drills work, alone and with a team</summary>
 <p>You diagnose the incident from a service map, graphs, logs, traces, and a change log. The clock only moves when you act or wait. The debrief counts the impact on customers, and replays the incident without each of your actions. In many drills, the fault moves when you play again. Hard mode hides the most helpful evidence and adds a false lead.</p>
-<p id="with-a-team">Choose “Run it with your team” in any drill except the one about leading an incident. One person is the incident commander and has no dashboard. Everyone else sees a different part of the system on their own phone or laptop. You don’t need preparation or accounts. Each drill has a link for every role and a printable facilitator’s sheet. <a href="/on-call/${first.id}/#team">Start with the first drill.</a> If you’re sharing one screen, have everyone write down a prediction before each action, then compare.</p>${own}</details>`;
+<p>Choose “Run it with your team” in any drill except the one about leading an incident. One person is the incident commander and has no dashboard. Everyone else sees a different part of the system on their own phone or laptop. You don’t need preparation or accounts. Each drill has a link for every role and a printable facilitator’s sheet. <a href="/on-call/${first.id}/#team">Start with the first drill.</a> If you’re sharing one screen, have everyone write down a prediction before each action, then compare.</p>${own}</details>`;
 }
 
 function renderHalfHourGroup(book: SiteBook): string {
@@ -93,21 +101,42 @@ function renderHalfHourGroup(book: SiteBook): string {
       action: "Play the drill",
       picture: renderAlert(first.drill.name),
     });
-  const drillItems = drills.map(({ id, drill: { name, lost } }) =>
-    renderItem(`/on-call/${id}/`, escapeHtml(name.replace(/\.$/, "")), "", { drill: id, lost }),
-  );
-  const exercises = listExercises(book).map(({ id, title, minutes }) =>
-    renderItem(getExerciseUrl(id), escapeHtml(title), `${minutes} min`, { exercise: id }),
-  );
-  const labs = systemGroups.flatMap((group) =>
-    systems
-      .filter(({ id }) => findPurpose(id).group === group.id)
-      .map(({ id, title }) => renderItem(`/lab/${id}/`, escapeHtml(title))),
-  );
-  return `<h2 id="in-the-browser">Half an hour in the browser</h2>${start ?? ""}
-${renderList("drills", "Drills", "You’re on call, and all you have is the alert.", drillItems, renderDrillNotes(first))}
-${renderList("exercises", "Exercises", "Fix a few lines of TypeScript while a fuzzer tries to break them. Best with a keyboard.", exercises)}
-${renderList("labs", "Labs", "Run a whole protocol, and crash whatever you like.", labs)}`;
+  const drillList = renderPracticeList({
+    id: "drills",
+    title: "Drills",
+    lead: "You’re on call, and all you have is the alert.",
+    items: drills.map(({ id, drill: { name, lost } }) => ({
+      url: `/on-call/${id}/`,
+      title: name.replace(/\.$/, ""),
+      step: toStepKey("drill", id),
+      data: { drill: id, lost },
+    })),
+    firstUrl: first && `/on-call/${first.id}/`,
+    after: renderDrillNotes(first),
+  });
+  const exerciseList = renderPracticeList({
+    id: "exercises",
+    title: "Exercises",
+    lead: "Fix a few lines of TypeScript while a fuzzer tries to break them. Best with a keyboard.",
+    items: listExercises(book).map(({ id, title, minutes }) => ({
+      url: getExerciseUrl(id),
+      title,
+      note: `${minutes} min`,
+      step: toStepKey("exercise", id),
+      data: { exercise: id },
+    })),
+  });
+  const labList = renderPracticeList({
+    id: "labs",
+    title: "Labs",
+    lead: "Run a whole protocol, and crash whatever you like.",
+    items: sortByCourseOrder(book.course, "lab", systems).map(({ id, title }) => ({
+      url: `/lab/${id}/`,
+      title,
+      step: toStepKey("lab", id),
+    })),
+  });
+  return `<h2 id="in-the-browser">Half an hour in the browser</h2>${start ?? ""}\n${drillList}\n${exerciseList}\n${labList}`;
 }
 
 function renderRealServersGroup(book: SiteBook): string {
@@ -125,7 +154,11 @@ function renderRealServersGroup(book: SiteBook): string {
   const cards = rest.map(({ url, title, note, card }) =>
     renderPick({ url, title, text: `Alert: ${card.alert}`, note }),
   );
-  return `${heading}${start}<div class="picks picks-wide">${cards.join("\n")}</div>
+  const more = renderFold(
+    pluralize(rest.length, "more rehearsal"),
+    `<div class="picks picks-wide">${cards.join("\n")}</div>`,
+  );
+  return `${heading}${start}${rest.length === 0 ? "" : more}
 <p>With a team, <a href="/docs/guides/rehearse-game-day/">run a game day</a>, or <a href="/docs/guides/rehearse-your-own/">rehearse your own incident</a>.</p>`;
 }
 
