@@ -352,6 +352,12 @@ export function groupChapters(
 
 export const listCoreChapterSteps = ({ steps }: Course): readonly Step[] => steps.filter(isLesson);
 
+/** Counts the lessons, and the chapters that aren't lessons. */
+export function countChapters({ parts, course }: CourseBook): { lessons: number; others: number } {
+  const lessons = listCoreChapterSteps(course).length;
+  return { lessons, others: parts.flatMap(({ chapters }) => chapters).length - lessons };
+}
+
 /** Lists the short book's chapters with their steps, in order. */
 export function listCoreChaptersWithSteps({ parts, course }: CourseBook): readonly { chapter: Chapter; step: Step }[] {
   const chapters = parts.flatMap((part) => part.chapters);

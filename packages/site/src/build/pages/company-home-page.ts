@@ -2,8 +2,8 @@
 import { chapterUrl, renderExcerpt } from "@fieldbook/content";
 import type { Chapter, PageEntry } from "@fieldbook/content";
 import { companyText } from "../../shared/i18n/company-text.ts";
-import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { countChapters } from "../data/course.ts";
 import { findNewPageUrl } from "../data/edit-links.ts";
 import { getBookTitle, listAllPages } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
@@ -12,7 +12,7 @@ import { findChangeTime, sortNewestFirst } from "../sections/citing-pages.ts";
 import { listDecisions } from "../sections/leaders-section.ts";
 import { countPages, findFirstPage, renderNeighbors } from "../sections/page-tree.ts";
 import { renderOptions } from "../sections/render-options.ts";
-import { renderStepAttributes } from "../sections/step-html.ts";
+import { formatStepLabel, renderStepAttributes } from "../sections/step-html.ts";
 import type { Page } from "./page.ts";
 
 const limits = { introBlocks: 3, steps: 4, changes: 5, groups: 6 };
@@ -57,12 +57,7 @@ function renderFirstWeek({ course }: SiteBook): string {
         };
   if (steps[0] === undefined) return "";
   const items = steps.map((step) =>
-    renderItem(
-      step.url,
-      step.title,
-      [labels.kinds[step.kind], `${step.minutes} min`],
-      ` ${renderStepAttributes(step)}`,
-    ),
+    renderItem(step.url, step.title, [formatStepLabel(step), `${step.minutes} min`], ` ${renderStepAttributes(step)}`),
   );
   return `<section><h2>${escapeHtml(title)}</h2><ol>${items.join("")}</ol><a class="company-start" href="${steps[0].url}">${companyText.start}</a></section>`;
 }
@@ -92,6 +87,12 @@ function listGroups(entries: readonly PageEntry[]): readonly PageEntry[] {
   return inner.length > 1 ? inner : groups;
 }
 
+function describeCourseSize(book: SiteBook): readonly string[] {
+  const { lessons, others } = countChapters(book);
+  if (lessons === 0) return [companyText.chapters(others)];
+  return [companyText.lessons(lessons), ...(others === 0 ? [] : [companyText.optionalChapters(others)])];
+}
+
 function renderBrowse(book: SiteBook): string {
   const groups = listGroups(book.edition?.contents ?? []).slice(0, limits.groups);
   const items = groups.map((group) => {
@@ -103,11 +104,7 @@ function renderBrowse(book: SiteBook): string {
   });
   if (book.pages.length > 0)
     items.push(renderItem("/pages/", companyText.allPages, [companyText.pages(book.pages.length)]));
-  items.push(
-    renderItem("/short-book/", companyText.course, [
-      companyText.chapters(book.parts.flatMap((part) => part.chapters).length),
-    ]),
-  );
+  items.push(renderItem("/short-book/", companyText.course, describeCourseSize(book)));
   const url = findNewPageUrl(book);
   const create = url === undefined ? "" : `<a class="company-new" href="${escapeHtml(url)}">${companyText.newPage}</a>`;
   return `<section id="book"><h2>${companyText.browse}</h2><ul>${items.join("")}</ul>${create}</section>`;

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { book } from "../data/site-book.fixture.ts";
 import { readSiteBook } from "../data/site-book.ts";
+import { buildCompanyHomePage } from "./company-home-page.ts";
 import { buildHomePage } from "./home-page.ts";
 
 const { html } = buildHomePage(book);
@@ -31,6 +32,34 @@ it("has three doors, each with one picture and its links", () => {
 it("then links to the emergencies and the leaders' page, and to no tool", () => {
   expect(listLinks(html.split("</section>").at(-1)!).slice(0, 2)).toEqual(["/answers/#emergencies", "/summary/"]);
   expect(listLinks(html).filter((url) => /^\/(docs|playground|lab)\//.test(url))).toEqual(["/docs/guides/edition/"]);
+});
+
+it("links to the comparison with real servers, or to the About page if an edition has removed it", () => {
+  expect(listLinks(html).at(-1)).toBe("/robust/metastable-failure/#a-storm-on-real-servers");
+  const withoutSection = book.parts.map((part) => ({
+    ...part,
+    chapters: part.chapters.map((chapter) => ({
+      ...chapter,
+      blocks: chapter.blocks.filter(({ id }) => id !== "a-storm-on-real-servers"),
+    })),
+  }));
+  expect(listLinks(buildHomePage({ ...book, parts: withoutSection }).html).at(-1)).toBe("/about/#how-to-read-a-claim");
+});
+
+it("calls lessons by the same names on a company's front page", () => {
+  const page = buildCompanyHomePage(book).html;
+  expect(page.match(/(?<=<small>)Lesson \d+/g)).toEqual(["Lesson 1", "Lesson 2", "Lesson 3", "Lesson 4"]);
+  expect(page).toContain("<small>20 lessons · 29 optional chapters</small>");
+});
+
+it.each([
+  [1, "in 1 lesson, with", "<small>1 lesson · 48 optional chapters</small>"],
+  [0, "in 49 chapters, with", "<small>49 chapters</small>"],
+])("counts a course with %i lessons on both front pages", (lessons, ours, theirs) => {
+  const steps = book.course.steps.map((step) => ({ ...step, isCore: (step.number ?? Infinity) <= lessons }));
+  const edition = { ...book, course: { ...book.course, steps } };
+  expect(buildHomePage(edition).html).toContain(ours);
+  expect(buildCompanyHomePage(edition).html).toContain(theirs);
 });
 
 it("has each of 0.8.0's anchors once", () => {

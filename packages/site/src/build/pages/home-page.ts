@@ -1,9 +1,10 @@
 /** The front page: a simulation, the Start button, and the three ways to use the handbook. */
+import { chapterUrl } from "@fieldbook/content";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { icon } from "../../features/navigation/icons.ts";
 import { drawOpening } from "../../features/puzzle/thumbnail.ts";
 import { featuredPuzzle } from "../data/card-chapters.ts";
-import { listCoreChapterSteps } from "../data/course.ts";
+import { countChapters } from "../data/course.ts";
 import { listAllRehearsalOffers, renderGameInvitation } from "../data/rehearsals.ts";
 import { getBookTitle } from "../data/site-book.ts";
 import type { SiteBook } from "../data/site-book.ts";
@@ -11,7 +12,6 @@ import { escapeHtml } from "../html.ts";
 import { renderFrontStage } from "../sections/front-stage.ts";
 import { drawTimeline } from "../sections/rehearsal-timeline.ts";
 import { renderResumePanel } from "../sections/resume-panel.ts";
-import { renderToolOutput } from "../sections/tool-output.ts";
 import type { Page } from "./page.ts";
 
 const renderArrowLink = (url: string, text: string): string =>
@@ -31,15 +31,15 @@ interface Door {
   readonly link: string;
 }
 
-function describeReading({ course, parts }: SiteBook): Door {
-  const lessons = listCoreChapterSteps(course).length;
-  const optional = parts.flatMap(({ chapters }) => chapters).length - lessons;
-  const more = optional === 0 ? "" : ` There’s more depth in ${pluralize(optional, "optional chapter")}.`;
+function describeReading(book: SiteBook): Door {
+  const { lessons, others } = countChapters(book);
+  const size = lessons === 0 ? pluralize(others, "chapter") : pluralize(lessons, "lesson");
+  const more = lessons === 0 || others === 0 ? "" : ` There’s more depth in ${pluralize(others, "optional chapter")}.`;
   return {
     id: "book",
-    formerIds: ["chapters", ...parts.map(({ id }) => `part-${id}`)],
+    formerIds: ["chapters", ...book.parts.map(({ id }) => `part-${id}`)],
     title: "Read it",
-    text: `Learn why systems fail in ${pluralize(lessons, "lesson")}, with simulations that you can run and break.${more}`,
+    text: `Learn why systems fail in ${size}, with simulations that you can run and break.${more}`,
     picture: drawOpening(featuredPuzzle).toString(),
     link: renderArrowLink("/short-book/", "See the contents"),
   };
@@ -61,15 +61,21 @@ function describePractice(book: SiteBook): Door {
   };
 }
 
+/** A page of a made-up company's edition. It's text instead of a screenshot, so it's small and follows the theme. */
+const editionPicture = `<figure class="door-edition" role="img" aria-label="A postmortem in a company’s edition, under the company’s name, with an owner and a colleague’s comment.">
+<div class="door-edition-header"><b>Larkspur</b><u>Our pages</u><span>Chapters</span></div>
+<div><b class="door-edition-title">Postmortem: checkout timed out</b><small>Owned by the Payments team</small></div>
+<p>A new sales report <mark>locked the orders table</mark> for 40 minutes.</p>
+<p class="door-edition-comment"><b>Ada</b> Should reports use the replica?</p></figure>`;
+
 function describeEditions(): Door {
-  const guide = "/docs/guides/edition/";
   return {
     id: "make-it-yours",
     formerIds: [],
     title: "Make it your company’s",
     text: "Add your own runbooks, postmortems, and numbers. Host the result for your team, with sign-in and comments.",
-    picture: renderToolOutput(guide, "fieldbook edition new"),
-    link: renderArrowLink(guide, "Create your team’s edition"),
+    picture: editionPicture,
+    link: renderArrowLink("/docs/guides/edition/", "Create your team’s edition"),
   };
 }
 
@@ -81,6 +87,15 @@ function renderEditionLine({ edition, pages }: SiteBook): string {
   if (edition === undefined) return "";
   const ownPages = pages.length === 0 ? "" : ` Start with <a href="/pages/">our own pages</a>.`;
   return `<p>This is ${escapeHtml(edition.edition.title)}, <a href="/edition/">a customized edition</a>.${ownPages}</p>`;
+}
+
+/** Links to the comparison with real servers, unless an edition has removed that section or its chapter. */
+function renderEvidenceLink({ parts }: SiteBook): string {
+  const [chapterId, sectionId] = ["robust/metastable-failure", "a-storm-on-real-servers"];
+  const chapter = parts.flatMap(({ chapters }) => chapters).find(({ id }) => id === chapterId);
+  return chapter?.blocks.some(({ id }) => id === sectionId) === true
+    ? renderArrowLink(chapterUrl(chapterId, sectionId), "See how our simulations are checked")
+    : renderArrowLink("/about/#how-to-read-a-claim", "See how to read a simulation’s results");
 }
 
 export function buildHomePage(book: SiteBook): Page {
@@ -103,7 +118,7 @@ ${renderFrontStage(book)}</div>
 <ul class="front-more" id="look-up">
 <li id="breaks">${renderAnchors(["answers"])}<b>Been paged?</b> ${renderArrowLink("/answers/#emergencies", "Find your emergency’s runbook")}</li>
 <li><b>Accountable for uptime?</b> ${renderArrowLink("/summary/", "Get one page of questions for leaders")}</li>
-<li id="how-to-read-a-claim"><b>Want the evidence?</b> ${renderArrowLink("/about/#how-to-read-a-claim", "See how our simulations are checked")}</li>
+<li id="how-to-read-a-claim"><b>Want the evidence?</b> ${renderEvidenceLink(book)}</li>
 </ul>
 </div>`,
     headings: [],

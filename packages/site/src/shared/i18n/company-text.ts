@@ -22,7 +22,9 @@ const english = {
   more: (count: number): string => `${count} more`,
   options: (count: number): string => `${count} options`,
   pages: (count: number): string => `${count} ${count === 1 ? "page" : "pages"}`,
-  chapters: (count: number): string => `${count} chapters`,
+  chapters: (count: number): string => `${count} ${count === 1 ? "chapter" : "chapters"}`,
+  lessons: (count: number): string => `${count} ${count === 1 ? "lesson" : "lessons"}`,
+  optionalChapters: (count: number): string => `${count} optional ${count === 1 ? "chapter" : "chapters"}`,
 };
 
 const german: typeof english = {
@@ -48,6 +50,8 @@ const german: typeof english = {
   options: (count) => `${count} Optionen`,
   pages: (count) => `${count} ${count === 1 ? "Seite" : "Seiten"}`,
   chapters: (count) => `${count} Kapitel`,
+  lessons: (count) => `${count} ${count === 1 ? "Lektion" : "Lektionen"}`,
+  optionalChapters: (count) => `${count} ${count === 1 ? "optionales" : "optionale"} Kapitel`,
 };
 
 /** The labels on an edition's front page and its own pages. */
