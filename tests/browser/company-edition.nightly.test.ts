@@ -79,6 +79,24 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
     rmSync(scratch, { recursive: true, force: true });
   });
 
+  it("says Discussion once on the front page", async () => {
+    await cy.goto("/");
+    await cy.locator(".threads-footer").waitFor();
+    expect((await cy.innerText("main")).match(/Discussion/g)).toHaveLength(1);
+  });
+
+  it.each([960, 1100, 1280])("ends a long name and section before the tabs, at %i px", async (width) => {
+    const viewport = cy.viewportSize()!;
+    await cy.setViewportSize({ width, height: 900 });
+    await cy.goto(runbook);
+    await cy.evaluate(
+      'for (const part of document.querySelectorAll(".site-logo, .site-place")) part.append(" long".repeat(12))',
+    );
+    const [place, tabs] = [await cy.locator(".site-place").boundingBox(), await cy.locator(".site-tabs").boundingBox()];
+    await cy.setViewportSize(viewport);
+    expect(place!.x + place!.width).toBeLessThan(tabs!.x);
+  });
+
   it("has the company's name, introduction, and defaults", async () => {
     expect(output).not.toContain("warning");
     expect(await (await fetch(`${url}/sign-in/`)).text()).toContain("· Lark &amp; Spur</title>");

@@ -37,8 +37,8 @@ const renderMargin = ({ neighbors, layout, landing }: Page): string =>
 
 const renderHeader = (logo: string): string => `<header class="site-header">
 <button type="button" class="contents-open" popovertarget="site-contents" aria-label="${labels.contents}">${icon("menu")}</button>
-${logo}
-<span class="site-place" aria-hidden="true"></span>
+<div class="site-name">${logo}
+<span class="site-place" aria-hidden="true"></span></div>
 <button type="button" class="search-open" data-search-open hidden aria-keyshortcuts="Control+K Meta+K /">${icon("search")}<span>${uiText.search}</span></button>
 <button type="button" class="theme-toggle needs-script" aria-label="${labels.switchTheme}"></button>
 </header>`;
