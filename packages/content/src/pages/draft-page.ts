@@ -51,14 +51,14 @@ export interface LinkSource extends Omit<PageLinks, "facts" | "hash"> {
 /** Everything that reading the pages of an edition and its bases collects. */
 export class PageReader {
   readonly warnings: ContentError[] = [];
-  readonly files = new PageFiles();
+  readonly notices: string[] = [];
+  readonly files = new PageFiles(this.notices);
   /** By page ID. A later edition's page replaces an earlier one. */
   readonly pages = new Map<string, PageLinks>();
   /** The pages that are marked as drafts: files in the edition, by path for messages. */
   readonly unpublished = new Map<string, string>();
   /** The files in `answers/`. Each has its chapter's ID. */
   readonly answers: LinkSource[] = [];
-  readonly notices: string[] = [];
   hasDiagrams = false;
   /** The `company` of each edition, or else its `owner`. */
   readonly companies: readonly string[];

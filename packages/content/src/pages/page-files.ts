@@ -1,6 +1,6 @@
 /** The images and attachments that an edition's pages use. */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { slugify } from "../parse/block-ids.ts";
@@ -32,6 +32,11 @@ const getImageType = (file: string): string | undefined => imageTypes.get(getExt
 /** Returns an image file as a `data:` URL. */
 export const readAsDataUrl = (path: string): string =>
   `data:${getImageType(path)};base64,${readFileSync(path).toString("base64")}`;
+
+/** Whether a file is the stand-in that a clone has without git-lfs. The format limits a pointer to 1,024 bytes. */
+const isLfsPointer = (path: string): boolean =>
+  statSync(path).size < 1024 &&
+  /^version https:\/\/git-lfs\.github\.com\/spec\/v1\r?\n/.test(readFileSync(path, "latin1"));
 
 /** Whether a URL leads to another site, or has a scheme of any kind. */
 export const isAbsoluteUrl = (url: string): boolean => /^(?:[a-z][a-z\d+.-]*:|\/\/)/i.test(url);
@@ -65,6 +70,12 @@ export class PageFiles {
   /** Local paths, by path on the site. */
   readonly published = new Map<string, string>();
   readonly #urls = new Map<string, string>();
+  readonly #notices: string[];
+
+  /** @param notices The edition's list, which this adds to. */
+  constructor(notices: string[]) {
+    this.#notices = notices;
+  }
 
   /** Publishes the file that a URL on the page `from` refers to, or explains why it can't be published. */
   publish(url: string, from: string, dir: EditionDir, use: "image" | "link"): Published {
@@ -91,7 +102,14 @@ export class PageFiles {
     if (isUnpublished(dir, file))
       return { problem: "leads to a draft", hint: "Publish the draft, or remove the link." };
     const path = join(dir.path, file);
+    if (isLfsPointer(path)) this.#reportPointer(dir.resolvePath(file), isImage ? "image" : "attachment");
     return { path, url: isInline ? readAsDataUrl(path) : this.#copy(path) };
+  }
+
+  /** It's only a notice, because a CI job that checks the text has no need to download the files. */
+  #reportPointer(path: string, kind: "image" | "attachment"): void {
+    const notice = `${path}: This file is a Git LFS pointer, so readers won't get the ${kind}. Install git-lfs, and run: git lfs install && git lfs pull`;
+    if (!this.#notices.includes(notice)) this.#notices.push(notice);
   }
 
   #copy(path: string): string {
