@@ -18,7 +18,9 @@ describe.skipIf(whyNoChromium !== undefined)(`state stored in the browser ${whyN
       await page.goto(site.url + chapter);
       const link = page.locator(".reading-position a");
       expect(await link.getAttribute("href")).toBe(`#${id}`);
-      await page.goto(`${site.url}${chapter}#${id}`);
+      await page.goto(site.url);
+      await page.getByRole("link", { name: "Continue", exact: true }).click();
+      await page.waitForURL(`${site.url}${chapter}#${id}`);
       await page.reload();
       expect(await page.locator(".reading-position").count()).toBe(0);
     });

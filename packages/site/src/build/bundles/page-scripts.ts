@@ -27,6 +27,8 @@ const isChangedAnswer: Condition = (page) => under("answers")(page) && has('clas
  */
 export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "reading/theme.ts": [always],
+  // This comes before the tabs, which would forward a place that has moved to another page.
+  "reading/reading-position.ts": [isChapter],
   "reading/tabs.ts": [hasTabs],
   "reading/offline.ts": [always],
   "search/search.ts": [always],
@@ -36,7 +38,6 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "decision/client.ts": [has("<fieldbook-decisions")],
   "claim/client.ts": [isChapter, has("<fieldbook-claim")],
   "reading/stay-in-place.ts": [isChapter],
-  "reading/reading-position.ts": [isChapter],
   "alerts/rules-form.ts": [has("<rules-form")],
   "reading/copy-code.ts": [isChapter, is("alerts"), under("practice")],
   "threads/client.ts": [isChapter, is("index")],

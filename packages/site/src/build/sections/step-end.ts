@@ -32,6 +32,10 @@ const toNext = (step: Step, course: Course): Destination => ({
   title: step.title,
 });
 
+/** Marks a step that Continue can lead to, so that reading it moves the reader's place. */
+const renderEndAttributes = (course: Course, step: Step): string =>
+  renderStepAttributes(step) + (step.isCore === true || course.start.steps.includes(step) ? " data-continues" : "");
+
 const renderPreviousLink = (step: Step | undefined): string =>
   step === undefined ? "" : `<a rel="prev" href="${step.url}">${labels.previous}: ${escapeHtml(step.title)}</a>`;
 
@@ -89,7 +93,7 @@ export function renderTrackEnd(course: Course, page: string): string {
   const previous = start.steps[start.steps.indexOf(step) - 1];
   const next = findDestination(course, step) ?? allChapters;
   const back = previous === undefined ? "" : `<p>${renderPreviousLink(previous)}</p>`;
-  return `<div class="step-end not-content" ${renderStepAttributes(step)}>${renderCard(next, ' rel="next" data-completes')}${back}</div>`;
+  return `<div class="step-end not-content" ${renderEndAttributes(course, step)}>${renderCard(next, ' rel="next" data-completes')}${back}</div>`;
 }
 
 const lastPage: Destination = { url: takeawaysUrl, lead: `${labels.next} · ${labels.theEnd}`, title: labels.takeaways };
@@ -103,7 +107,7 @@ function renderNext(course: Course, step: Step): string {
 
 /** @param links Trusted HTML, for the line below Next. */
 const renderEnd = (course: Course, step: Step, links: string, ownPractice: readonly Destination[] = []): string =>
-  `\n<div class="step-end not-content" ${renderStepAttributes(step)}>
+  `\n<div class="step-end not-content" ${renderEndAttributes(course, step)}>
 ${renderNext(course, step)}
 <p>${links}</p>${renderDetours(course, step, ownPractice)}</div>`;
 

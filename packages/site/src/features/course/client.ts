@@ -1,7 +1,9 @@
 /** Updates the Continue panel, and handles export, import, and reset. */
 import { make } from "../../shared/dom.ts";
-import { hasAccount, storedEvent } from "../../shared/storage.ts";
+import { siteUrl } from "../../shared/site-root.ts";
+import { hasAccount, loadItem, storedEvent } from "../../shared/storage.ts";
 import { isBackAfterWeek, recordVisit } from "./last-visit.ts";
+import { getPlaceKey, isLastRead } from "./place.ts";
 import { exportProgress, importProgress, maxFileBytes, resetProgress } from "./progress-file.ts";
 import { isDone, findNextStep, watchProgress } from "./progress.ts";
 import { buildMeter, refresherSize, refresherUrl, takeawaysUrl } from "./resume-data.ts";
@@ -26,16 +28,29 @@ function makeRefresherLink(): readonly HTMLElement[] {
   return [make("a", { href: refresherUrl }, `Warm up with ${questions} from what you’ve read`)];
 }
 
+const loadPlace = ({ url }: ResumeStep): string | undefined => loadItem(getPlaceKey(new URL(siteUrl(url)).pathname));
+
+/** Returns the step that the reader stopped in the middle of, if they haven't finished another since. */
+const findStepInProgress = (): ResumeStep | undefined =>
+  [...track, ...steps.filter(({ isCore }) => isCore === true)].find(
+    (step) => isLastRead(step.key) && !isDone(step.key) && loadPlace(step) !== undefined,
+  );
+
 function render(): void {
-  const isNew = ![...track, ...steps].some(({ key }) => isDone(key));
-  const next = track.find(({ key }) => !isDone(key)) ?? findNextStep(steps);
+  const hasFinishedStep = [...track, ...steps].some(({ key }) => isDone(key));
+  const inProgress = findStepInProgress();
+  const next = inProgress ?? track.find(({ key }) => !isDone(key)) ?? findNextStep(steps);
+  // After finishing a lesson, the reader starts the next one at the top, even if they once looked inside it.
+  const startsAtTop = next === undefined || (hasFinishedStep && inProgress === undefined);
+  const place = startsAtTop ? undefined : loadPlace(next);
+  const isNew = !hasFinishedStep && place === undefined;
   const shown = next ?? afterBook;
   getField("lead").textContent =
     next === undefined ? "Book finished. Up next" : isNew ? "Start here" : "Continue where you left off";
   getField("title").textContent = shown.title;
   getField("meta").textContent = shown.meta;
   getField("verb").textContent = isNew ? "Start" : "Continue";
-  getField("link").setAttribute("href", shown.url);
+  getField("link").setAttribute("href", place === undefined ? shown.url : `${shown.url}#${place}`);
   moreLinks?.replaceChildren(
     ...makeRefresherLink(),
     ...(next === undefined ? [make("a", { href: takeawaysUrl }, "The book on one page")] : []),

@@ -7,6 +7,7 @@ import { getGuessKey } from "../guess/guess-key.ts";
 import { firstAnswerPrefix, getQuestionKey } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
 import { lastVisitKey } from "./last-visit.ts";
+import { getPlaceKey } from "./place.ts";
 import { answerPrefixes, lastChapterKey, getMarkKey, recordPrefixes } from "./progress.ts";
 
 const format = "fieldbook-progress";
@@ -17,7 +18,7 @@ export const maxFileBytes = 10_000_000;
 const progressPrefixes = [
   getMarkKey(""),
   lastChapterKey,
-  "fieldbook-position:",
+  getPlaceKey(""),
   getMovesKey(""),
   getGuessKey(""),
   getQuestionKey(""),

@@ -8,7 +8,7 @@ import type { ResumeStep } from "./resume-data.ts";
 /** Holds "done" or "open". It overrides what the step's own records imply. */
 export const getMarkKey = (step: string): string => `fieldbook-step:${step}`;
 
-/** Holds the chapter that was finished most recently. */
+/** Holds the step where Continue starts looking: the last chapter that was finished, or a lesson that was read since. */
 export const lastChapterKey = "fieldbook-last-chapter";
 
 /** Prefixes of the keys that record a guess or a skipped question. The claim's ID follows. */
@@ -54,7 +54,7 @@ export function markDoneIfAnswered(step: string, claims: string): void {
     storeItem(getMarkKey(step), "done");
 }
 
-/** Returns the first unfinished core step after the most recently finished chapter, or else the first that was skipped. */
+/** Returns the first unfinished core step from the last chapter on, or else the first that was skipped. */
 export function findNextStep<Step extends Pick<ResumeStep, "key" | "isCore">>(
   steps: readonly Step[],
 ): Step | undefined {

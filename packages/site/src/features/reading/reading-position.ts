@@ -1,21 +1,88 @@
-/** Stores the reading position and offers to resume when the reader reopens the chapter. */
+/**
+ * Stores the last heading that the reader read, for Continue and for a link at the top of the page.
+ *
+ * Not every heading on screen is being read. One that's further on counts as soon as scrolling pauses. Any other only
+ * counts if the reader stays there, since they may be on their way up to the menu. Looking something up through a link
+ * or a search doesn't count until they read on.
+ */
 import { uiText } from "../../shared/i18n/ui-text.ts";
-import { deleteItem, storeItem, loadItem } from "../../shared/storage.ts";
+import { deleteItem, loadItem } from "../../shared/storage.ts";
+import { getPlaceKey, isLastRead, savePlace } from "../course/place.ts";
+import { isDone } from "../course/progress.ts";
 
-const key = `fieldbook-position:${location.pathname}`;
+const pauseMs = 300;
+const stayMs = 10_000;
+/** How far from a link's target the reader can scroll and still be looking something up. */
+const lookupScreens = 2;
+
+const key = getPlaceKey(location.pathname);
 const lesson = document.getElementById("lesson");
 const sections = [...document.querySelectorAll<HTMLElement>("#lesson :is(h2, h3)[id]")];
+const step = lesson?.querySelector<HTMLElement>("[data-continues]")?.dataset["step"];
 
-/** Returns the last heading above the middle of the viewport, or `undefined` in the introduction. */
+/** Returns the last heading above the middle of the viewport, or `undefined` in the introduction or another tab. */
 const findCurrentSection = (): HTMLElement | undefined =>
-  sections.findLast((section) => section.getBoundingClientRect().top < innerHeight / 2);
+  sections.findLast((section) => section.checkVisibility() && section.getBoundingClientRect().top < innerHeight / 2);
 
-function savePosition(): void {
-  // Another tab is open.
-  if (lesson?.offsetHeight === 0) return;
+/** A renamed heading contains an anchor for each of its former IDs. */
+function findSavedSection(): HTMLElement | undefined {
+  const anchor = document.getElementById(loadItem(key) ?? "");
+  return sections.find((section) => section.contains(anchor));
+}
+
+/** Whether the URL leads to the stored place, as it does after Continue. */
+function isPlaceInUrl(): boolean {
+  const id = loadItem(key);
+  return id !== undefined && new URL(`#${id}`, location.href).hash === location.hash;
+}
+
+function save(section: HTMLElement): void {
+  // Otherwise, a reloaded or restored tab would go back to where this visit began.
+  if (isPlaceInUrl()) history.replaceState(history.state, "", `#${section.id}`);
+  const isFinished = section === sections.at(-1) && (step === undefined || isDone(step));
+  if (isFinished) deleteItem(key);
+  else savePlace(location.pathname, section.id, step);
+}
+
+/** Returns when the section on screen counts as read. */
+function decideWhenRead(section: HTMLElement): "now" | "after a stay" | "never" {
+  const target = lesson?.querySelector(":target");
+  const screensPastTarget = target ? -target.getBoundingClientRect().top / innerHeight : Infinity;
+  if (Math.abs(screensPastTarget) < lookupScreens) return isLastRead(step) ? "after a stay" : "never";
+  const saved = findSavedSection();
+  const isFurther = saved === undefined || sections.indexOf(section) > sections.indexOf(saved);
+  return isFurther && screensPastTarget > 0 ? "now" : "after a stay";
+}
+
+let pauseTimer: ReturnType<typeof setTimeout> | undefined;
+let stay: { readonly section: HTMLElement; readonly timer: ReturnType<typeof setTimeout> } | undefined;
+
+function cancelStay(): void {
+  clearTimeout(stay?.timer);
+  stay = undefined;
+}
+
+function finishStay(section: HTMLElement): void {
+  cancelStay();
+  if (findCurrentSection() === section) save(section);
+}
+
+function checkPlace(): void {
+  clearTimeout(pauseTimer);
+  pauseTimer = undefined;
   const section = findCurrentSection();
-  if (section === undefined || section === sections.at(-1)) deleteItem(key);
-  else storeItem(key, section.id);
+  if (section === undefined) return cancelStay();
+  const when = decideWhenRead(section);
+  if (when === "after a stay" && stay?.section === section) return;
+  cancelStay();
+  if (when === "now") save(section);
+  if (when === "after a stay") stay = { section, timer: setTimeout(() => finishStay(section), stayMs) };
+}
+
+/** A phone can discard a hidden page without another event. A page that was left idle mustn't undo another's place. */
+function checkBeforeLeaving(): void {
+  if (pauseTimer !== undefined) checkPlace();
+  cancelStay();
 }
 
 function showResumePrompt(section: HTMLElement): void {
@@ -31,17 +98,24 @@ function showResumePrompt(section: HTMLElement): void {
   else lesson?.prepend(note);
 }
 
-const last = loadItem(key);
-const section = sections.find(({ id }) => id === last);
-if (section !== undefined && location.hash === "" && !new URLSearchParams(location.search).has("claim"))
-  showResumePrompt(section);
+/** Continue doesn't know if its heading has left the lesson. The ID may now lead to another tab or page. */
+function startAtTopIfPlaceIsGone(): void {
+  if (!isPlaceInUrl()) return;
+  deleteItem(key);
+  location.replace("#lesson");
+}
 
-let timer: ReturnType<typeof setTimeout> | undefined;
+const savedSection = findSavedSection();
+if (savedSection === undefined) startAtTopIfPlaceIsGone();
+else if (location.hash === "" && !new URLSearchParams(location.search).has("claim")) showResumePrompt(savedSection);
+
 addEventListener(
   "scroll",
   () => {
-    clearTimeout(timer);
-    timer = setTimeout(savePosition, 300);
+    clearTimeout(pauseTimer);
+    pauseTimer = setTimeout(checkPlace, pauseMs);
   },
   { passive: true },
 );
+// Capturing runs this before the account's last sync.
+for (const type of ["visibilitychange", "pagehide"]) addEventListener(type, checkBeforeLeaving, { capture: true });
