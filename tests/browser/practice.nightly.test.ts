@@ -6,7 +6,7 @@ const site = useSite();
 const chapter = "/physics/partial-failure/";
 
 describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
-  it("grades a choice, remembers it, and allows another try", async () => {
+  it("grades a choice, remembers it, and allows another try after a miss", async () => {
     await site.visit(`${chapter}#practice`, {}, async (page) => {
       const question = page.locator("#practice .question").first();
       const check = question.getByRole("button", { name: "Check" });
@@ -21,6 +21,7 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
       await check.press("Enter");
       expect(await question.getAttribute("data-verdict")).toBe("right");
       expect(await page.locator("#practice .question[data-verdict]").count()).toBe(1);
+      expect(await question.getByRole("button").filter({ hasText: "Try again" }).count()).toBe(0);
     });
   });
 
@@ -31,7 +32,8 @@ describe.skipIf(whyNoChromium !== undefined)("a practice question", () => {
         await question.getByLabel("Your prediction").fill(value);
         await question.getByRole("button", { name: "Check" }).click();
         expect(await question.getAttribute("data-verdict")).toBe(verdict);
-        await question.getByRole("button", { name: "Try again" }).click();
+        await page.evaluate("localStorage.clear()");
+        await page.reload();
       }
     });
   });

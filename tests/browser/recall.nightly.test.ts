@@ -1,4 +1,5 @@
-import type { Page } from "playwright-core";
+import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { Locator, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { whyNoChromium } from "./chromium.ts";
@@ -18,6 +19,17 @@ const load = (page: Page, key: string): Promise<string | null> => page.evaluate(
 
 const listShown = (page: Page): Promise<string[]> =>
   page.evaluate('[...document.querySelectorAll(".recall .question")].map(({ id }) => id)');
+
+async function answer(question: Locator, verdict: "right" | "wrong"): Promise<void> {
+  const { accept, bar } = JSON.parse((await question.getAttribute("data-grading"))!) as QuestionGrading;
+  const [low, high] = accept;
+  const wrong = low === 0 ? high + 1 : low - 1;
+  const value = verdict === "right" ? low : wrong;
+  if (bar === undefined) await question.getByRole("radio").nth(value).check();
+  else await question.getByLabel("Your prediction").fill(String(value));
+  await question.getByRole("button", { name: "Check" }).click();
+  expect(await question.getAttribute("data-verdict")).toBe(verdict);
+}
 
 describe.skipIf(whyNoChromium !== undefined)("the questions outside the Practice tab", () => {
   it("are answered by keyboard, link to their section, and share the Practice tab's answer", async () => {
@@ -52,6 +64,41 @@ describe.skipIf(whyNoChromium !== undefined)("the questions outside the Practice
       await page.route("**/short-book/questions/", (route) => route.fulfill({ body: "Sign in" }));
       await page.goto(`${site.url}/operate/delivery/`, { waitUntil: "networkidle" });
       expect(await listShown(page)).toEqual(["asked-0520b1168aae", "asked-1a48b2a72078"]);
+    });
+  });
+
+  it("leave out one that the reader already got right, unless a link leads to it", async () => {
+    await site.visit("/physics/why-more-than-one-machine/", { viewport: narrow }, async (page) => {
+      const question = page.locator("#asked-097c8c7d0bcb");
+      await answer(question, "right");
+      expect(await question.getByRole("button", { name: "Try again" }).count()).toBe(0);
+      await page.goto(`${site.url}/robust/timeouts-retries-idempotency/`);
+      await question.waitFor({ state: "hidden" });
+      expect(await page.locator(".recall .question:visible").count()).toBe(1);
+      await page.goto(`${page.url()}#asked-097c8c7d0bcb`);
+      await question.waitFor();
+      await page.reload();
+      expect(await question.isVisible()).toBe(true);
+    });
+  });
+
+  it("end the warm-up with a tally of first tries, which survives a reload", async () => {
+    await site.visit("/about/", { viewport: narrow }, async (page) => {
+      await store(page, markRead("operate/queues", "operate/error-budgets"));
+      await page.goto(`${site.url}/short-book/questions/`);
+      const [questions, tally] = [page.locator(".refresher[data-ready] .question"), page.locator(".recall-tally")];
+      await answer(questions.nth(0), "wrong");
+      await questions.nth(0).getByRole("button", { name: "Try again" }).click();
+      await answer(questions.nth(0), "right");
+      await answer(questions.nth(1), "right");
+      expect(await tally.textContent()).toBe("So far: 1 of 2 right on the first try.");
+      await page.reload();
+      expect(await page.locator(".question[data-verdict]").count()).toBe(2);
+      await answer(questions.nth(2), "right");
+      await answer(questions.nth(3), "wrong");
+      await answer(questions.nth(4), "right");
+      expect(await tally.textContent()).toBe("You got 3 of 5 right on the first try.");
+      expect(await findProblemsInAllLayouts(page, "main")).toEqual([]);
     });
   });
 

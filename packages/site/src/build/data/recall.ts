@@ -2,7 +2,8 @@
  * Plans each lesson's recall: the questions that a reader is asked above its Next link.
  *
  * Lesson 8 asks its own first question, and an earlier question from its source lesson, which is lesson 5. If the
- * reader got one of the questions from lesson 5 wrong, the browser asks that one again instead.
+ * reader got one of the questions from lesson 5 wrong, the browser asks that one again instead. Otherwise,
+ * it skips an earlier question that the reader already got right.
  */
 import { hasOriginalSections } from "@fieldbook/content";
 import type { HeadingBlock, TextBlock } from "@fieldbook/content";

@@ -32,7 +32,8 @@ export function buildRefresherPage(book: SiteBook): Page {
     title: labels.refresher,
     description: "A few questions from the lessons that you’ve read.",
     html: `<div class="recall refresher" data-search-ignore><p data-if-unread hidden>${labels.nothingRead}</p>
-${questions.map((question) => renderEarlierQuestion(question, book)).join("\n")}</div>
+${questions.map((question) => renderEarlierQuestion(question, book)).join("\n")}
+<p class="recall-tally" role="status"></p></div>
 <div class="refresher-end not-content">${renderResumePanel(book, "refresher")}</div>`,
     headings: [],
     hasToc: false,

@@ -1,6 +1,8 @@
-/** Swaps a lesson's earlier question for one that suits the reader better. */
+/** Swaps a lesson's earlier question for one that suits the reader better, or skips it if they already know it. */
+import type { QuestionGrading } from "@fieldbook/content/internal";
 import { siteUrl } from "../../shared/site-root.ts";
 import { attachGrading } from "../practice/question.ts";
+import { getStanding } from "../practice/saved-answers.ts";
 import { findSubstitute } from "./choose-questions.ts";
 import { keepChoice } from "./keep-choice.ts";
 import { refresherUrl } from "../course/resume-data.ts";
@@ -20,20 +22,31 @@ async function fetchQuestion(anchor: string): Promise<Element | undefined> {
   return item ?? undefined;
 }
 
+/** Hides the earlier question, or the whole section if it has no other. The question keeps its anchor. */
+function skip(recall: HTMLElement, item: HTMLElement): void {
+  const isAlone = recall.querySelectorAll(".recall-item").length === 1;
+  (isAlone ? recall : item).dataset["skipped"] = "";
+}
+
 async function substitute(recall: HTMLElement): Promise<void> {
   const current = recall.querySelector<HTMLElement>("[data-asks-again]")!;
-  const currentAnchor = current.querySelector(".question")!.id;
+  const question = current.querySelector<HTMLElement>(".question")!;
+  if (location.hash === `#${question.id}`) return;
   const substitutes = JSON.parse(recall.dataset["substitutes"]!) as Substitutes;
-  const [anchor = currentAnchor] = keepChoice(() => {
+  const isKnown = getStanding(JSON.parse(question.dataset["grading"]!) as QuestionGrading) === "known";
+  const [anchor] = keepChoice(() => {
     const better = findSubstitute(current.dataset["asksAgain"]!, substitutes);
-    return [better === undefined ? currentAnchor : getAskedAnchor(better)];
+    if (better !== undefined) return [getAskedAnchor(better)];
+    return isKnown ? [] : [question.id];
   });
-  if (anchor === currentAnchor) return;
-  const item = await fetchQuestion(anchor);
+  if (anchor === question.id) return;
+  const item = anchor === undefined ? undefined : await fetchQuestion(anchor);
   const hasStarted = current.matches(":focus-within, :has(:checked, [data-verdict], [open])");
-  if (item === undefined || hasStarted) return;
-  current.replaceWith(item);
-  attachGrading(item.querySelector<HTMLElement>(".question")!);
+  if (hasStarted) return;
+  if (item !== undefined) {
+    current.replaceWith(item);
+    attachGrading(item.querySelector<HTMLElement>(".question")!);
+  } else if (isKnown) skip(recall, current);
 }
 
 void substitute(document.querySelector<HTMLElement>("[data-substitutes]")!);

@@ -44,6 +44,15 @@ describe("a lesson's earlier question", () => {
     expect(findSubstitute("chapter:a", substitutes)?.id).toBe(expected);
   });
 
+  it("is no longer replaced by a miss that the reader got right on a later day", () => {
+    read("a", "b");
+    vi.setSystemTime("2027-03-01T12:00");
+    answer("a1", 0);
+    vi.setSystemTime("2027-03-02T12:00");
+    answer("a1", 1);
+    expect(findSubstitute("chapter:a", substitutes)).toBeUndefined();
+  });
+
   it("comes from a lesson that the reader has finished, if one has a new question", () => {
     read("c");
     expect(findSubstitute("chapter:a", substitutes)?.id).toBe("c2");
@@ -63,6 +72,16 @@ describe("the questions after a week", () => {
     answer("a1", 1);
     answer("f2", 0);
     expect(choose("z1 a1 b1 b2 c1 d1 e1 f1 f2")).toBe("f2 b1 c1 d1 e1");
+  });
+
+  it("put a miss last once the reader has got it right on a later day", () => {
+    read("a", "b", "c");
+    vi.setSystemTime("2027-03-01T12:00");
+    answer("a1", 0, 1);
+    expect(choose("a1 b1 c1")).toBe("a1 b1 c1");
+    vi.setSystemTime("2027-03-08T12:00");
+    answer("a1", 1);
+    expect(choose("a1 b1 c1")).toBe("b1 c1 a1");
   });
 
   it("repeat a lesson instead of using an unread one", () => {

@@ -115,6 +115,8 @@ export const german: UiText = {
     retry: "Noch einmal",
     right: "Richtig.",
     wrong: "Nicht ganz.",
+    tally: (right, total) => `Sie hatten ${right} von ${total} im ersten Versuch richtig.`,
+    tallySoFar: (right, total) => `Bisher: ${right} von ${total} im ersten Versuch richtig.`,
     choose: "Wählen Sie zuerst eine Antwort.",
     drag: "Ziehen Sie zuerst den Balken auf Ihre Schätzung.",
     prediction: "Ihre Schätzung",
