@@ -40,10 +40,20 @@ function findProblems(files: readonly SourceFile[]): readonly string[] {
   return problems;
 }
 
-it("the site's imports follow its layers", () => {
-  const files = sourceFiles()
+const readSiteFiles = (): readonly SourceFile[] =>
+  sourceFiles()
     .filter((path) => path.startsWith(src) && /(?<!\.test|\.fixture)\.(?:ts|css)$/.test(path))
     .map((path) => ({ path: path.slice(src.length), text: readFileSync(repoPath(path), "utf8") }));
+
+it("a feature wraps each lazy import in trackImport", () => {
+  const untracked = readSiteFiles().filter(
+    ({ path, text }) => getFeature(path) !== undefined && /(?<!trackImport\(\s*)\bimport\(/.test(text),
+  );
+  expect(untracked.map(({ path }) => path)).toEqual([]);
+});
+
+it("the site's imports follow its layers", () => {
+  const files = readSiteFiles();
   expect(files.length).toBeGreaterThan(100);
   expect(findProblems(files)).toEqual([]);
 });

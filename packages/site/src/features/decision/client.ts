@@ -3,6 +3,7 @@ import { escapeHtml } from "@fieldbook/kernel/internal";
 import { make } from "../../shared/dom.ts";
 import { getPagePath, siteUrl } from "../../shared/site-root.ts";
 import { hasAccount, loadItem, storeItem } from "../../shared/storage.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import { calculateDecision, fillPlain, readInputs } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
 import {
@@ -79,7 +80,7 @@ class DecisionsElement extends HTMLElement {
   }
 
   async #loadTeam(): Promise<void> {
-    const { TeamView } = await import("./team-view.ts");
+    const { TeamView } = await trackImport(import("./team-view.ts"));
     this.#team = new TeamView(this, this.#decisions, () => this.#show());
     await this.#team.load();
   }

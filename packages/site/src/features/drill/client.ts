@@ -17,6 +17,7 @@ import { markup } from "../../drawing/dashboard/markup.ts";
 import type { Markup } from "../../drawing/dashboard/markup.ts";
 import { patch } from "../../drawing/dashboard/patch.ts";
 import { storeItem, loadItem } from "../../shared/storage.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import { applyCommand } from "./apply-command.ts";
 import { readChallenge, serializeChallenge } from "./challenge.ts";
 import type { Challenge } from "./challenge.ts";
@@ -249,7 +250,7 @@ class Player {
     if (this.#playground?.attempt === attempt) return;
     this.#playground = { attempt };
     const link = this.#playground;
-    const { buildPlaygroundUrl } = await import("./playground-link.ts");
+    const { buildPlaygroundUrl } = await trackImport(import("./playground-link.ts"));
     link.url = await buildPlaygroundUrl(pickVariant(this.#data.drill, attempt));
     this.#redraw();
   }

@@ -1,5 +1,6 @@
 /** The only script that an exercise page loads up front. The editor and judge load on first use. */
 import { loadItem } from "../../shared/storage.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import { getDraftKey, getLinkPrefix, getSolvedKey } from "./exercise-data.ts";
 import type { ExerciseEditor } from "./exercise-editor.ts";
 import { listOtherVersions } from "./other-versions.ts";
@@ -31,7 +32,7 @@ class FieldbookExercise extends HTMLElement {
 
   /** Loads the editor, or shows an error and returns `undefined`. */
   async #open(): Promise<ExerciseEditor | undefined> {
-    this.#editor ??= import("./exercise-editor.ts").then(({ ExerciseEditor: Editor }) => new Editor(this));
+    this.#editor ??= trackImport(import("./exercise-editor.ts")).then(({ ExerciseEditor: Editor }) => new Editor(this));
     try {
       return await this.#editor;
     } catch {

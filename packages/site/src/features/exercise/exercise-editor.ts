@@ -2,6 +2,7 @@ import type { Verdict } from "@fieldbook/exercises/course";
 import { make } from "../../shared/dom.ts";
 import { deleteItem, storeItem, loadItem } from "../../shared/storage.ts";
 import { maxCodeLength, pack, unpack } from "../../shared/code-link.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import { openEditor } from "./editor.ts";
 import type { Editor } from "./editor.ts";
 import { getDraftKey, getLinkPrefix, getSolvedKey } from "./exercise-data.ts";
@@ -179,7 +180,9 @@ export class ExerciseEditor {
       return { kind: "error", says: "Your code didn't finish, so the page stopped it. Check for an infinite loop" };
     if (outcome.kind === "verdict") return outcome.verdict;
     const { says = "Your code couldn't start, and the browser didn't say why", line = 0 } =
-      outcome.says === undefined ? ((await import("./syntax-error.ts")).findSyntaxError(userScript) ?? {}) : outcome;
+      outcome.says === undefined
+        ? ((await trackImport(import("./syntax-error.ts"))).findSyntaxError(userScript) ?? {})
+        : outcome;
     return { kind: "error", says, line: line >= 1 && line <= lines ? line : undefined };
   }
 

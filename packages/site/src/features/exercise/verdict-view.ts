@@ -1,5 +1,6 @@
 import type { FailingRun, Verdict } from "@fieldbook/exercises/course";
 import { make, makeButton } from "../../shared/dom.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import type { LessonData } from "../lesson/lesson-data.ts";
 import { renderPlayerParts } from "../lesson/player.ts";
 import { renderComparison } from "./comparison.ts";
@@ -81,7 +82,7 @@ function renderRun(run: FailingRun, id: string): HTMLElement {
   if (run.kind === "protocol") return renderProtocolRun(run);
   if (run.kind === "service") return renderServiceRun(run, id);
   const root = make("div", { class: "scene scene-card" });
-  import("./failing-scene.ts")
+  trackImport(import("./failing-scene.ts"))
     .then(({ playScene }) => playScene(root, run))
     .catch((error: unknown) => root.replaceChildren(`This run couldn't be drawn. ${String(error)}`));
   return root;
@@ -95,7 +96,9 @@ function renderSteps(steps: readonly SummaryStep[]): HTMLElement {
 function renderServiceRun({ steps, ...run }: Extract<FailingRun, { kind: "service" }>, id: string): HTMLElement {
   const figure = make("div", { class: "claim-figure" });
   const says = steps.map(({ title }) => title).join(". ");
-  void import("./service-figure.ts").then(({ drawService }) => drawService(figure, run, { id: `${id}-run`, says }));
+  void trackImport(import("./service-figure.ts")).then(({ drawService }) =>
+    drawService(figure, run, { id: `${id}-run`, says }),
+  );
   return make("div", {}, figure, renderSteps(steps));
 }
 
@@ -105,7 +108,7 @@ function renderProtocolRun(run: Extract<FailingRun, { kind: "protocol" }>): HTML
   if (run.record.nodes === 1) return renderSteps(steps);
   const lesson: LessonData = { lesson: { record: run.record, steps }, bugs: {} };
   // Load the player lazily. The steps are readable in the meantime.
-  void import("../lesson/client.ts");
+  void trackImport(import("../lesson/client.ts"));
   const player = make("fieldbook-lesson" as "div", { class: "ex-player", "data-lesson": JSON.stringify(lesson) });
   player.innerHTML = renderPlayerParts(steps);
   return player;

@@ -1,4 +1,5 @@
 /** Plays an embedded incident. The page has a still picture, so the player only loads when the reader asks. */
+import { trackImport } from "../../shared/track-import.ts";
 import type { IncidentPlayer } from "./player.ts";
 
 for (const view of document.querySelectorAll<HTMLElement>("fieldbook-incident")) {
@@ -8,7 +9,7 @@ for (const view of document.querySelectorAll<HTMLElement>("fieldbook-incident"))
     const note = run.querySelector(".incident-now")!;
     try {
       if (player === undefined) note.textContent = "Loading…";
-      action(await (player ??= import("./player.ts").then(({ loadPlayer }) => loadPlayer(runs))));
+      action(await (player ??= trackImport(import("./player.ts")).then(({ loadPlayer }) => loadPlayer(runs))));
     } catch (error) {
       player = undefined;
       note.textContent = `Can't play it. ${error instanceof Error ? error.message : String(error)}`;

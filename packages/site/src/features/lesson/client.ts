@@ -1,3 +1,4 @@
+import { trackImport } from "../../shared/track-import.ts";
 import { drawClusterFigure } from "./cluster-figure.ts";
 import { laneEdges, drawLanesFigure, timeToX } from "./lanes-figure.ts";
 import type { LessonData, NarratedScene } from "./lesson-data.ts";
@@ -201,7 +202,9 @@ function addFailingRuns(): void {
     const timeline = make("div", { role: "status" });
     const details = make("details", {}, make("summary", {}, "The violation"), timeline);
     const show = (): void =>
-      void import("./show-failing-run.ts").then(({ showFailingRun }) => showFailingRun(system, mutant, timeline));
+      void trackImport(import("./show-failing-run.ts")).then(({ showFailingRun }) =>
+        showFailingRun(system, mutant, timeline),
+      );
     details.addEventListener("toggle", show, { once: true });
     item.append(details);
   }

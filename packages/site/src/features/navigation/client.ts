@@ -1,5 +1,6 @@
 /** Runs on every page: shows the reader's progress, and where they are in the page. */
 import { hasAccount } from "../../shared/storage.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import {
   hasReadChapter,
   isDone,
@@ -10,7 +11,7 @@ import {
 } from "../course/progress.ts";
 import { recordVisitUnlessBack } from "../course/last-visit.ts";
 
-if (hasAccount()) void import("../account/client.ts");
+if (hasAccount()) void trackImport(import("../account/client.ts"));
 
 const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
 const getStepKey = (element: Element): string => element.closest<HTMLElement>("[data-step]")?.dataset["step"] ?? "";

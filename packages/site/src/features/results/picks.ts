@@ -1,6 +1,7 @@
 /** Shows the reader's results on the Practice page's links, and on the cards at a unit's end. */
 import { pluralize } from "@fieldbook/kernel/internal";
 import { loadItem } from "../../shared/storage.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import { getPlayedKey } from "../drill/drill-data.ts";
 import { getDraftKey, getSolvedKey } from "../exercise/exercise-data.ts";
 import { getCardSolvedKey, splitMoves } from "../stage/card-link.ts";
@@ -34,7 +35,7 @@ export async function showResult(pick: HTMLElement): Promise<Win | undefined> {
   const { puzzle } = pick.dataset;
   if (result === undefined || puzzle === undefined) return undefined;
   // The simulator only loads for a reader who has a win to draw.
-  const { drawWin } = await import("../puzzle/thumbnail.ts");
+  const { drawWin } = await trackImport(import("../puzzle/thumbnail.ts"));
   const win = drawWin(puzzle, splitMoves(loadItem(getCardSolvedKey(puzzle)) ?? ""));
   if (win === undefined) return undefined;
   const picture = pick.querySelector(".pick-picture");

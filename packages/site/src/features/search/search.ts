@@ -1,5 +1,6 @@
 /** Opens the search dialog. The search code and the index load the first time it's opened. */
 import { uiText } from "../../shared/i18n/ui-text.ts";
+import { trackImport } from "../../shared/track-import.ts";
 
 const dialog = document.querySelector<HTMLDialogElement>("dialog[data-search]")!;
 const input = dialog.querySelector("input")!;
@@ -13,7 +14,7 @@ async function open(): Promise<void> {
   if (isStarted) return;
   isStarted = true;
   try {
-    const { SearchResults } = await import("./search-results.ts");
+    const { SearchResults } = await trackImport(import("./search-results.ts"));
     new SearchResults(dialog).start();
   } catch {
     isStarted = false;

@@ -1,3 +1,4 @@
+import { trackImport } from "../../shared/track-import.ts";
 import type { SystemData } from "./system-data.ts";
 
 /** The custom element for a system's workbench. Its code loads only on pages that have one. */
@@ -13,7 +14,7 @@ class FieldbookWorkbench extends HTMLElement {
 
   async #activate(): Promise<void> {
     if (this.dataset["live"] === "true") return;
-    const { makeWorkbench } = await import("./workbench.ts");
+    const { makeWorkbench } = await trackImport(import("./workbench.ts"));
     makeWorkbench(this, JSON.parse(this.dataset["workbench"]!) as SystemData);
     this.dataset["live"] = "true";
   }

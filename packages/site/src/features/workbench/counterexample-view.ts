@@ -1,6 +1,7 @@
 import { afterVerdict, count } from "@fieldbook/lab";
 import type { Fault, Plan, Timeline } from "@fieldbook/lab";
 import { make, makeButton } from "../../shared/dom.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import { loadFigures } from "../claim/load-figures.ts";
 import { FaultLanes } from "./fault-lanes.ts";
 import type { CounterexampleEdit, EditEffect, CounterexampleData } from "./protocol.ts";
@@ -91,7 +92,9 @@ export class CounterexampleView {
     const postPrompt = make("div");
     // Mutants are expected to fail, so there's nothing to discuss.
     if (run.plan.mutant === undefined && run.verdict === "violated") {
-      void import("./post-counterexample.ts").then(({ showPostPrompt }) => showPostPrompt(postPrompt, id, file));
+      void trackImport(import("./post-counterexample.ts")).then(({ showPostPrompt }) =>
+        showPostPrompt(postPrompt, id, file),
+      );
     }
     const save = makeButton("Save to a file", () => saveFile(name, file));
     return [make("div", { class: "wb-actions" }, save), postPrompt];

@@ -1,5 +1,6 @@
 import type { Fault } from "@fieldbook/lab";
 import { make, makeButton } from "../../shared/dom.ts";
+import { trackImport } from "../../shared/track-import.ts";
 import { callWorker, warmUp } from "./call-worker.ts";
 import { Controls } from "./controls.ts";
 import type { CounterexampleView } from "./counterexample-view.ts";
@@ -116,7 +117,7 @@ class Workbench {
   }
 
   async #load(): Promise<Views> {
-    const all = await import("./views.ts");
+    const all = await trackImport(import("./views.ts"));
     const lanes = new all.FaultLanes(this.#system, "Faults", (faults) => this.#handleEdit(faults));
     const counterexampleView = new all.CounterexampleView(this.#system, this.#exportOptions, (edit) =>
       this.#editCounterexample(edit),
