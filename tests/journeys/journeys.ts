@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { claims } from "@fieldbook/book";
 import { repoPath } from "../../tools/shared/paths.mjs";
-import { checkLayout } from "./layout.ts";
+import { checkLayout, waitForStage } from "./layout.ts";
 import { keys } from "./page.ts";
 import type { Page } from "./page.ts";
 
@@ -37,6 +37,10 @@ async function runClaim(page: Page): Promise<string> {
   const seed = Number(/Seed (\d+)/.exec(await page.read(`#claim-${id} .claim-note`))?.[1]);
   const expected = experiment.run(parameters, seed).traceHash;
   assert.equal(trace, expected, `The trace hash for seed ${seed} is ${trace}, but Node's is ${expected}.`);
+  await page.waitUntil("the run's figure is drawn", () =>
+    page.evaluate(() => document.querySelector(".claim-series svg") !== null),
+  );
+  await page.waitForDiscussion();
   return `trace ${trace}, the same as Node's`;
 }
 
@@ -53,21 +57,34 @@ async function search(page: Page): Promise<string> {
   return count;
 }
 
+/** Runs in the page. */
+function isMatchOnScreen(): boolean {
+  const match = [...document.querySelectorAll("#practice p")].find((p) => p.textContent.includes("team cuts"));
+  const { top } = match!.getBoundingClientRect();
+  return top > 0 && top < innerHeight;
+}
+
+/** Runs in the page. Makes it taller, as a discussion does when it loads, and waits for its scripts to react. */
+async function growPage(): Promise<void> {
+  const block = document.createElement("div");
+  block.style.height = "100px";
+  document.querySelector("main")!.append(block);
+  await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+}
+
 /** A text fragment runs the browser's own find in page, which a driver can't open. */
 async function findInClosedTab(page: Page): Promise<string> {
   await page.open("/robust/metastable-failure/");
   if (!(await page.evaluate(() => "onbeforematch" in document.body))) return "this browser can't search hidden text";
   await page.evaluate(() => location.assign("#:~:text=another team cuts the client timeout"));
   await page.read(".chapter-tabs [aria-current]", /Practice/);
-  await page.waitUntil("the match is on the screen", () =>
-    page.evaluate(() => {
-      const match = [...document.querySelectorAll("#practice p")].find((p) => p.textContent.includes("team cuts"));
-      const { top } = match!.getBoundingClientRect();
-      return top > 0 && top < innerHeight;
-    }),
-  );
+  await page.waitUntil("the match is on the screen", () => page.evaluate(isMatchOnScreen));
+  await page.evaluate(growPage);
+  assert.ok(await page.evaluate(isMatchOnScreen), "The page scrolled away from the match when it grew.");
   await page.click(".chapter-tabs a", "Lesson");
   await page.read("#lesson h2");
+  await page.waitForDiscussion();
+  await waitForStage(page);
   return "found a question from the Lesson tab, and went back";
 }
 
@@ -154,6 +171,7 @@ async function rescueService(page: Page): Promise<string> {
   await meetGoal("capacity", keys.end, /Goal 3 of 4/);
   await meetGoal("load", keys.home, /Goal 4 of 4/);
   await meetGoal("load", keys.home + keys.right.repeat(14), /You rescued it/);
+  await page.waitForDiscussion();
   return "met all four goals, and kept them while scrolled away";
 }
 
@@ -167,6 +185,7 @@ async function solvePuzzle(page: Page): Promise<string> {
   await page.read(`${card} .card-live .card-feedback`, /Solved/);
   await page.click(`${card} [data-replay]`);
   await page.read(`${card} .card-live .card-feedback`, /Same moves, no violation/);
+  await page.waitForDiscussion();
   await page.open("/practice/");
   await page.read('[data-puzzle="two-kettles"]', /Solved in 4 moves/);
   return "shipped two kettles, replayed the moves against the fix, and found the result on the Practice page";
@@ -180,10 +199,10 @@ async function answerQuestions(page: Page): Promise<string> {
   await page.click("#practice .predict-track input", "", 0.7);
   await page.click("#practice .question button", "Check");
   await page.read('#practice .question[data-verdict="wrong"] .question-results[data-state="done"]', /10%/);
+  await page.waitForDiscussion();
   await page.open("/robust/timeouts-retries-idempotency/#guess-key-ttl");
   await page.click("#guess-key-ttl .guess-check");
   await page.read("#guess-key-ttl .guess-status", /You guessed/);
-  // The next journey navigates away immediately.
   await page.waitForDiscussion();
   return "answered with a choice and a bar, ran both, and checked a guess";
 }

@@ -23,7 +23,7 @@ function measure(selector: string): [number, number][] {
 }
 
 /** Waits until the stage's worker has recorded a run. Firefox logs an error if a navigation interrupts its imports. */
-async function waitForStage(page: Page): Promise<void> {
+export async function waitForStage(page: Page): Promise<void> {
   // This has to be a step that runs in the worker. A hands-on step, such as `break-it`, doesn't.
   const step = "#stage-short-queue";
   await page.scrollTo(step, "start");

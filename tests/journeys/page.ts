@@ -46,6 +46,7 @@ export class Page {
   }
 
   async open(path: string): Promise<void> {
+    await this.waitForImports();
     await this.#driver.navigate(this.#siteUrl + path);
     // Firefox doesn't log a failed request as a console error.
     await this.evaluate(() => {
@@ -91,7 +92,17 @@ export class Page {
     });
   }
 
-  /** Waits for a chapter's discussion to load. Firefox logs an error if a navigation interrupts its import. */
+  /**
+   * Waits for the page's lazy imports. Leaving the page would cancel them, which browsers log as an error. If an import
+   * only starts after a response from a worker or the server, the journey has to wait for its result instead.
+   */
+  async waitForImports(): Promise<void> {
+    await this.waitUntil("the page's imports finish", () =>
+      this.evaluate(() => !document.documentElement.hasAttribute("data-importing")),
+    );
+  }
+
+  /** Waits for a chapter's discussion, whose import only starts once the server has responded. */
   async waitForDiscussion(): Promise<void> {
     // A static site has no discussion, so its heading is enough.
     await this.read(".threads-footer, [data-static-root] h1");

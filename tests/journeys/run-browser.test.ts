@@ -12,7 +12,12 @@ import { runBrowser } from "./run-browser.ts";
 /** A browser that can only evaluate scripts and log errors. */
 function launchFake(): Promise<Driver> {
   const errors: string[] = [];
-  const globals = { innerWidth: wide.width, console: { error: (text: string) => errors.push(text) } };
+  const documentElement = { hasAttribute: () => false };
+  const globals = {
+    innerWidth: wide.width,
+    document: { documentElement },
+    console: { error: (text: string) => errors.push(text) },
+  };
   return Promise.resolve({
     version: "1.0",
     navigate: () => Promise.resolve(),

@@ -28,6 +28,8 @@ async function runJourney(page: Page, journey: Journey): Promise<{ summary: stri
   try {
     await page.resize(wide);
     summary = await journey(page);
+    // A failed import belongs to this journey, not the next one.
+    await page.waitForImports();
   } catch (error) {
     problems.push(describeError(error));
   }
