@@ -79,6 +79,17 @@ describe.skipIf(whyNoChromium !== undefined)("a chapter that's still growing", (
     });
   });
 
+  it("follows a link to a heading that the reader left from further down", async () => {
+    await site.visit(chapter, { viewport: narrow }, async (page) => {
+      const openFirstSection = `document.querySelector("[data-outline] a").click()`;
+      await goTo(page, openFirstSection);
+      await find(page, "#lesson > p .citation");
+      await goTo(page, `document.querySelector("#match").click()`);
+      await goTo(page, openFirstSection);
+      await expectOnScreen(page, "#lesson :target");
+    });
+  });
+
   it.each([
     ["Back", "history.back()"],
     ["the Lesson tab", `document.querySelector('.chapter-tabs [href="#lesson"]').click()`],

@@ -4,6 +4,8 @@
  */
 const tabs = [...document.querySelectorAll<HTMLElement>("#lesson, .tab")];
 const positions = new Map<string, number>();
+/** Where the reader followed a link, by the URL's hash at the time. Chromium's Back loses a position in a closed tab. */
+const backPositions = new Map<string, number>();
 /** The tab that find in page opened. It overrides `:target` until the reader follows a link. */
 let foundTab: HTMLElement | undefined;
 
@@ -66,7 +68,12 @@ for (const tab of tabs) {
 // The browser jumps before it reports the new URL, so the position has to be saved on the click.
 addEventListener("click", ({ target }) => {
   const tab = findOpenTab();
-  if (tab !== undefined && target instanceof Element && target.closest("a") !== null) positions.set(tab.id, scrollY);
+  const link = target instanceof Element ? target.closest("a") : null;
+  if (tab === undefined || link === null) return;
+  positions.set(tab.id, scrollY);
+  backPositions.set(location.hash, scrollY);
+  // Unlike Back, a link always leads to its target.
+  backPositions.delete(link.hash);
 });
 
 addEventListener("hashchange", () => {
@@ -74,6 +81,7 @@ addEventListener("hashchange", () => {
   forwardExerciseLink();
   forwardMovedLink();
   markOpenTab();
-  const top = positions.get(location.hash.slice(1) || "lesson");
+  const top = positions.get(location.hash.slice(1) || "lesson") ?? backPositions.get(location.hash);
+  backPositions.delete(location.hash);
   if (top !== undefined) scrollTo({ top });
 });
