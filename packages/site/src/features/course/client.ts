@@ -3,9 +3,8 @@ import { make } from "../../shared/dom.ts";
 import { siteUrl } from "../../shared/site-root.ts";
 import { hasAccount, loadItem, storedEvent } from "../../shared/storage.ts";
 import { isBackAfterWeek, recordVisit } from "./last-visit.ts";
-import { getPlaceKey, isLastRead } from "./place.ts";
 import { exportProgress, importProgress, maxFileBytes, resetProgress } from "./progress-file.ts";
-import { isDone, findNextStep, watchProgress } from "./progress.ts";
+import { getPlaceKey, isDone, isLastRead, findNextStep, watchProgress } from "./progress.ts";
 import { buildMeter, refresherSize, refresherUrl, takeawaysUrl } from "./resume-data.ts";
 import type { ResumeStep } from "./resume-data.ts";
 

@@ -7,8 +7,7 @@ import { getGuessKey } from "../guess/guess-key.ts";
 import { firstAnswerPrefix, getQuestionKey } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
 import { lastVisitKey } from "./last-visit.ts";
-import { getPlaceKey } from "./place.ts";
-import { answerPrefixes, lastChapterKey, getMarkKey, recordPrefixes } from "./progress.ts";
+import { answerPrefixes, lastChapterKey, getMarkKey, getPlaceKey, recordPrefixes } from "./progress.ts";
 
 const format = "fieldbook-progress";
 

@@ -11,6 +11,9 @@ export const getMarkKey = (step: string): string => `fieldbook-step:${step}`;
 /** Holds the step where Continue starts looking: the last chapter that was finished, or a lesson that was read since. */
 export const lastChapterKey = "fieldbook-last-chapter";
 
+/** Holds the ID of the last heading that was read on a page. `pathname` includes the root of a static copy. */
+export const getPlaceKey = (pathname: string): string => `fieldbook-position:${pathname}`;
+
 /** Prefixes of the keys that record a guess or a skipped question. The claim's ID follows. */
 export const answerPrefixes = ["fieldbook-guess:claim-", "fieldbook-read:claim-"] as const;
 
@@ -35,6 +38,20 @@ export const hasReadChapter = (): boolean =>
 export function setDone(step: string, done: boolean): void {
   storeItem(getMarkKey(step), done ? "done" : "open");
   if (done && step.startsWith("chapter:")) storeItem(lastChapterKey, step);
+}
+
+/** Every write starts a sync, and most checks find the reader where they were. */
+function storeIfChanged(key: string, value: string): void {
+  if (loadItem(key) !== value) storeItem(key, value);
+}
+
+export const isLastRead = (step: string | undefined): boolean =>
+  step !== undefined && loadItem(lastChapterKey) === step;
+
+/** @param step The page's step, if Continue can lead to it. Rereading a finished step doesn't move Continue. */
+export function savePlace(pathname: string, heading: string, step: string | undefined): void {
+  storeIfChanged(getPlaceKey(pathname), heading);
+  if (step !== undefined && !isDone(step)) storeIfChanged(lastChapterKey, step);
 }
 
 /** Marks a chapter as done when the reader reaches its summary, unless they've set it themselves. */

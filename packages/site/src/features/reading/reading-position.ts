@@ -7,8 +7,7 @@
  */
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { deleteItem, loadItem } from "../../shared/storage.ts";
-import { getPlaceKey, isLastRead, savePlace } from "../course/place.ts";
-import { isDone } from "../course/progress.ts";
+import { getPlaceKey, isDone, isLastRead, savePlace } from "../course/progress.ts";
 
 const pauseMs = 300;
 const stayMs = 10_000;
