@@ -20,6 +20,9 @@ function listResults(node: Question["children"][number]): QuestionResult[] {
 const freshSeed = 1_000_001;
 const minFreshRuns = 8;
 
+/** Unlike "0%", these claim that it never happened, so a result that only rounds to zero doesn't match them. */
+const wordsForZero = new Set(["no", "none"]);
+
 const isUpdating = process.env["UPDATE_PRACTICE_RUNS"] === "true";
 const storedRuns = new Map(
   (isUpdating ? [] : readRuns()).filter((run) => isCurrent(run)).map((run) => [JSON.stringify(run.request), run]),
@@ -76,10 +79,12 @@ describe.each(book.parts.flatMap(({ chapters }) => chapters))("$path", (chapter)
       expect(figure, `${question.claim} must be on the page`).toBeDefined();
       for (const result of listResults(question)) {
         const text = result.children.map((child) => ("value" in child ? child.value : "")).join("");
-        const [quoted, fraction = ""] = /^\d+(?:\.(\d+))?/.exec(text.replaceAll(",", "")) ?? [text];
+        const isNone = wordsForZero.has(text);
+        const [quoted, fraction = ""] = /^\d+(?:\.(\d+))?/.exec(isNone ? "0" : text.replaceAll(",", "")) ?? [text];
         const location = `${chapter.path}:${result.position?.start.line}: ${text}`;
         const { shown, fresh } = measure(figure!, result);
         expect.soft(quoted, location).toBe(shown?.toFixed(fraction.length));
+        if (isNone) expect.soft(shown, location).toBe(0);
         const tolerance = 0.2 * Number(quoted) + 10 ** -fraction.length;
         expect
           .soft(Math.abs(fresh - Number(quoted)), `${location}, but ${fresh} on other seeds`)
