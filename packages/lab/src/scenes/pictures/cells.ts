@@ -16,6 +16,6 @@ export interface CellPicture {
   readonly states: Readonly<Record<string, CellState>>;
   /** Says what one cell is. */
   readonly heading: string;
-  /** The two facts that conflict. */
+  /** The two facts that conflict. They appear from the still frame on. */
   readonly contrast?: readonly [string, string];
 }

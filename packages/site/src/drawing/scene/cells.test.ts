@@ -26,6 +26,17 @@ describe("grids and logs", () => {
     expect(draw(4, 640).svg).toContain(">1</tspan> down");
   });
 
+  it.each([
+    [undefined, 10],
+    [6, 6],
+  ])("hold back the result until it has happened, with the still frame at %s", (still, shownAt) => {
+    for (const draw of [drawGrid(grid, { ...view, still }), drawLog(log, { ...view, still })]) {
+      expect(draw(shownAt - 0.1, 640).svg).not.toContain("The answer");
+      expect(draw(shownAt, 640).svg).toContain("The answer");
+      expect(draw(0, 640).height).toBe(draw(shownAt, 640).height);
+    }
+  });
+
   it("show a log's bracket once it has happened", () => {
     const draw = drawLog(log, view);
     expect(draw(3, 300).svg).not.toContain("One batch");
@@ -33,8 +44,8 @@ describe("grids and logs", () => {
   });
 
   it("keep their height without the conflicting facts", () => {
-    const full = drawGrid(grid, view)(5, 300);
-    const plain = drawGrid({ ...grid, contrast: undefined }, view)(5, 300);
+    const full = drawGrid(grid, view)(10, 300);
+    const plain = drawGrid({ ...grid, contrast: undefined }, view)(10, 300);
     expect(full.svg).toMatch(/Unnoticed.*The answer/);
     expect(plain.svg).not.toContain("The answer");
     expect(plain.height).toBe(full.height);

@@ -98,9 +98,16 @@ export function drawLegend(picture: CellPicture, top: number, width: number, sta
 
 export const contrastHeight = (width: number): number => (isNarrow(width) ? 42 : 26);
 
-/** Draws the conflicting facts side by side, or stacked if the picture is narrow. */
-export function drawContrast({ contrast }: CellPicture, { step }: SceneView, top: number, width: number): string {
-  if (contrast === undefined) return "";
+/** Draws the conflicting facts once they've happened, side by side, or stacked if the picture is narrow. */
+export function drawContrast(
+  { contrast }: CellPicture,
+  view: SceneView,
+  time: number,
+  top: number,
+  width: number,
+): string {
+  const { step, until, still = until } = view;
+  if (contrast === undefined || time < still) return "";
   const emphasis = step === "why" ? "bold bad" : "bold ink";
   const lines = isNarrow(width) ? contrast : [contrast.join(" ")];
   return lines.map((line, index) => text(0, top + 19 + index * 17, line, "", emphasis)).join("");

@@ -8,6 +8,8 @@ export interface SceneView {
   readonly clock: SceneClock;
   readonly from: number;
   readonly until: number;
+  /** The time by which the result has happened. Default: `until`. */
+  readonly still?: number | undefined;
   /** Model time per second of playback. Use it to time a dot's trip along a wire. */
   readonly speed: number;
 }

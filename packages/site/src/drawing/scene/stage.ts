@@ -20,6 +20,8 @@ export interface Stage {
   readonly moments: readonly Moment[];
 }
 
+type StageShot = Pick<Shot, "picture" | "captions" | "from" | "until" | "seconds"> & Pick<SceneView, "still">;
+
 /** Places each caption at the first mark with its name. `start` and `end` need no mark. */
 function listMoments(captions: Shot["captions"], events: readonly SceneEvent[], from: number, until: number): Moment[] {
   const findTime = (name: string): number | undefined => {
@@ -36,11 +38,11 @@ function listMoments(captions: Shot["captions"], events: readonly SceneEvent[], 
 /** Combines a run's picture and captions with its recording. */
 export function setStage(
   step: SceneView["step"],
-  { picture, captions, from, until, seconds }: Pick<Shot, "picture" | "captions" | "from" | "until" | "seconds">,
+  { picture, captions, from, until, still, seconds }: StageShot,
   clock: SceneClock,
   events: readonly SceneEvent[],
 ): Stage {
-  const draw = drawPicture(picture, { step, events, clock, from, until, speed: (until - from) / seconds });
+  const draw = drawPicture(picture, { step, events, clock, from, until, still, speed: (until - from) / seconds });
   return { draw, clock, from, until, seconds, moments: listMoments(captions, events, from, until) };
 }
 

@@ -39,11 +39,16 @@ function adjustRun({ live, sliders }: SceneData, run: ScriptedRun, values: AnyVa
   };
 }
 
-/** Ends playback at a mark, if the run has it, without changing the speed or the picture's axis. */
-function stopAtMark(stage: Stage, name: string | undefined, events: readonly SceneEvent[]): Stage {
+/** Returns the time at which playback ends, which is early if the run has this mark. */
+function findEnd({ from, until }: ScriptedRun, name: string | undefined, events: readonly SceneEvent[]): number {
+  const mark = events.find((event) => event.kind === "mark" && event.name === name && event.at > from);
+  return Math.min(mark?.at ?? until, until);
+}
+
+/** Ends playback early, without changing the speed or the picture's axis. */
+function stopAt(stage: Stage, end: number): Stage {
   const { from, until, seconds, moments } = stage;
-  const end = events.find((event) => event.kind === "mark" && event.name === name && event.at > from)?.at;
-  if (end === undefined || end >= until) return stage;
+  if (end >= until) return stage;
   const played = (end - from) / (until - from);
   return { ...stage, until: end, seconds: seconds * played, moments: moments.filter(({ at }) => at <= end) };
 }
@@ -58,7 +63,9 @@ export function openRun(data: SceneData, settings: Settings, { events, metrics: 
   const scripted = data.runs[settings.run]!;
   const run = isMoved ? adjustRun(data, scripted, values, fill) : scripted;
   const step = settings.run === 0 && !isMoved ? "why" : "fix";
-  const stage = stopAtMark(setStage(step, run, data.clock, events), data.stopsAt, events);
+  const end = findEnd(run, data.stopsAt, events);
+  const still = Math.min(run.still, end);
+  const stage = stopAt(setStage(step, { ...run, still }, data.clock, events), end);
   const facts = listFacts(values, measured, stage);
   const explanation = isMoved ? fill(findExplanation(live.explanations, facts)) : undefined;
   const ending = explanation ? [{ at: stage.until, caption: `**${explanation.title}**` }] : [];
@@ -68,7 +75,7 @@ export function openRun(data: SceneData, settings: Settings, { events, metrics: 
     ...run,
     ...quoteReadings({ heading: fill(live.title), setup: fill(live.setup), result, title, text, price }, facts),
     until: stage.until,
-    still: Math.min(run.still, stage.until),
+    still,
     stage: { ...stage, moments: quoteReadings([...stage.moments, ...ending], facts) },
     facts,
   };

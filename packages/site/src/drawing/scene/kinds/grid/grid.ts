@@ -91,7 +91,7 @@ export const drawGrid: SceneKind<GridPicture> = (picture, view) => {
     const bottom = trailTop + (hasTrail ? trailHeight : 0);
     const total = [...cells.values()].reduce((sum, { label }) => sum + (Number(label) || 0), 0);
     return {
-      svg: svg + drawContrast(picture, view, bottom, width),
+      svg: svg + drawContrast(picture, view, time, bottom, width),
       height: bottom + contrastHeight(width),
       readings: { total },
     };

@@ -70,7 +70,7 @@ export const drawLog: SceneKind<LogPicture> = (picture, view) => {
     }
     const legendTop = 28 + rows.length * rowHeight;
     const bottom = legendTop + legendHeight(width) - 4;
-    svg += drawLegend(legend, legendTop, width) + drawContrast(picture, view, bottom, width);
+    svg += drawLegend(legend, legendTop, width) + drawContrast(picture, view, time, bottom, width);
     return { svg, height: bottom + contrastHeight(width) };
   };
 };
