@@ -14,7 +14,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atLeast: 51 },
     runs: 5,
     sweep: [100, 100, 100, 100, 80, 0, 0, 0, 0],
-    answer: "It's {}. The budget has to fit in the headroom, which is 30 spare for 70 requests.",
+    answer: "It's {}. The budget has to fit in the headroom, which is 30 spare requests per second on top of 70.",
   },
   "key-ttl": {
     claim: "a-key-must-outlast-the-outage",
@@ -66,7 +66,8 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atMost: 50 },
     runs: 2,
     sweep: [18.5, 34.4, 45.7, 55.5, 62.8, 70, 75.7, 81, 84.2, 87.1],
-    answer: "About {}. A page is only fast if every server is, and at 35 servers, the odds of that fall below half.",
+    answer:
+      "About {} servers. A page is only fast if every server is, and at 35 servers, the odds of that fall below half.",
   },
   "outage-and-backlog": {
     claim: "half-an-hour-costs-half-a-day",
@@ -90,7 +91,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atLeast: 90 },
     runs: 2,
     sweep: [99.8, 99.6, 99.2, 98.9, 49.3, 0, 0, 0, 0, 0],
-    answer: "About {}. Beyond 40 queries, each gets less than a fifth of a CPU and needs more than 2 s.",
+    answer: "About {} connections. Beyond 40 queries, each gets less than a fifth of a CPU and needs more than 2 s.",
   },
   "replica-lag": {
     claim: "a-deleted-entry-comes-back-old",
@@ -116,7 +117,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atMost: 10 },
     runs: 10,
     sweep: [0.1, 2.2, 4.5, 6.8, 8.9, 12.5, 14.5, 16.6, 18.7, 20.1, 23.4],
-    answer: "About {}. More people are no help against a cause that they all share.",
+    answer: "About {} of them. More people are no help against a cause that they all share.",
   },
   "batch-size": {
     claim: "large-batches-fail",
@@ -129,7 +130,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atMost: 20 },
     runs: 5,
     sweep: [4.65, 9, 13.3, 17.6, 21.8, 25.7, 29.3, 31.6, 36, 40],
-    answer: "About {}. One bad change takes its whole batch back with it.",
+    answer: "About {} changes. One bad change takes its whole batch back with it.",
   },
   "clock-error": {
     claim: "logs-show-effects-before-causes",
@@ -153,7 +154,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atMost: 5 },
     runs: 20,
     sweep: [0.3, 1.2, 2.6, 4.15, 6.7, 9.5, 12.3, 15.7, 20.9, 25.6],
-    answer: "About {}. Conflicts grow with the square of the writes, long before the pool runs out.",
+    answer: "About {} devices. Conflicts grow with the square of the writes, long before the pool runs out.",
   },
   "hot-shard": {
     claim: "more-shards-do-not-cool-a-hot-key",
@@ -165,7 +166,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atMost: 15 },
     runs: 5,
     sweep: [26.2, 18.4, 15.7, 14.1, 13.3, 13, 12.7, 12.4, 12.3, 12],
-    answer: "About {}. More shards only spread the other customers, so no number of them gets below a tenth.",
+    answer: "About {} shards. More shards only spread the other customers, so no number of them gets below a tenth.",
   },
   "lease-length": {
     claim: "a-short-lease-stops-healthy-workers",
@@ -203,7 +204,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atMost: 20 },
     runs: 5,
     sweep: [4.62, 9.42, 14.1, 18.5, 22.5, 25.9, 29.6, 33.4, 36.8, 40.3],
-    answer: "Only {}. Each change misses different devices, and nothing ever repairs them.",
+    answer: "Only {} changes. Each change misses different devices, and nothing ever repairs them.",
   },
   "rerun-invoices": {
     claim: "reruns-count-twice",
@@ -215,7 +216,7 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atMost: 33 },
     runs: 5,
     sweep: [0, 12.2, 24.4, 31, 38.4, 44.3, 48.7, 53.3, 56.2],
-    answer: "Only {}. An invoice adds up 30 nights, and one rerun is enough to make it wrong.",
+    answer: "On only {} of nights. An invoice adds up 30 nights, and one rerun is enough to make it wrong.",
   },
   "clean-runs": {
     claim: "twenty-clean-tests",
@@ -226,6 +227,6 @@ export const reviewGuesses: Readonly<Record<string, Guess>> = {
     target: { atMost: 5 },
     runs: 10,
     sweep: [60.1, 36.2, 21.2, 12.3, 7.33, 4.32, 2.64, 1.75, 1.01, 0.58],
-    answer: "About {}. To be 95% sure, you need three times as many runs as the bug's odds suggest.",
+    answer: "About {} runs. To be 95% sure, you need three times as many runs as the bug's odds suggest.",
   },
 };

@@ -47,7 +47,7 @@ export const delayedCrashScene: ClaimScene<RolloutPicture> = {
     },
     {
       title: "Every site has the config before a check fails.",
-      text: "The crash takes about {delay} min, and a wave starts every {bake}. A check can’t catch a failure that hasn’t happened yet.",
+      text: "The crash takes about {delay minute|minutes}, and the waves start {bake minute|minutes} apart. A check can’t catch a failure that hasn’t happened yet.",
     },
   ],
   watch: {

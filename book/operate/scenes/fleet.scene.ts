@@ -84,7 +84,7 @@ export const reconnectScene: ClaimScene<QueuePicture> = {
     label: "A 40 s queue",
     result: "Only {back} back in 20 min",
     title: "The cloud is busy with devices that have hung up.",
-    text: "A full queue takes {queueSeconds} s, and devices wait {timeoutSeconds}. Each one gives up, retries, and joins the back of the same queue.",
+    text: "A full queue takes {queueSeconds} s, and devices wait {timeoutSeconds} s. Each one gives up, retries, and joins the back of the same queue.",
   },
   fixes: [
     {

@@ -62,7 +62,7 @@ export const wavesScene: ClaimScene<GridPicture> = {
     },
     {
       title: "The bad version reaches every instance.",
-      text: "The last wave starts after four minutes, and engineers notice after {noticed}. In between, {failing}% of all requests fail, just as they would without waves.",
+      text: "The last wave starts after four minutes, and engineers notice after {noticed minute|minutes}. In between, {failing}% of all requests fail, just as they would without waves.",
     },
   ],
   watch: {

@@ -4,7 +4,7 @@ export const tombstoneScene: ClaimScene<MergePicture> = {
   title: "An access point comes back after a delete",
   setup:
     "The old guest network was deleted while one access point was unplugged. Each access point syncs its list of networks with a random peer every hour.",
-  result: "{onAir:0} of 50 broadcast the deleted network",
+  result: "The deleted network is on {onAir:0} of the 50 access points",
   sliders: [
     { parameter: "away", label: "Offline for", from: 1, to: 40, step: 1, sets: "away" },
     { parameter: "kept", label: "Tombstones last", from: 1, to: 40, step: 1, sets: "kept" },
@@ -26,7 +26,7 @@ export const tombstoneScene: ClaimScene<MergePicture> = {
     present: "Its peer has no record of the delete, so **the old network looks new**.",
     relayed: "Each access point that adds the network passes it on.",
     deleted: "Its peer has a tombstone, so **the delete wins**.",
-    end: "{onAir:0} of 50 access points are broadcasting the deleted network.",
+    end: "The deleted network is on {onAir:0} of the 50 access points.",
   },
   liveCaptions: {
     start: "The access point from the closet is about to sync for the first time.",
@@ -46,7 +46,7 @@ export const tombstoneScene: ClaimScene<MergePicture> = {
     },
     {
       title: "The delete wins.",
-      text: "The access point is back after {away day|days}, and tombstones last {kept}. Its peers still remember the delete.",
+      text: "The access point is back after {away day|days}, and tombstones last {kept day|days}. Its peers still remember the delete.",
     },
   ],
   watch: {

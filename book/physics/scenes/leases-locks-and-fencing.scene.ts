@@ -4,7 +4,7 @@ export const lateWriteScene: ClaimScene<TimelinePicture> = {
   title: "A write outlives its lease",
   setup:
     "Two workers each take the lock, read a counter, add one, and write. Only one holds the lock at a time, for {term} ms at most.",
-  result: "The counter is #counter, with #acknowledged acknowledged",
+  result: "The counter is #counter, and the number of acknowledged increments is #acknowledged",
   sliders: [{ parameter: "term", label: "The lease lasts", from: 60, to: 480, step: 20 }],
   description: "Two workers take turns holding a lock, and each reads and writes a counter in storage.",
   picture: {

@@ -3,7 +3,7 @@ import type { ClaimScene, TimelinePicture } from "@fieldbook/lab/internal";
 export const commitRaceScene: ClaimScene<TimelinePicture> = {
   title: "Two jobs commit at once",
   setup: "A job commits by creating the next manifest. If another job got there first, it builds on that one.",
-  result: "The table has #stored of these 2 commits. In a week, {lost:0 is|are} lost",
+  result: "The table has #stored of these 2 commits. In a week, {lost:0 commit is|commits are} lost",
   sliders: [
     { parameter: "roundTrip", label: "Round trip", from: 20, to: 240, step: 20 },
     { parameter: "spread", label: "Jobs finish within", from: 1000, to: 6000, step: 500 },

@@ -3,7 +3,7 @@ import type { ClaimScene, MovesPicture } from "@fieldbook/lab/internal";
 export const rebalancingScene: ClaimScene<MovesPicture> = {
   title: "Adding {added server|servers}",
   setup: "A hash of each customer’s ID picks the server that holds its data. The dots are 70 of the 10,000 customers.",
-  result: "#moved of these 70 customers move, and {moved:0} of all 10,000",
+  result: "#moved of these 70 customers move, and so do {moved:0} of all 10,000",
   sliders: [
     { parameter: "servers", label: "Servers to start with", from: 2, to: 14, sets: "servers" },
     { parameter: "added", label: "Servers to add", from: 1, to: 5, sets: "added" },

@@ -4,7 +4,7 @@ export const lastMinuteScene: ClaimScene<LogPicture> = {
   title: "The standby goes quiet, and then the primary dies",
   setup:
     "Clients write 100 times per second. The primary sends each write to the standby and waits before it responds.",
-  result: "{lost:0 acknowledged write is|acknowledged writes are} lost, and {refused:0 times|time} out",
+  result: "{lost:0 acknowledged write is|acknowledged writes are} lost, and {refused:0 write times|writes time} out",
   sliders: [
     { parameter: "away", label: "Standby unreachable for", from: 0, to: 60, step: 5 },
     { parameter: "patience", label: "The primary waits up to", from: 5, to: 60, step: 5, onlyIf: { waits: "a-while" } },

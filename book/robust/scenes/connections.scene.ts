@@ -4,7 +4,7 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
   title: "A server shuts down during a deployment",
   setup:
     "The deployment sends SIGTERM to a server and removes it from the load balancer, which takes {lag} s to notice.",
-  result: "This server refuses #refused requests, and all 20 refuse {failed:0}",
+  result: "This server refuses #refused requests, and the whole deployment fails {failed:0 request|requests}",
   sliders: [
     { parameter: "lag", label: "Load balancer's lag", from: 0, to: 3, step: 1 },
     { parameter: "delay", label: "Keep serving for", from: 0, to: 5, step: 1 },
@@ -50,7 +50,7 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
     },
     {
       title: "The port closes before the traffic stops.",
-      text: "The server closes after {delay} s, and the load balancer keeps sending for {lag}. Each second of that gap fails about 50 requests per server.",
+      text: "The server closes after {delay} s, and the load balancer keeps sending for {lag} s. Each second of that gap fails about 50 requests per server.",
     },
   ],
   goal: {

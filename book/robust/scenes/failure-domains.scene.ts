@@ -2,7 +2,7 @@ import type { ClaimScene, ShardPicture } from "@fieldbook/lab/internal";
 
 export const shuffleShardingScene: ClaimScene<ShardPicture> = {
   title: "One bad customer, and shuffle sharding",
-  setup: "Each customer gets {shard} of {instances} servers at random, and stays up as long as any of them does.",
+  setup: "Each customer gets {shard} of {instances} servers at random, and only goes down if it has no server left.",
   result: "#down of the other 999 customers go down",
   sliders: [
     { parameter: "shard", label: "Servers per customer", from: 1, to: 5, step: 1, atMost: "instances" },

@@ -64,7 +64,7 @@ export const lostZoneScene: ClaimScene<QueuePicture> = {
     },
     {
       title: "The excess piles up until everyone waits too long.",
-      text: "Any load above 400 per second fills the queue sooner or later. A full queue takes 2 s, and clients leave after {timeout}.",
+      text: "Any load above 400 per second fills the queue sooner or later. A full queue takes 2 s, and clients leave after {timeout} s.",
     },
   ],
   watch: {

@@ -4,7 +4,7 @@ export const dnsCacheScene: ClaimScene<RolloutPicture> = {
   title: "A change breaks DNS, one wave at a time",
   setup:
     "A gate checks each wave before the next one starts. Each cluster keeps using its cached addresses for a while. The thin lines follow a few of each wave’s clusters.",
-  result: "{broken:0} of 100 clusters get the bad change",
+  result: "The bad change reaches {broken:0} of 100 clusters",
   sliders: [
     { parameter: "bake", label: "Bake time", from: 1, to: 30, step: 1 },
     { parameter: "stale", label: "Caches last", from: 0, to: 30, step: 1 },
@@ -53,7 +53,7 @@ export const dnsCacheScene: ClaimScene<RolloutPicture> = {
     },
     {
       title: "The caches hide the damage until it’s everywhere.",
-      text: "A wave starts every {bake} min, and caches last about {stale}. The last wave is out before any gate sees an error.",
+      text: "The waves start {bake minute|minutes} apart, and caches last about {stale minute|minutes}. The last wave is out before any gate sees an error.",
     },
   ],
   watch: {

@@ -4,7 +4,7 @@ export const holidayScene: ClaimScene<TimelinePicture> = {
   title: "Devices come back from a long break",
   setup:
     "Each device renews its certificate two-thirds of the way through its lifetime, and needs a valid one to do it.",
-  result: "{lockedOut:0} of 1,000 devices are locked out",
+  result: "Out of 1,000 devices, {lockedOut:0 is|are} locked out",
   sliders: [
     { parameter: "off", label: "Turned off for", from: 0, to: 70, step: 7 },
     { parameter: "life", label: "Certificates last", from: 30, to: 150, step: 1 },
@@ -86,7 +86,7 @@ export const holidayScene: ClaimScene<TimelinePicture> = {
       title: "An expired device has another way in.",
       text: "A factory-installed identity lasts ten years and can only request a certificate.",
       price:
-        "It’s a long-lived secret to protect and revoke, and it expires too. For {lockedOut:0} devices, it ran out during the break.",
+        "It’s a long-lived secret to protect and revoke, and it expires too. It ran out during the break on {lockedOut:0} of 1,000 devices.",
       captions: { on: "**The devices come back** and use their factory identity to get a certificate." },
     },
     {
@@ -179,7 +179,8 @@ export const revocationScene: ClaimScene<TimelinePicture> = {
       label: "Ask every time",
       title: "Dana is stopped at once, and so is everyone else at B.",
       text: "Server B can’t get a response from Permissions, so it approves nothing.",
-      price: "{failed:0} refunds from other users fail, and every check takes a round trip.",
+      price:
+        "{failed:0 refund from another user fails|refunds from other users fail}, and every check takes a round trip.",
       captions: {
         start: "Each server asks Permissions about every refund.",
         removed: "**Dana is removed.** Server A denies her refunds, and B can’t check anyone’s.",
@@ -190,7 +191,8 @@ export const revocationScene: ClaimScene<TimelinePicture> = {
       label: "The copy expires",
       title: "Server B trusts its copy for {maxAge} s, and then stops.",
       text: "However long the link is down, Dana’s access ends within {maxAge} s.",
-      price: "Dana can keep her access for up to {maxAge} s, and {failed:0} refunds from other users fail.",
+      price:
+        "Dana can keep her access for up to {maxAge} s, and {failed:0 refund from another user fails|refunds from other users fail}.",
     },
   ],
 };

@@ -13,7 +13,7 @@ const start = { run: 0, changes: {} };
 it("replaces scripted text with computed text once a slider moves, and restores it", () => {
   const moved = moveSlider(data, start, "stale", 2);
   const { label, result, title, captions, picture } = shot.open(moved);
-  expect([label, result, title]).toEqual(["Your settings", "1 of 100 clusters get the bad change", ""]);
+  expect([label, result, title]).toEqual(["Your settings", "The bad change reaches 1 of 100 clusters", ""]);
   expect(captions).toEqual(claim.scene!.liveCaptions);
   expect(picture).toMatchObject({ contrast: undefined });
   expect(shot.open(moveSlider(data, moved, "stale", 20)).title).toBe(claim.scene!.why.title);

@@ -69,6 +69,7 @@ function drawSide(frame: Frame, side: number, addresses: readonly number[]): str
   const wingY = toY(phonesNear + Math.ceil(picture.phones / columns) * rowHeight + 6) + 4;
   const quota = (picture.pool * picture.quota) / 100;
   const labelY = toY((tableFar + serverFar) / 2) + 4;
+  const free = quota - addresses.length;
   return (
     band(1, width - 2, serverNear, serverFar, "box actor", 6) +
     band(9, width - 18, tableNear, tableFar, "box") +
@@ -76,7 +77,12 @@ function drawSide(frame: Frame, side: number, addresses: readonly number[]): str
     offer +
     ticks.join("") +
     text(9, labelY, side === 0 ? "East" : "West", "bold halo") +
-    text(width - 9, labelY, `thinks **${quota - addresses.length}** of its ${quota} are free`, "small end muted halo") +
+    text(
+      width - 9,
+      labelY,
+      `thinks **${free}** of its ${quota} ${free === 1 ? "is" : "are"} free`,
+      "small end muted halo",
+    ) +
     text(
       0,
       wingY,

@@ -38,7 +38,7 @@ function drawResponse({ picture, time, width, left }: Frame, { name, at }: MarkE
   });
   const tokens = count((time - at) * picture.tokenRate);
   const isChat = name === "chat";
-  const label = isNarrow(width) && !isChat ? tokens : `${name}, ${tokens} tokens`;
+  const label = isNarrow(width) && !isChat ? tokens : `${name}, ${tokens} ${tokens === "1" ? "token" : "tokens"}`;
   return (
     drawRequest(name, left + 18, y, isChat ? "ok" : "ink") +
     path(words.join(""), `line ${isChat ? "ok" : "idle"}`, 4.5) +

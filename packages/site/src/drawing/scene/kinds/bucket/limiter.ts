@@ -41,7 +41,7 @@ export function drawLimiter(picture: LimiterPicture, view: SceneView): DrawFrame
     svg += text(
       gate,
       surface - 12,
-      tokens ? `${tokens} tokens` : "empty",
+      tokens ? `${tokens} ${tokens === 1 ? "token" : "tokens"}` : "empty",
       `middle halo ${tokens ? "muted" : "bad bold"}`,
     );
     svg +=
