@@ -582,12 +582,14 @@ shortBook:
 meeting:
   - id: backups
     group: Robust
+    startHere: true
     brief: cases/outages-replayed
     check: answers/how-often-should-we-back-up-and-how-do-we-know-that-it-works
     rehearsal: deleted-data
     decision: what-saved-means
   - id: rollouts
     group: Robust
+    startHere: true
     brief: change/configuration-rollout
     check: answers/how-big-should-a-canary-be-and-how-long-should-it-run
     decision: blast-radius
@@ -598,6 +600,7 @@ meeting:
     rehearsal: checkout
   - id: breaches
     group: Secure
+    startHere: true
     brief: secure/how-a-breach-spreads
     check: secure/how-a-breach-spreads#a-one-page-threat-model
   - id: access

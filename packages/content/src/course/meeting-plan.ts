@@ -13,7 +13,7 @@ const linkEntries = {
 };
 
 export const meetingSchema = v.array(
-  v.strictObject({ id: keySchema, group: textSchema, ...linkEntries }),
+  v.strictObject({ id: keySchema, group: textSchema, startHere: v.optional(v.boolean()), ...linkEntries }),
   "expected a list of questions",
 );
 
@@ -31,7 +31,7 @@ export type PlannedQuestion = v.InferOutput<typeof meetingSchema>[number] & {
   readonly isSwapped?: boolean;
 };
 
-/** Replaces one question. The new one takes its ID and position, but none of its links. */
+/** Replaces one question. The new one takes its ID, position, and `startHere`, but none of its links. */
 export function swapQuestion(
   questions: readonly PlannedQuestion[],
   { replace, ...links }: v.InferOutput<typeof meetingSwapsSchema>[number],
@@ -43,6 +43,8 @@ export function swapQuestion(
     report(new ContentError(location, `The meeting has no question "${replace}".`, suggestNames(replace, ids)));
   }
   return questions.map((question) =>
-    question.id === replace ? { id: replace, group: question.group, ...links, location, isSwapped: true } : question,
+    question.id === replace
+      ? { id: replace, group: question.group, startHere: question.startHere, ...links, location, isSwapped: true }
+      : question,
   );
 }

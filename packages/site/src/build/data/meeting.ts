@@ -28,6 +28,8 @@ interface Brief {
 export interface MeetingQuestion {
   readonly id: string;
   readonly group: string;
+  /** Whether to ask it when there's only time for a few. */
+  readonly startHere: boolean;
   readonly brief: Brief;
   readonly checkUrl: string | undefined;
   readonly rehearsal: { readonly chapter: Chapter; readonly name: string } | undefined;
@@ -120,14 +122,14 @@ function findDecision(wanted: string, book: SiteBook, report: Report): MeetingQu
 }
 
 function readQuestion(planned: PlannedQuestion, book: SiteBook, report: Report): MeetingQuestion | undefined {
-  const { id, group, check, rehearsal, decision } = planned;
+  const { id, group, startHere = false, check, rehearsal, decision } = planned;
   const brief = findBrief(planned.brief, book, report);
   const links = {
     checkUrl: findCheckUrl(check, book, report),
     rehearsal: rehearsal === undefined ? undefined : findRehearsal(rehearsal, book, report),
     decision: decision === undefined ? undefined : findDecision(decision, book, report),
   };
-  return brief && { id, group, brief, ...links };
+  return brief && { id, group, startHere, brief, ...links };
 }
 
 /** Returns the questions that have a brief, each with the links that resolve. */

@@ -24,6 +24,24 @@ it("asks nine questions in their briefs' words", () => {
   }
 });
 
+const listMarked = (page: string): string[] =>
+  [...page.matchAll(/id="ask-(\w+)"><mark[^>]*>Start here/g)].map(([, id]) => id!);
+const readShortVersion = (page: string) => /ten minutes,<\/b> (.*)<\/p>/.exec(page)?.[1]!.replaceAll(/<.*?>/g, "");
+
+it("marks three questions to start with", () => {
+  expect(listMarked(html)).toEqual(["backups", "rollouts", "breaches"]);
+  expect(readShortVersion(html)).toBe("start with questions 1, 2, and 4.");
+});
+
+it.each([
+  [1, "start with questions 1 and 3."],
+  [2, "start with question 2."],
+  [4, undefined],
+])("renumbers the questions to start with if an edition drops the first %i", (dropped, expected) => {
+  const meeting = book.course.meeting.slice(dropped);
+  expect(readShortVersion(buildSummaryPage({ ...book, course: { ...book.course, meeting } }).html)).toBe(expected);
+});
+
 it("links the question about backups to a brief that's titled for them", () => {
   const { brief } = readMeeting(book).questions.find(({ id }) => id === "backups")!;
   expect(findLinks("Brief")).toContain(brief.url);

@@ -10,7 +10,7 @@ import { formatMemo } from "../../features/decision/memo.ts";
 import { assertLeadersPagesHonest, listExtraRuns } from "../data/leader-checks.ts";
 import { readStoredRuns } from "../data/leader-runs.ts";
 import { book } from "../data/site-book.fixture.ts";
-import { formatLeadersNumbers, listDecisions } from "./leaders-section.ts";
+import { formatLeadersNumbers, listDecisions, renderComparison } from "./leaders-section.ts";
 import { renderOptions } from "./render-options.ts";
 
 const chapters = book.parts.flatMap((part) => part.chapters);
@@ -22,6 +22,16 @@ const today = "2027-03-01";
 it("has a stored result for every extra run, and no others", () => {
   const keys = listExtraRuns(book).map(({ key }) => key);
   expect(Object.keys(readStoredRuns()), "Run: npm run store-runs").toEqual(keys);
+});
+
+it("says that a brief's numbers are an example before it shows any", () => {
+  const pictures = chapters.flatMap((chapter) =>
+    chapter.blocks.flatMap((block) =>
+      block.kind === "lens" && block.comparison ? renderComparison(block.comparison, chapter, book) : [],
+    ),
+  );
+  expect(pictures.length).toBeGreaterThan(0);
+  for (const html of pictures) expect(html.split("<table>")[0]).toContain("numbers that we chose");
 });
 
 it("gives every chapter one brief or one decision", () => {

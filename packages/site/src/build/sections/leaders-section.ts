@@ -141,7 +141,7 @@ export function renderComparison(comparison: Comparison, chapter: Chapter, sourc
     return `<tr><th scope="row">${escapeHtml(name)}</th>${cells.join("")}</tr>`;
   });
   const header = measures.map(({ label }) => `<th scope="col">${escapeHtml(label)}</th>`).join("");
-  return `<div class="comparison not-content"><table><thead><tr><td></td>${header}</tr></thead><tbody>${rows.join("")}</tbody></table><p>A simulated example with numbers that we chose. It shows what can happen, not how often.</p></div>`;
+  return `<div class="comparison not-content"><p>A simulated example with numbers that we chose. It shows what can happen, not how often.</p><table><thead><tr><td></td>${header}</tr></thead><tbody>${rows.join("")}</tbody></table></div>`;
 }
 
 /** Formats a brief's picture or a decision's options as Markdown. Returns an empty string for any other box. */
