@@ -45,9 +45,11 @@ function takeId(id: string, takenIds: Set<string>, location: SourceLocation): vo
 
 function readQuestion(node: ContainerDirective, path: string, { claims }: Vocabulary, takenIds: Set<string>): Question {
   const location = locateNode(node, path);
-  const optional = ["id", "claim", "goal", "section", "formerly", "accept", "max", "unit"] as const;
-  const { id, claim: name, goal, section, formerly, ...bar } = parseAttributes(node, [], location, optional);
+  const optional = ["id", "claim", "goal", "section", "hides", "formerly", "accept", "max", "unit"] as const;
+  const { id, claim: name, goal, section, hides, formerly, ...bar } = parseAttributes(node, [], location, optional);
   if (id !== undefined) takeId(id, takenIds, location);
+  if (hides !== undefined && hides !== "next-section")
+    throw new ContentError(location, `A question can't hide "${hides}".`, 'Write hides="next-section", or omit it.');
   const claim = name === undefined ? undefined : resolveClaimId(claims, name, location);
   const { children, position } = node;
   const choices = children[1]?.type === "list" ? children[1] : undefined;
@@ -67,7 +69,18 @@ function readQuestion(node: ContainerDirective, path: string, { claims }: Vocabu
     delete choice.data?.hProperties;
   }
   const [sections, formerIds] = [section, formerly].map((ids) => ids?.trim().split(/\s+/));
-  return { type: "question", claim, goal, grading, sections, formerly: formerIds, children, position };
+  const hidesNextSection = hides !== undefined;
+  return {
+    type: "question",
+    claim,
+    goal,
+    grading,
+    sections,
+    hidesNextSection,
+    formerly: formerIds,
+    children,
+    position,
+  };
 }
 
 /**

@@ -29,6 +29,16 @@ test("doesn't link to a run whose claim an edition hides or changes", () => {
   expect(renderChapter(rerun, options).html).toMatch(/this edition’s numbers.*It is 99%\./s);
 });
 
+test("asks a page to hide the next section, but leaves its text in every format", () => {
+  const hiding = parseFixture(write(question.replace('"twenty"', '"twenty" hides="next-section"')));
+  const { html } = renderChapter(hiding, options);
+  expect(html).toContain("data-hides-next-section");
+  expect(html.replace(' data-hides-next-section=""', "")).toBe(renderChapter(chapter, options).html);
+  const paper = { ...options, medium: "paper" } as const;
+  expect(renderChapter(hiding, paper).html).toBe(renderChapter(chapter, paper).html);
+  expect(() => parseFixture(write(question.replace('"twenty"', '"twenty" hides="limits"')))).toThrow(/hide "limits"/);
+});
+
 const choices = question.replace("\n\nIt", "\n\n- [ ] Worse\n- [x] Better\n\nIt");
 const bar = question.replace('"twenty"', '"twenty" accept="97..99" max=100 unit="%"');
 const render = (text: string): string => renderChapter(parseFixture(write(text)), options).html;

@@ -127,6 +127,7 @@ export const german: UiText = {
     simulated: "In der Simulation gemessen",
     explore: "Andere Zahlen ausprobieren",
     back: "Zurück zur Antwort",
+    skip: "Frage überspringen und weiterlesen",
   },
   figure: {
     name: "Abbildung",
