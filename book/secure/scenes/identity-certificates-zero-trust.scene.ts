@@ -4,7 +4,7 @@ export const holidayScene: ClaimScene<TimelinePicture> = {
   title: "Devices come back from a long break",
   setup:
     "Each device renews its certificate two-thirds of the way through its lifetime, and needs a valid one to do it.",
-  result: "Out of 1,000 devices, {lockedOut:0 is|are} locked out",
+  result: "The break locks out {lockedOut:0} of 1,000 devices",
   sliders: [
     { parameter: "off", label: "Turned off for", from: 0, to: 70, step: 7 },
     { parameter: "life", label: "Certificates last", from: 30, to: 150, step: 1 },
