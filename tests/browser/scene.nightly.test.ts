@@ -24,7 +24,7 @@ describe.skipIf(whyNoChromium !== undefined)(`a scene ${whyNoChromium ?? ""}`.tr
       expect(await readScene(page)).toContain("The caches hide the damage");
       expect(await readScene(page)).not.toContain("Price:");
       await page.getByRole("slider", { name: "Caches last" }).press("Home");
-      await expect.poll(() => readScene(page)).toContain("Your settings: 1 of 100 clusters");
+      await expect.poll(() => readScene(page)).toContain("Your settings: The bad change reaches 1 of 100 clusters");
       expect(await readScene(page)).not.toContain("hide the damage");
       expect(await readScene(page)).toContain("The first gate sees the errors");
       await page.getByRole("radio", { name: "No fix" }).press("ArrowRight");

@@ -306,7 +306,9 @@ ${brief("What do our racks cost?").replaceAll(/^/gm, "      ")}`;
     ],
   ]);
   const { html } = buildSummaryPage(book);
-  expect(html).toMatch(/"ask-backups">Is loss &lt; noise\?.*radios\/#b-\w+" aria-describedby="ask-backups">How to/s);
+  expect(html).toMatch(
+    /"ask-backups"><mark[^>]*>Start here<\/mark> Is loss &lt; noise\?.*radios\/#b-\w+" aria-describedby="ask-backups">How to/s,
+  );
   expect(html).toMatch(/"ask-retries">Who can turn off.*"ask-bill">What do our racks cost\?.*Who sheds load\?/s);
   expect(html).not.toMatch(/ask-tenants|"ask-backups">Rehearse/);
   const problems = warnings.map(({ problem }) => problem).filter((problem) => !problem.includes("isn't pinned"));
