@@ -20,7 +20,7 @@ async function playScene(page: Page): Promise<string> {
   await page.waitUntil("the scene plays", async () => (await readSlider(page, ".scene-scrub")) > start);
   await page.click(".scene-slider [name=stale]");
   await page.press(keys.home);
-  const result = await page.read(".scene-outcome", /Your settings: 1 of 100 clusters/);
+  const result = await page.read(".scene-outcome", /Your settings: The bad change reaches 1 of 100 clusters/);
   await page.click(".scene-fixes label", "Query DNS directly");
   await page.read('.scene[data-drawn="1"] .scene-outcome', /Price: /);
   return result;
