@@ -40,7 +40,8 @@ async function runClaim(page: Page): Promise<string> {
   await page.waitUntil("the run's figure is drawn", () =>
     page.evaluate(() => document.querySelector(".claim-series svg") !== null),
   );
-  await page.waitForDiscussion();
+  // An evidence page has no discussion footer, and a static site has no discussion at all.
+  await page.read(`#claim-${id} [data-thread-ui], [data-static-root] h1`);
   return `trace ${trace}, the same as Node's`;
 }
 
