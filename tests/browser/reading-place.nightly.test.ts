@@ -7,7 +7,8 @@ const site = useSite();
 const first = "/physics/why-more-than-one-machine/";
 const long = "/physics/replication/";
 const placeKey = `fieldbook-position:${long}`;
-const [pauseMs, stayMs] = [1_000, 11_000];
+const pauseMs = 1_000;
+const stayMs = 11_000;
 
 /** Opens a page on a phone, with a clock that only moves when the test waits. */
 const visit = (path: string, action: (page: Page) => Promise<void>): Promise<void> =>
@@ -88,6 +89,19 @@ describe.skipIf(whyNoChromium !== undefined)("the reader's place", () => {
       expect(await readContinue(page)).toEqual(continuesAt(`${first}#a-standby`));
       await scrollTo(page, "multi-leader-replication", pauseMs);
       expect(await readContinue(page)).toEqual(continuesAt(`${long}#multi-leader-replication`));
+    });
+  });
+
+  it("doesn't move to an optional chapter", async () => {
+    await visit(first, async (page) => {
+      const optional = "/physics/crdts-and-working-offline/";
+      await scrollTo(page, "a-standby", pauseMs);
+      await page.goto(site.url + optional);
+      await scrollTo(page, "merging-counters", stayMs);
+      expect(await page.evaluate(`localStorage.getItem("fieldbook-position:${optional}")`)).toBe("merging-counters");
+      expect(await page.evaluate('localStorage.getItem("fieldbook-last-chapter")')).toBe(
+        `chapter:${first.slice(1, -1)}`,
+      );
     });
   });
 

@@ -82,11 +82,23 @@ describe.skipIf(whyNoChromium !== undefined)("the questions outside the Practice
     });
   });
 
+  it("leave no empty section if the only one is already known", async () => {
+    await site.visit("/physics/why-more-than-one-machine/", {}, async (page) => {
+      await answer(page.locator("#asked-097c8c7d0bcb"), "right");
+      // An edition can remove a lesson's own question. This does so before the page's scripts run.
+      await page.addInitScript(`document.addEventListener("readystatechange", () =>
+        document.querySelector(".recall-item:not([data-asks-again])")?.remove())`);
+      await page.goto(`${site.url}/robust/timeouts-retries-idempotency/`);
+      await expect.poll(() => page.locator(".recall").isVisible()).toBe(false);
+    });
+  });
+
   it("end the warm-up with a tally of first tries, which survives a reload", async () => {
     await site.visit("/about/", { viewport: narrow }, async (page) => {
       await store(page, markRead("operate/queues", "operate/error-budgets"));
       await page.goto(`${site.url}/short-book/questions/`);
-      const [questions, tally] = [page.locator(".refresher[data-ready] .question"), page.locator(".recall-tally")];
+      const questions = page.locator(".refresher[data-ready] .question");
+      const tally = page.locator(".recall-tally");
       await answer(questions.nth(0), "wrong");
       await questions.nth(0).getByRole("button", { name: "Try again" }).click();
       await answer(questions.nth(0), "right");

@@ -13,6 +13,7 @@ beforeEach(() => {
 afterEach(() => {
   vi.unstubAllGlobals();
   vi.useRealTimers();
+  vi.restoreAllMocks();
 });
 
 const question = { id: "a", accept: [1, 1] } as const;
@@ -53,6 +54,13 @@ it.each([
   expect(getStanding(question)).toBe(standing);
   answerAt("01T09:00", 1);
   expect([getStanding(question), localStorage.getItem(key)]).toEqual(["known", `${stored[0]!} 1`]);
+});
+
+it("counts days in the reader's time zone", () => {
+  const californiaOffsetMinutes = 480;
+  vi.spyOn(Date.prototype, "getTimezoneOffset").mockReturnValue(californiaOffsetMinutes);
+  answerAt("02T02:00Z", 1);
+  expect(localStorage.getItem(`${key}:right-on`)).toBe("2027-03-01");
 });
 
 it("exports and resets the days, under the prefix that earlier releases accept", () => {
