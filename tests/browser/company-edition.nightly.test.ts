@@ -92,7 +92,8 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
     await cy.evaluate(
       'for (const part of document.querySelectorAll(".site-logo, .site-place")) part.append(" long".repeat(12))',
     );
-    const [place, tabs] = [await cy.locator(".site-place").boundingBox(), await cy.locator(".site-tabs").boundingBox()];
+    const place = await cy.locator(".site-place").boundingBox();
+    const tabs = await cy.locator(".site-tabs").boundingBox();
     await cy.setViewportSize(viewport);
     expect(place!.x + place!.width).toBeLessThan(tabs!.x);
   });

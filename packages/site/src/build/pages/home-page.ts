@@ -66,7 +66,7 @@ const editionPicture = `<figure class="door-edition" role="img" aria-label="A po
 <div class="door-edition-header"><b>Larkspur</b><u>Our pages</u><span>Chapters</span></div>
 <div><b class="door-edition-title">Postmortem: checkout timed out</b><small>Owned by the Payments team</small></div>
 <p>A new sales report <mark>locked the orders table</mark> for 40 minutes.</p>
-<p class="door-edition-comment"><b>Ada</b> Should reports use the replica?</p></figure>`;
+<p class="door-edition-comment"><b>Comment</b> Should reports use the replica?</p></figure>`;
 
 function describeEditions(): Door {
   return {
@@ -91,7 +91,8 @@ function renderEditionLine({ edition, pages }: SiteBook): string {
 
 /** Links to the comparison with real servers, unless an edition has removed that section or its chapter. */
 function renderEvidenceLink({ parts }: SiteBook): string {
-  const [chapterId, sectionId] = ["robust/metastable-failure", "a-storm-on-real-servers"];
+  const chapterId = "robust/metastable-failure";
+  const sectionId = "a-storm-on-real-servers";
   const chapter = parts.flatMap(({ chapters }) => chapters).find(({ id }) => id === chapterId);
   return chapter?.blocks.some(({ id }) => id === sectionId) === true
     ? renderArrowLink(chapterUrl(chapterId, sectionId), "See how our simulations are checked")
