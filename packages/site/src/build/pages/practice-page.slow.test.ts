@@ -45,13 +45,19 @@ it("shows two of each kind and one rehearsal, and folds the rest", () => {
   expect(unfolded.match(/href="\/practice\/rehearse-/g)).toHaveLength(1);
 });
 
+it("starts the labs where the course does", () => {
+  const firstLab = book.course.steps.find(({ kind }) => kind === "lab")!;
+  expect(html.match(/href="\/lab\/[^"]+"/)?.[0]).toBe(`href="${firstLab.url}"`);
+});
+
 it("has no anchor that a closed fold would hide", () => {
   for (const folded of html.match(/<\/summary>.*?<\/details>/gs)!) expect(folded).not.toContain(" id=");
   expect(html).toContain('<summary id="with-a-team">');
 });
 
 it("names the stored result that each puzzle, drill, and exercise shows", () => {
-  for (const id of Object.keys(puzzles)) expect(html).toContain(`href="/c/puzzle-${id}/" data-puzzle="${id}"`);
+  for (const id of Object.keys(puzzles))
+    expect(html).toContain(`href="/c/puzzle-${id}/" data-puzzle="${id}" data-progress="card:${id}"`);
   for (const { kind, id, url } of book.course.steps) {
     if (kind === "exercise") expect(html).toContain(`href="${url}" data-exercise="${id}"`);
     if (kind === "drill") expect(html).toContain(`href="${url}" data-drill="${id}" data-lost="`);
