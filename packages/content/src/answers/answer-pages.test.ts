@@ -186,14 +186,16 @@ it.each([
   expect(body.includes("runbook-outline")).toBe(hasOutline);
 });
 
-it("keeps an edited list's former ID, and still links its outline to each step", () => {
+it("keeps the former IDs of an edited list and its steps, and still links its outline to each step", () => {
   writeQueue("Use a table.\n\n1. **A**\n2. **B**\n3. **C**\n4. **D**\n5. **E**\n6. **F**");
   const { id } = listAnswerPages(assemble())[0]!.body[1]!;
   editBase(`${chapter}.md`, "brokers: queue", `b-0123456789ab: ${id}`);
   const book = assemble();
   const { body } = renderAnswer(listAnswerPages(book)[0]!, { ...book, renderClaim: () => "" });
-  expect(body).toContain(`<li id="${id}-step-1"><span id="b-0123456789ab"></span><strong>A`);
-  expect(body).toContain(`<li id="${id}-step-6"><strong>F`);
+  expect(body).toContain(
+    `<li id="${id}-step-1"><span id="b-0123456789ab-step-1"></span><span id="b-0123456789ab"></span><strong>A`,
+  );
+  expect(body).toContain(`<li id="${id}-step-6"><span id="b-0123456789ab-step-6"></span><strong>F`);
 });
 
 it("puts a bulleted list's former ID inside its first item", () => {

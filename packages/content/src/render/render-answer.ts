@@ -48,7 +48,7 @@ function wrapLastSentence(node: ElementContent): readonly ElementContent[] {
 
 /** Renders an answer for its own page. Its chapter is still the context for its recipes and test results. */
 export function renderAnswer({ chapter, heading, body, anchors }: AnswerPage, options: RenderOptions): RenderedAnswer {
-  const root = element("div", {}, layOutRunbook(renderBlocks([heading, ...body], chapter, options), body));
+  const root = element("div", {}, layOutRunbook(renderBlocks([heading, ...body], chapter, options), body, chapter));
   const citations = new CitationNumbers(chapter.sources);
   citations.rewrite(root);
   const title = root.children.find((node) => node.type === "element")!;

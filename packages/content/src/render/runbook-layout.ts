@@ -1,7 +1,7 @@
 /** Makes a long runbook easy to scan on its page. Blocks are never wrapped, because threads find them by position. */
 import type { Element, ElementContent } from "hast";
 import type { Nodes } from "mdast";
-import type { Block } from "../chapter.ts";
+import type { Block, Chapter } from "../chapter.ts";
 import { parseRunbookSteps } from "../extract/runbook-steps.ts";
 import { getStepNumber } from "../extract/runbooks.ts";
 import { isManagedServiceLine, isWarning } from "../parse/answers.ts";
@@ -78,7 +78,11 @@ function readBranch(block: Block | undefined): readonly Step[] {
 }
 
 /** Outlines a numbered list whose items all have a bold title, and gives them IDs in place. Other blocks may split it. */
-function outlineLists(body: readonly Block[], elements: ReadonlyMap<unknown, Element>): Outline | undefined {
+function outlineLists(
+  body: readonly Block[],
+  elements: ReadonlyMap<unknown, Element>,
+  formerIds: Chapter["formerIds"],
+): Outline | undefined {
   const items = body.flatMap((block, index) => {
     if (block.kind !== "list" || block.content.type !== "list" || block.content.ordered !== true) return [];
     const { children, start } = block.content;
@@ -88,13 +92,18 @@ function outlineLists(body: readonly Block[], elements: ReadonlyMap<unknown, Ele
       branch: offset === 0 ? readBranch(body[index - 1]) : [],
       number: (start ?? 1) + offset,
       title: getBoldTitle(item.children[0]),
-      properties: rendered[offset]!.properties,
+      node: rendered[offset]!,
     }));
   });
   const isOneSequence = items.every(({ number, title }, offset) => title !== undefined && number === offset + 1);
   if (items.length < minListSteps || !isOneSequence) return undefined;
-  const steps = items.flatMap(({ index, branch, number, title, properties }): readonly Step[] => {
-    properties["id"] ??= `${body[index]!.id}-step-${number}`;
+  const steps = items.flatMap(({ index, branch, number, title, node }): readonly Step[] => {
+    const { properties } = node;
+    const listId = body[index]!.id;
+    properties["id"] ??= `${listId}-step-${number}`;
+    // Editing any step changes the list's ID, but people have copied links to its steps.
+    for (const [former, current] of formerIds)
+      if (current === listId) node.children.unshift(element("span", { id: `${former}-step-${number}` }, []));
     return [...branch, { id: properties["id"], number: String(number), title: title! }];
   });
   const { index } = items[0]!;
@@ -118,11 +127,15 @@ function renderScriptToggle(block: Block, { properties }: Element): readonly Ele
 }
 
 /** Adds an outline of the steps to an answer's rendered blocks, and a toggle above each rehearsed script of several lines. */
-export function layOutRunbook(nodes: readonly ElementContent[], body: readonly Block[]): ElementContent[] {
+export function layOutRunbook(
+  nodes: readonly ElementContent[],
+  body: readonly Block[],
+  { formerIds }: Chapter,
+): ElementContent[] {
   const elements = new Map<unknown, Element>(
     nodes.filter((node) => node.type === "element").map((node) => [node.properties["id"], node]),
   );
-  const outline = outlineParagraphs(body) ?? outlineLists(body, elements);
+  const outline = outlineParagraphs(body) ?? outlineLists(body, elements, formerIds);
   // A block in a recipe or a tab isn't at the top level.
   const below = body.slice(outline?.index).find(({ id }) => elements.has(id));
   return nodes.flatMap((node): ElementContent[] => {
