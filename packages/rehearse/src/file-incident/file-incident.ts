@@ -4,5 +4,10 @@ import { createCheckoutIncident } from "./checkout-incident.ts";
 import { createShopIncident } from "./shop-incident.ts";
 
 /** Turns a team's file into an incident. Nothing runs until it's started. */
-export const createFileIncident = (file: IncidentFile): FileIncident =>
-  file.on === "checkout" ? createCheckoutIncident(file) : createShopIncident(file);
+export function createFileIncident(
+  file: IncidentFile & { readonly on?: undefined },
+): ReturnType<typeof createShopIncident>;
+export function createFileIncident(file: IncidentFile): FileIncident;
+export function createFileIncident(file: IncidentFile): FileIncident {
+  return file.on === "checkout" ? createCheckoutIncident(file) : createShopIncident(file);
+}
