@@ -18,8 +18,7 @@ export function observeRetryStorm(values: RetryStormValues, record: Recorder): A
   ] as const) {
     record({ kind: "state", at, of: "capacity", value });
   }
-  const label = `${dipSeconds} slow ${dipSeconds === 1 ? "second" : "seconds"}`;
-  record({ kind: "mark", at: from, until, name: "danger", label });
+  record({ kind: "mark", at: from, until, name: "danger", label: `${dipSeconds} slow seconds` });
   record({ kind: "mark", at: until, name: "restored" });
   const mark = markOnce(record);
   return (attempt) => {
