@@ -43,7 +43,7 @@ export const quorumReadScene: ClaimScene<ClusterPicture> = {
     {
       when: { staleReads: [1] },
       title: "A read misses a write that has already completed.",
-      text: "The write waited for {write replica|replicas} and the read for {read replica|replicas}, so they didn’t have to share one.",
+      text: "The write waited for {write} of three replicas and the read for {read}, so they didn’t have to share one.",
     },
     {
       when: { "#first-read": "v1", "#later-read": "v0" },

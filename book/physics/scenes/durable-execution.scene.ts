@@ -4,7 +4,7 @@ export const journalScene: ClaimScene<LogPicture> = {
   title: "A worker crashes halfway through an order",
   setup:
     "A journal records each finished step, so another worker can continue from the first missing one. The payment provider remembers an idempotency key for 24 hours.",
-  result: "The workers double-charge {twice:0} of 1,000 orders",
+  result: "{twice:0} of 1,000 orders are charged twice",
   sliders: [
     { parameter: "lost", label: "Steps that crash before they're recorded", from: 0, to: 10, step: 1 },
     { parameter: "retryAfter", label: "The key is sent again after", from: 0, to: 48, step: 6, onlyIf: { key: true } },

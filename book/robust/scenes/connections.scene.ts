@@ -4,7 +4,7 @@ export const shutdownScene: ClaimScene<TimelinePicture> = {
   title: "A server shuts down during a deployment",
   setup:
     "The deployment sends SIGTERM to a server and removes it from the load balancer, which takes {lag} s to notice.",
-  result: "This server refuses #refused requests, and the whole deployment fails {failed:0 request|requests}",
+  result: "This server refuses #refused requests, and all 20 servers together refuse {failed:0}",
   sliders: [
     { parameter: "lag", label: "Load balancer's lag", from: 0, to: 3, step: 1 },
     { parameter: "delay", label: "Keep serving for", from: 0, to: 5, step: 1 },

@@ -61,7 +61,7 @@ export const modelSlotsScene: ClaimScene<BatchPicture> = {
     },
     {
       title: "Reports take the slots and keep them.",
-      text: "Each report holds its slot for about a minute, so {reports} per minute need about {reports slot|slots}, and more in a burst. Chats only wait 5 s.",
+      text: "Each report holds its slot for about a minute, so {reports} per minute need about {reports} of the eight, and more in a burst. Chats only wait 5 s.",
     },
   ],
   watch: {

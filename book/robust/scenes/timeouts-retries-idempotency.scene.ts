@@ -3,7 +3,7 @@ import type { ClaimScene, TimelinePicture } from "@fieldbook/lab/internal";
 export const latePaymentScene: ClaimScene<TimelinePicture> = {
   title: "A slow payment is retried",
   setup: "The shop asks the payment API to charge a card. If it hears nothing for {timeout} ms, it retries.",
-  result: "The shop double-charges {twice:0} of 10,000 customers",
+  result: "{twice:0} of 10,000 customers are charged twice",
   sliders: [
     { parameter: "timeout", label: "Timeout", from: 150, to: 600, step: 50 },
     { parameter: "work", label: "The average payment takes", from: 30, to: 80, step: 10 },

@@ -4,7 +4,7 @@ export const holidayScene: ClaimScene<TimelinePicture> = {
   title: "Devices come back from a long break",
   setup:
     "Each device renews its certificate two-thirds of the way through its lifetime, and needs a valid one to do it.",
-  result: "The break locks out {lockedOut:0} of 1,000 devices",
+  result: "{lockedOut:0} of 1,000 devices are locked out",
   sliders: [
     { parameter: "off", label: "Turned off for", from: 0, to: 70, step: 7 },
     { parameter: "life", label: "Certificates last", from: 30, to: 150, step: 1 },
@@ -86,7 +86,7 @@ export const holidayScene: ClaimScene<TimelinePicture> = {
       title: "An expired device has another way in.",
       text: "A factory-installed identity lasts ten years and can only request a certificate.",
       price:
-        "It’s a long-lived secret to protect and revoke, and it expires too. It ran out during the break on {lockedOut:0} of 1,000 devices.",
+        "It’s a long-lived secret to protect and revoke, and it expires too. For {lockedOut:0 device|devices}, it ran out during the break.",
       captions: { on: "**The devices come back** and use their factory identity to get a certificate." },
     },
     {

@@ -84,7 +84,7 @@ describe.each(book.parts.flatMap(({ chapters }) => chapters))("$path", (chapter)
         const location = `${chapter.path}:${result.position?.start.line}: ${text}`;
         const { shown, fresh } = measure(figure!, result);
         expect.soft(quoted, location).toBe(shown?.toFixed(fraction.length));
-        if (isNone) expect.soft(shown, location).toBe(0);
+        if (isNone) expect.soft({ shown, fresh }, location).toEqual({ shown: 0, fresh: 0 });
         const tolerance = 0.2 * Number(quoted) + 10 ** -fraction.length;
         expect
           .soft(Math.abs(fresh - Number(quoted)), `${location}, but ${fresh} on other seeds`)
