@@ -18,12 +18,20 @@ async function answer(page: Page): Promise<void> {
   await findQuestion(page).getByRole("button", { name: "Check" }).click();
 }
 
+/** A thread's button, or an edition's link, can be inside the blurred text. */
+async function focusInside(page: Page): Promise<void> {
+  await findGiveaway(page).evaluate((paragraph) => {
+    paragraph.appendChild(document.createElement("button")).focus({ preventScroll: true });
+  });
+}
+
 describe.skipIf(whyNoChromium !== undefined)("the text that gives a question away", () => {
   it.each<[string, (page: Page) => Promise<unknown>]>([
     ["answers", answer],
     ["opens the answer", (page) => findQuestion(page).locator("summary").click()],
     ["skips the question", (page) => findSkip(page).press("Enter")],
     ["clicks the text", (page) => findGiveaway(page).click({ position: { x: 5, y: 5 } })],
+    ["moves the focus into the text", focusInside],
     ["scrolls past the question", (page) => page.evaluate("scrollBy(0, 700)")],
     ["follows a link to it", (page) => page.evaluate('location.hash = "counting-people-instead-of-devices"')],
   ])("is blurred until the reader %s", async (_, act) => {

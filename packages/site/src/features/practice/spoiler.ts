@@ -43,7 +43,7 @@ export function hideSpoiler(question: HTMLElement): void {
 
   for (const block of body) {
     block.setAttribute("data-spoiler", "");
-    block.addEventListener("click", reveal, { signal });
+    for (const type of ["click", "focusin"]) block.addEventListener(type, reveal, { signal });
   }
   question.after(overlay);
   verdicts.observe(question, { attributeFilter: ["data-verdict"] });
