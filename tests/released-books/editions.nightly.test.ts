@@ -290,6 +290,7 @@ course:
   why: Ours.
   meeting:
     - { replace: backups, brief: radios, check: radios#testing }
+    - { replace: rollouts, brief: change/configuration-rollout, check: radios#testing }
     - { replace: access, brief: robust/caching, check: radios#history }
   tracks: { manager: [{ chapter: robust/overload, ask: "Who sheds load?" }] }
 pages: [{ hide: secure/tenants-personal-data-audit, why: Ours. }]
@@ -306,10 +307,9 @@ ${brief("What do our racks cost?").replaceAll(/^/gm, "      ")}`;
     ],
   ]);
   const { html } = buildSummaryPage(book);
-  expect(html).toMatch(
-    /"ask-backups"><mark[^>]*>Start here<\/mark> Is loss &lt; noise\?.*radios\/#b-\w+" aria-describedby="ask-backups">How to/s,
-  );
+  expect(html).toMatch(/"ask-backups">Is loss &lt; noise\?.*radios\/#b-\w+" aria-describedby="ask-backups">How to/s);
   expect(html).toMatch(/"ask-retries">Who can turn off.*"ask-bill">What do our racks cost\?.*Who sheds load\?/s);
+  expect(html.match(/(?<=id="ask-)\w+(?="><mark)/g)).toEqual(["rollouts", "breaches"]);
   expect(html).not.toMatch(/ask-tenants|"ask-backups">Rehearse/);
   const problems = warnings.map(({ problem }) => problem).filter((problem) => !problem.includes("isn't pinned"));
   expect(problems).toEqual(['"radios#history" has no check.']);

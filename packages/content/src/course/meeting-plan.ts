@@ -31,7 +31,7 @@ export type PlannedQuestion = v.InferOutput<typeof meetingSchema>[number] & {
   readonly isSwapped?: boolean;
 };
 
-/** Replaces one question. The new one takes its ID, position, and `startHere`, but none of its links. */
+/** Replaces one question. The new one takes its ID and position, but none of its links. */
 export function swapQuestion(
   questions: readonly PlannedQuestion[],
   { replace, ...links }: v.InferOutput<typeof meetingSwapsSchema>[number],
@@ -42,9 +42,10 @@ export function swapQuestion(
   if (!ids.includes(replace)) {
     report(new ContentError(location, `The meeting has no question "${replace}".`, suggestNames(replace, ids)));
   }
-  return questions.map((question) =>
-    question.id === replace
-      ? { id: replace, group: question.group, startHere: question.startHere, ...links, location, isSwapped: true }
-      : question,
-  );
+  return questions.map((question) => {
+    if (question.id !== replace) return question;
+    // We ranked our own question, and can't know whether another one matters as much.
+    const startHere = question.brief === links.brief && question.startHere;
+    return { id: replace, group: question.group, startHere, ...links, location, isSwapped: true };
+  });
 }

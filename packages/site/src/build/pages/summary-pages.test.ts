@@ -39,7 +39,9 @@ it.each([
   [4, undefined],
 ])("renumbers the questions to start with if an edition drops the first %i", (dropped, expected) => {
   const meeting = book.course.meeting.slice(dropped);
-  expect(readShortVersion(buildSummaryPage({ ...book, course: { ...book.course, meeting } }).html)).toBe(expected);
+  const page = buildSummaryPage({ ...book, course: { ...book.course, meeting } });
+  expect(readShortVersion(page.html)).toBe(expected);
+  expect(page.eyebrow?.includes("10 or 30 minutes")).toBe(expected !== undefined);
 });
 
 it("links the question about backups to a brief that's titled for them", () => {

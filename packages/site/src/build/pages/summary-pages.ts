@@ -78,10 +78,11 @@ ${renderNumbers({ id: "", inputs: shared })}<div class="decision-buttons needs-s
 export function buildSummaryPage(book: SiteBook): Page {
   const { questions, problems } = readMeeting(book);
   if (book.edition === undefined && problems[0] !== undefined) throw problems[0];
+  const minutes = questions.some(({ startHere }) => startHere) ? "10 or 30" : "30";
   return {
     id: "summary",
     title: "Is our system robust, secure, and maintainable?",
-    eyebrow: "For leaders · 10 or 30 minutes · Prints on one page",
+    eyebrow: `For leaders · ${minutes} minutes · Prints on one page`,
     description: "One page of questions for engineers, managers, and executives to go through together.",
     html: `<div id="questions" class="meeting not-content"><span id="top-five"></span>${renderMeeting(questions, book)}</div>
 ${renderRollUp(book)}
