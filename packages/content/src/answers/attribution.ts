@@ -32,7 +32,7 @@ export const englishAttribution: AttributionText = {
 /**
  * Reports whether a paragraph is only the byline that `fieldbook docs` prints below an answer's title.
  *
- * @param companies The names that the byline may have: the edition's company, and its bases'.
+ * @param companies The names that the byline may have: the company and owner of the edition and its bases.
  */
 export function isAttribution(paragraph: string, companies: readonly string[]): boolean {
   const { stock } = englishAttribution;

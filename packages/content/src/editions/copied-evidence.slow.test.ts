@@ -180,3 +180,14 @@ it("doesn't say that a model checked a chapter with an edition's text in it", ()
   const chapter = { ...findChapter(assemble(), page)!, owner: undefined, review: undefined };
   expect(describeReview(chapter)).toBe("Not yet reviewed by a person.");
 });
+
+it("drops a byline with any name that the edition or its base goes by, and keeps one with another name", () => {
+  const formatByline = (name: string): string =>
+    `General advice from Fieldbook, drafted by an AI model. ${name} hasn’t reviewed or changed it.`;
+  const team = join(paths.tmp, "team");
+  const bylines = ["Acme", company, "Ada", "Globex"].map(formatByline);
+  writeEdition(stringify({ company }));
+  write("edition.yaml", "title: Team\nowner: Ada\nbase: ours\n", team);
+  write("pages/restart.md", ["Start.", ...bylines, "End."].join("\n\n"), team);
+  expect(listBetweenMarks(assemble(team).pages[0]!.blocks.map(({ text }) => text))).toEqual([formatByline("Globex")]);
+});

@@ -60,7 +60,7 @@ export class PageReader {
   /** The files in `answers/`. Each has its chapter's ID. */
   readonly answers: LinkSource[] = [];
   hasDiagrams = false;
-  /** The `company` of each edition, or else its `owner`. */
+  /** The `company` and `owner` of this edition and its bases. */
   readonly companies: readonly string[];
 
   constructor(companies: readonly string[]) {
