@@ -13,6 +13,12 @@ function open(id: string, run = 0, changes: Record<string, number> = {}) {
 const sumMatches = (labels: string, pattern: RegExp): number =>
   [...labels.matchAll(pattern)].reduce((sum, [, number]) => sum + Number(number), 0);
 
+it("doesn't count the lost writes while the primary is still waiting for its standby", () => {
+  const { read } = open("semi-synchronous-loses-the-last-minute");
+  expect(read(7.9)).not.toContain("5,498");
+  expect(read()).toContain("5,498");
+});
+
 describe("a picture agrees with its run once the sliders have moved", () => {
   it("moves every drawn customer once, and none between old servers on a ring", () => {
     const labels = open("one-more-server-moves-nearly-everything", 1, { servers: 3 }).read();
