@@ -45,9 +45,9 @@ it("shows two of each kind and one rehearsal, and folds the rest", () => {
   expect(unfolded.match(/href="\/practice\/rehearse-/g)).toHaveLength(1);
 });
 
-it("starts the labs where the course does", () => {
-  const firstLab = book.course.steps.find(({ kind }) => kind === "lab")!;
-  expect(html.match(/href="\/lab\/[^"]+"/)?.[0]).toBe(`href="${firstLab.url}"`);
+it("lists the labs in course order", () => {
+  const urls = book.course.steps.filter(({ kind }) => kind === "lab").map(({ url }) => url);
+  expect(html.match(/(?<=<li><a href=")\/lab\/[^"]+/g)).toEqual(urls);
 });
 
 it("has no anchor that a closed fold would hide", () => {
