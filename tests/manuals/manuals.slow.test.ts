@@ -2,7 +2,7 @@
 import { claims } from "@fieldbook/book";
 import { puzzles } from "@fieldbook/book/puzzles";
 import { assembleBook } from "@fieldbook/content";
-import { splitMarkdown } from "@fieldbook/content/internal";
+import { findRenamedId, splitMarkdown } from "@fieldbook/content/internal";
 import { readManuals } from "@fieldbook/site/internal";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
@@ -122,6 +122,16 @@ it("every page and anchor from 0.2.0 redirects to one that exists", () => {
     }),
   );
   expect(broken).toEqual([]);
+});
+
+it("every heading in 0.9.0's manuals still exists, or has a Renamed comment", () => {
+  const released = JSON.parse(read("tests/released-names/manual-anchors.json")) as Record<string, string>;
+  const missing = Object.entries(released).flatMap(([file, anchors]) =>
+    (anchors.match(/\S+/g) ?? [])
+      .filter((anchor) => !exists(`${file}#${anchor}`) && findRenamedId(read(file), anchor) === undefined)
+      .map((anchor) => `${file}#${anchor}`),
+  );
+  expect(missing).toEqual([]);
 });
 
 it("a former page still redirects a heading that was renamed after the page moved", () => {
