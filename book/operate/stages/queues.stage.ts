@@ -174,7 +174,7 @@ export const guesses: Readonly<Record<string, Guess>> = {
   "autoscaler-target": {
     claim: "a-full-server-hides-the-demand",
     question:
-      "Traffic doubles, and a new server takes three minutes to start. What's the highest target that catches up within five?",
+      "Traffic doubles, and a new server takes three minutes to start. How high can you set the target utilization and still have the autoscaler catch up within five minutes?",
     slider: slider("target", "Target utilization", [20, 90, 10], "%"),
     measures: "late",
     caption: "Minutes until every request is served again.",

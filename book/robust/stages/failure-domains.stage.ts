@@ -5,7 +5,7 @@ export const guesses: Readonly<Record<string, Guess>> = {
   "shared-downtime": {
     claim: "copies-share-causes",
     question:
-      "All twenty dependencies have two replicas. How much of a replica's downtime can be shared before the service is down more than 43 minutes a month?",
+      "All twenty dependencies have two replicas, but some failures take down both at once. We want 99.9% uptime, which allows 43 minutes of downtime a month. How much of a replica's downtime can come from those shared failures?",
     slider: slider("commonCause", "Downtime with a common cause", [0, 20, 2], "%"),
     measures: "hoursDown",
     caption: "Hours of downtime a month.",

@@ -265,7 +265,7 @@ export const guesses: Readonly<Record<string, Guess>> = {
     ...recovers,
     claim: "back-off-alone-does-not-help",
     question:
-      "Without backoff, the service survives our dip at up to 30 requests per second. How many can users send with it?",
+      "Our dip is milder than a complete stop, so without backoff, the service survives it at up to 30 requests per second. If clients use backoff, how many requests per second can users send?",
     slider: { ...offered, step: 10 },
     sweep: [100, 100, 100, 40, 0, 0, 0, 0, 0, 0],
     answer: "Still {}. Backoff changes when the retries arrive, but not how many.",

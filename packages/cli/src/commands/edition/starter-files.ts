@@ -9,8 +9,9 @@ placeholder: true # Your own index.md or readme.md replaces this page. Remove th
 This is our handbook: lessons on why systems fail, along with our own runbooks and postmortems. To change this
 introduction, edit \`pages/README.md\`.
 
-A postmortem here can be played as well as read. Its fault block breaks real servers in a sandbox, and you get the
-alert, a shell, and a grade. Try the example at the top of the [Practice page](/practice/), and then
+A postmortem here can be played as well as read. It can include a \`fault\` block, which describes how to recreate the
+outage. Fieldbook uses that block to break real servers in a sandbox. You get the alert and a shell to fix them with,
+and then a grade. Try the example at the top of the [Practice page](/practice/), and then
 [add a fault to a real postmortem](/docs/guides/rehearse-your-own/).
 `,
   "pages/postmortems/playable.md": `---

@@ -55,6 +55,6 @@ export function renderMeeting(questions: readonly MeetingQuestion[], book: SiteB
   );
   return `<p class="meeting-lead">Pick one system, and give each question three minutes. <b>The engineer</b> answers, with evidence. <b>The executive</b> decides whether a fix is worth its cost. <b>The manager</b> writes down an owner and a date. ${renderShortVersion(questions)}</p>
 ${groups.join("\n")}
-<p class="meeting-lead"><b>In the last three minutes,</b> choose at most three gaps to close, starting with what you couldn’t get back. Then set a date to ask again.</p>
+<p class="meeting-lead"><b>In the time that’s left,</b> choose at most three gaps to close, starting with any risk of permanent loss. Then set a date to ask again.</p>
 <p class="meeting-status">${describeReviews(questions)}</p>`;
 }

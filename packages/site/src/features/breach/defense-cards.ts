@@ -194,7 +194,8 @@ ${context.isStill ? bought : markup`<div class="breach-options">${left}${options
   },
 };
 
-const rootBypass = "Root also opens Deploy, where only Build’s key needs approval, and Deploy opens DNS and Firmware.";
+const rootBypass =
+  "The root key also opens Deploy, since approval only applies to Build’s key. Deploy then opens DNS and Firmware.";
 
 export const remainingPathsCard: Card = {
   title: "What’s left",
