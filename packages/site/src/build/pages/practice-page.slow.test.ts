@@ -46,7 +46,8 @@ it("shows two of each kind and one rehearsal, and folds the rest", () => {
 });
 
 it("lists the labs in course order", () => {
-  const urls = book.course.steps.filter(({ kind }) => kind === "lab").map(({ url }) => url);
+  // The probe's lab is on the Tools page instead.
+  const urls = book.course.steps.filter(({ kind, id }) => kind === "lab" && id !== "three-bugs").map(({ url }) => url);
   expect(html.match(/(?<=<li><a href=")\/lab\/[^"]+/g)).toEqual(urls);
 });
 
