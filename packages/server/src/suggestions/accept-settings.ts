@@ -22,7 +22,7 @@ export const getAcceptBranch = ({ branch }: AcceptSettings, postId: string): str
 export const acceptSettingDescriptions: readonly SettingDescription[] = [
   {
     name: "FIELDBOOK_ACCEPT_BRANCH",
-    meaning: "Branch for accepted suggestions: `main`, or a prefix such as `edits/`.",
+    meaning: "Branch for accepted suggestions, such as `main` or `review`, or a prefix such as `edits/`.",
     fallback: "no Accept button",
   },
 ];
