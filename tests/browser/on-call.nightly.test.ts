@@ -99,7 +99,10 @@ describe.skipIf(whyNoChromium !== undefined)(`an on-call drill ${whyNoChromium ?
       await expectTime(page, "3:13");
       expect(new URL(page.url()).hash).toBe("#phone.1");
       await page.goto(`${site.url}/on-call/`);
-      await page.getByText(/^✓ Played: \d+,\d{3} /).waitFor();
+      await page
+        .locator(".practice-shortcuts")
+        .getByText(/^✓ Played: \d+,\d{3} /)
+        .waitFor();
       await page.goto(`${site.url}/short-book/`);
       await expect.poll(() => page.locator('.step[data-step^="drill:"][data-done]').count()).toBe(1);
     });
