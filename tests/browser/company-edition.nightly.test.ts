@@ -201,6 +201,25 @@ describe.skipIf(whyNoChromium !== undefined)("a company's edition on a team serv
     expect(await findProblemsInAllLayouts(bob)).toEqual([]);
   });
 
+  it("reads an English item in a Hebrew list from left to right, next to its bullet", async () => {
+    await cy.goto("/pages/runbooks/rollback/");
+    const { first, last, itemRight } = await cy.getByText("Page Bob!").evaluate((item) => {
+      const range = item.ownerDocument.createRange();
+      const measureCharacter = (index: number) => {
+        range.setStart(item.firstChild!, index);
+        range.setEnd(item.firstChild!, index + 1);
+        return range.getBoundingClientRect().right;
+      };
+      return {
+        first: measureCharacter(0),
+        last: measureCharacter("Page Bob!".length - 1),
+        itemRight: item.getBoundingClientRect().right,
+      };
+    });
+    expect(last).toBeGreaterThan(first);
+    expect(last).toBeCloseTo(itemRight, 0);
+  });
+
   it("keeps a runbook overdue after a review by someone other than its owner", async () => {
     await cy.goto(runbook);
     const footer = cy.locator(".threads-footer");

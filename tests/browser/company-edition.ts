@@ -67,7 +67,13 @@ reviewed: 2020-01-01
 
 This was a [metastable failure](/robust/metastable-failure/).
 `,
-  "pages/runbooks/rollback.md": "# Roll back a release\n\nDeploy the previous version.\n",
+  "pages/runbooks/rollback.md": `# Roll back a release
+
+Deploy the previous version.
+
+- הודיעו לצוות.
+- Page Bob!
+`,
   "pages/postmortems/checkout.md": `# Checkout was down for 27 minutes
 
 :::decision[Which fix do we fund first?]{id=checkout-fix by="VP of Engineering"}
