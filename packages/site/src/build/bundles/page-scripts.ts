@@ -31,6 +31,7 @@ export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
   "reading/reading-position.ts": [isChapter],
   "reading/tabs.ts": [hasTabs],
   "reading/offline.ts": [always],
+  "reading/keep-fields.ts": [always],
   "search/search.ts": [always],
   "navigation/client.ts": [always],
   "reading/review-due.ts": [isChapter, is("due")],
@@ -98,8 +99,8 @@ export const listPageStyles = (page: Page): readonly string[] =>
   allPageStyles.filter((sheet) => pageStyles[sheet]!.some((matches) => matches(page)));
 
 /** The scripts of the standalone claim pages. Each must also be in `pageScripts`. */
-export const embedScripts: readonly string[] = ["claim/client.ts", "scene/client.ts"];
-export const evidenceScripts: readonly string[] = ["claim/client.ts", "threads/client.ts"];
+export const embedScripts: readonly string[] = ["reading/keep-fields.ts", "claim/client.ts", "scene/client.ts"];
+export const evidenceScripts: readonly string[] = ["reading/keep-fields.ts", "claim/client.ts", "threads/client.ts"];
 
 export const listPageScripts = (page: Page): readonly string[] =>
   Object.keys(pageScripts).filter((script) => pageScripts[script]!.some((matches) => matches(page)));
