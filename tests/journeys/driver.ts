@@ -14,6 +14,8 @@ export interface InputSource {
 export interface Driver {
   readonly version: string;
   navigate(url: string): Promise<void>;
+  /** Goes back in the history. Unlike `history.back()`, it waits, so the next script can't hang in the old page. */
+  back(): Promise<void>;
   /** Evaluates an expression whose value is a string, or a promise of one. */
   evaluate(expression: string): Promise<string>;
   perform(source: InputSource): Promise<void>;

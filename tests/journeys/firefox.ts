@@ -54,6 +54,7 @@ async function launch(options: LaunchOptions): Promise<Driver> {
   return {
     version: session.capabilities.browserVersion,
     navigate: (target) => send("browsingContext.navigate", { context, url: target, wait: "complete" }),
+    back: () => send("browsingContext.traverseHistory", { context, delta: -1 }),
     async evaluate(expression) {
       const outcome = await send<Evaluation>("script.evaluate", {
         expression,

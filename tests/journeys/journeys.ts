@@ -53,9 +53,25 @@ async function search(page: Page): Promise<string> {
   const count = await page.read(".search-count", /results? for “hysteresis”/);
   await page.click(".search-results a", "hysteresis");
   await page.read(":target", /hysteresis/i);
-  await page.evaluate(() => history.back());
+  await page.back();
   await page.read(".search-count", /results? for “hysteresis”/);
+  await page.press(keys.end);
+  await page.type(" loop");
+  await page.read(".search-count", /“hysteresis loop”/);
   return count;
+}
+
+async function comeBack(page: Page): Promise<string> {
+  const slider = ".scene-slider [name=stale]";
+  await page.open("/c/dns-caches-hide-a-bad-rollout/");
+  await page.click(slider, "", 0.25);
+  await page.read(".scene-outcome", /Your settings/);
+  const position = await readSlider(page, slider);
+  await page.open("/about/");
+  await page.back();
+  await page.read(".scene-outcome", /Your settings/);
+  assert.equal(await readSlider(page, slider), position, "Back moved the slider.");
+  return `the slider was still at ${position}`;
 }
 
 /** Runs in the page. */
@@ -212,6 +228,7 @@ export const journeys: Readonly<Record<string, Journey>> = {
   scene: playScene,
   claim: runClaim,
   search,
+  back: comeBack,
   find: findInClosedTab,
   exercise: solveExercise,
   drill: playDrill,

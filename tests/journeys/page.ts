@@ -58,6 +58,11 @@ export class Page {
     });
   }
 
+  async back(): Promise<void> {
+    await this.waitForImports();
+    await this.#driver.back();
+  }
+
   /** Returns the viewport's actual width. */
   async resize({ width, height }: typeof wide): Promise<number> {
     await this.#driver.resize(width, height);

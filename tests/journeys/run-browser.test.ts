@@ -21,6 +21,7 @@ function launchFake(): Promise<Driver> {
   return Promise.resolve({
     version: "1.0",
     navigate: () => Promise.resolve(),
+    back: () => Promise.resolve(),
     evaluate: (expression) => runInNewContext(expression, globals) as Promise<string>,
     perform: () => Promise.resolve(),
     resize: () => Promise.resolve(),

@@ -40,6 +40,7 @@ async function launch({ supervisor, proxy }: LaunchOptions): Promise<Driver> {
   return {
     version: capabilities.browserVersion,
     navigate: (target) => send(`${session}/url`, { url: target }),
+    back: () => send(`${session}/back`, {}),
     evaluate,
     perform: (source) => send(`${session}/actions`, { actions: [source] }),
     async resize(width, height) {
