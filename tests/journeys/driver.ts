@@ -14,7 +14,7 @@ export interface InputSource {
 export interface Driver {
   readonly version: string;
   navigate(url: string): Promise<void>;
-  /** Goes back in the history. Unlike `history.back()`, it waits, so the next script can't hang in the old page. */
+  /** Goes back one page. After `history.back()`, WebKit can run the next script in the suspended page and hang. */
   back(): Promise<void>;
   /** Evaluates an expression whose value is a string, or a promise of one. */
   evaluate(expression: string): Promise<string>;

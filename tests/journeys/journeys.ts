@@ -55,13 +55,25 @@ async function search(page: Page): Promise<string> {
   await page.read(":target", /hysteresis/i);
   await page.back();
   await page.read(".search-count", /results? for “hysteresis”/);
+  // Typing more checks that the field kept its text and still updates the results.
   await page.press(keys.end);
   await page.type(" loop");
   await page.read(".search-count", /“hysteresis loop”/);
   return count;
 }
 
-async function comeBack(page: Page): Promise<string> {
+/** Runs in the page. */
+const readReviewService = (): string => document.querySelector<HTMLInputElement>("[name=service]")!.value;
+
+async function keepFieldsAfterBack(page: Page): Promise<string> {
+  await page.open("/readiness-review/");
+  await page.click("[name=service]");
+  await page.type("shop");
+  await page.open("/about/");
+  await page.back();
+  await page.read('readiness-review form[autocomplete="off"]');
+  assert.equal(await page.evaluate(readReviewService), "shop", "Back cleared the readiness review.");
+
   const slider = ".scene-slider [name=stale]";
   await page.open("/c/dns-caches-hide-a-bad-rollout/");
   await page.click(slider, "", 0.25);
@@ -69,9 +81,10 @@ async function comeBack(page: Page): Promise<string> {
   const position = await readSlider(page, slider);
   await page.open("/about/");
   await page.back();
+  // A reloaded page would show the default settings, so this also checks that the page was resumed.
   await page.read(".scene-outcome", /Your settings/);
   assert.equal(await readSlider(page, slider), position, "Back moved the slider.");
-  return `the slider was still at ${position}`;
+  return `kept the review's service, and the slider at ${position}`;
 }
 
 /** Runs in the page. */
@@ -228,7 +241,7 @@ export const journeys: Readonly<Record<string, Journey>> = {
   scene: playScene,
   claim: runClaim,
   search,
-  back: comeBack,
+  back: keepFieldsAfterBack,
   find: findInClosedTab,
   exercise: solveExercise,
   drill: playDrill,
