@@ -7,11 +7,11 @@
  */
 let fields: readonly Element[] = [];
 
-addEventListener("pagehide", ({ persisted }) => {
+window.addEventListener("pagehide", ({ persisted }) => {
   if (!persisted) return;
   fields = [...document.querySelectorAll('[autocomplete="off"]')];
   for (const field of fields) field.removeAttribute("autocomplete");
 });
-addEventListener("pageshow", () => {
+window.addEventListener("pageshow", () => {
   for (const field of fields) field.setAttribute("autocomplete", "off");
 });
