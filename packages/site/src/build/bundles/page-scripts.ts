@@ -100,7 +100,7 @@ export const listPageStyles = (page: Page): readonly string[] =>
 
 /** The scripts of the standalone claim pages. Each must also be in `pageScripts`. */
 export const embedScripts: readonly string[] = ["reading/keep-fields.ts", "claim/client.ts", "scene/client.ts"];
-export const evidenceScripts: readonly string[] = ["reading/keep-fields.ts", "claim/client.ts", "threads/client.ts"];
+export const evidenceScripts: readonly string[] = ["claim/client.ts", "threads/client.ts"];
 
 export const listPageScripts = (page: Page): readonly string[] =>
   Object.keys(pageScripts).filter((script) => pageScripts[script]!.some((matches) => matches(page)));
