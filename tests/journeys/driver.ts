@@ -14,7 +14,10 @@ export interface InputSource {
 export interface Driver {
   readonly version: string;
   navigate(url: string): Promise<void>;
-  /** Goes back one page. After `history.back()`, WebKit can run the next script in the suspended page and hang. */
+  /**
+   * Goes back one page. Use this instead of `history.back()`, after which WebKit can run the next script in the
+   * suspended page and hang.
+   */
   back(): Promise<void>;
   /** Evaluates an expression whose value is a string, or a promise of one. */
   evaluate(expression: string): Promise<string>;

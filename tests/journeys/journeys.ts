@@ -71,6 +71,7 @@ async function keepFieldsAfterBack(page: Page): Promise<string> {
   await page.type("shop");
   await page.open("/about/");
   await page.back();
+  // keep-fields.ts removes the attribute while the page is cached, and has to restore it.
   await page.read('readiness-review form[autocomplete="off"]');
   assert.equal(await page.evaluate(readReviewService), "shop", "Back cleared the readiness review.");
 
@@ -84,7 +85,7 @@ async function keepFieldsAfterBack(page: Page): Promise<string> {
   // A reloaded page would show the default settings, so this also checks that the page was resumed.
   await page.read(".scene-outcome", /Your settings/);
   assert.equal(await readSlider(page, slider), position, "Back moved the slider.");
-  return `kept the review's service, and the slider at ${position}`;
+  return `kept the readiness review's service name and the slider position (${position})`;
 }
 
 /** Runs in the page. */
