@@ -5,11 +5,12 @@ import { useSite } from "./site-visits.ts";
 
 const site = useSite();
 
-const claimPath = "/c/dip-with-naive-retries/";
+/** This claim has a slider, which its evidence page leaves out. */
+const claimPath = "/c/five-untried-backups/";
 
 /**
- * Runs in the page. Counts the `autocomplete="off"` fields after each event. It's synchronous because `pageshow`
- * reloads a page that has a pending import.
+ * Runs in the page. Counts the `autocomplete="off"` fields after each event. It's synchronous because track-import.ts
+ * reloads the page on `pageshow` if an import is pending.
  */
 const countFieldsAfterEvents = `{
   const count = () => document.querySelectorAll('[autocomplete="off"]').length;
