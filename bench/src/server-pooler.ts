@@ -27,7 +27,11 @@ export async function measurePooler(
   const dir = mkdtempSync(join(tmpdir(), "fieldbook-bench-pooler-"));
   cleanup.defer(() => rmSync(dir, { recursive: true }));
   const prepare = async (databaseUrl: string) => {
-    const server = await startServer({ FIELDBOOK_DATA: dir, FIELDBOOK_LOG: "off", DATABASE_URL: databaseUrl });
+    const server = await startServer({
+      FIELDBOOK_DATA: dir,
+      FIELDBOOK_LOG: "off",
+      FIELDBOOK_DATABASE_URL: databaseUrl,
+    });
     cleanup.defer(() => server.stop());
     return seedWorkloads(server.url);
   };

@@ -92,7 +92,14 @@ export const benchmarkServer: Bench = async (options, listener) => {
   const rows = [...(await measureStore("SQLite", {}, options, listener))];
   const postgres = await startPostgres();
   try {
-    rows.push(...(await measureStore("PostgreSQL", { DATABASE_URL: await postgres.newDatabase() }, options, listener)));
+    rows.push(
+      ...(await measureStore(
+        "PostgreSQL",
+        { FIELDBOOK_DATABASE_URL: await postgres.newDatabase() },
+        options,
+        listener,
+      )),
+    );
     rows.push(...(await measurePooler(postgres, options, listener)));
   } finally {
     await postgres.stop();

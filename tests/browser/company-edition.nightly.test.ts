@@ -51,8 +51,8 @@ async function startServer(): Promise<string> {
     FIELDBOOK_ACCOUNTS: "on",
     FIELDBOOK_URL: url,
     FIELDBOOK_SECRET: "only for tests, 0123456789abcdefghij",
-    SMTP_URL: smtp.url,
-    MAIL_FROM: "handbook@example.org",
+    FIELDBOOK_SMTP_URL: smtp.url,
+    FIELDBOOK_MAIL_FROM: "handbook@example.org",
   };
   server = spawn(process.execPath, [fieldbookScript, "serve", dir, "--port", port], {
     env: { ...process.env, ...settings },

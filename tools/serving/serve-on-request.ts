@@ -23,8 +23,8 @@ const env = { ...process.env, MALLOC_ARENA_MAX: undefined, ...buildEnvironment()
 function previewClone(): PendingSite {
   // Comments would otherwise be moved to match drafts.
   process.env["FIELDBOOK_DATA"] = join(workDir, "data");
-  delete process.env["DATABASE_URL"];
-  delete process.env["DATABASE_URL_FILE"];
+  delete process.env["FIELDBOOK_DATABASE_URL"];
+  delete process.env["FIELDBOOK_DATABASE_URL_FILE"];
   const sources = ["book", "docs", "packages"].map((name) => repoPath(name));
   const editions = listEditionDirs(process.env["FIELDBOOK_EDITION"]);
   return startPreview({ dir, env, reloadScript: reloadScriptUrl }, [...sources, ...editions]);

@@ -31,8 +31,8 @@ const memoryDir = makeMemoryDir();
 const env = {
   ...(testsPackage && { TEST_INSTALLED_CLI: await installCli() }),
   // The commands that tests start would inherit these, and migrate or restore over the developer's own database.
-  DATABASE_URL: undefined,
-  DATABASE_URL_FILE: undefined,
+  FIELDBOOK_DATABASE_URL: undefined,
+  FIELDBOOK_DATABASE_URL_FILE: undefined,
   TEST_TIERS: tiers.join(","),
   TEST_UNFILTERED: String(vitestArgs.length === 0),
   NODE_COMPILE_CACHE: compileCache,

@@ -32,7 +32,7 @@ export function findSqliteWarning(
   environment: Environment,
   { node, sqlite = "" }: { readonly node: string; readonly sqlite?: string | undefined } = process.versions,
 ): string | undefined {
-  const usesPostgres = Boolean(environment["DATABASE_URL"] || environment["DATABASE_URL_FILE"]);
+  const usesPostgres = Boolean(environment["FIELDBOOK_DATABASE_URL"] || environment["FIELDBOOK_DATABASE_URL_FILE"]);
   // `assertServerNode` reports a Node that's too old to open the data at all.
   if (usesPostgres || isOlder(node, "24") || !(isOlder(node, "24.15.0") || isOlder(sqlite, "3.51.3"))) return undefined;
   return `Warning: Node ${node} has SQLite ${sqlite}. In rare cases, SQLite before 3.51.3 corrupts the data when a backup or another data command runs while the server is writing. Upgrade to an official build of Node 24.15 or later.\n`;

@@ -261,7 +261,7 @@ describeEachStore(
       database.crashWhen((packet) => packet.includes("lock table published_page"));
       await expect(serve()).rejects.toMatchObject({
         name: "StoreError",
-        message: expect.stringContaining("check DATABASE_URL") as string,
+        message: expect.stringContaining("check FIELDBOOK_DATABASE_URL") as string,
       });
     });
   },

@@ -104,7 +104,7 @@ export async function classifyError(store: Pick<Store, "ping">, error: unknown):
     retrySeconds: databaseRetrySeconds,
     blocksReading: true,
     operatorHint: markup`The server recovers as soon as the database does; no restart is needed. Check whether PostgreSQL
-      is running and accepts connections at <code>DATABASE_URL</code>, or, with SQLite, whether the disk holding <code>FIELDBOOK_DATA</code>
+      is running and accepts connections at <code>FIELDBOOK_DATABASE_URL</code>, or, with SQLite, whether the disk holding <code>FIELDBOOK_DATA</code>
       is available and has free space. The server's log has the cause, and <a href="/readyz">/readyz</a> shows when the database is available again.`,
   };
 }

@@ -36,7 +36,7 @@ const locatePersonal = ({ dataDir }: StoreSettings): StoreSettings => ({ dataDir
 
 /** Starts a server the way `fieldbook open` does. */
 async function openLocally({ dataDir, databaseUrl }: StoreSettings, accounts?: string) {
-  const given = { FIELDBOOK_DATA: dataDir, DATABASE_URL: databaseUrl, FIELDBOOK_ACCOUNTS: accounts };
+  const given = { FIELDBOOK_DATA: dataDir, FIELDBOOK_DATABASE_URL: databaseUrl, FIELDBOOK_ACCOUNTS: accounts };
   const notices: string[] = [];
   const environment = await avoidTeamData(given, (line) => notices.push(line));
   writeFileSync(join(dataDir, "index.html"), "");
@@ -84,7 +84,7 @@ describeEachStore(({ kind, newSettings }) => {
     await addTeam(location);
     await addThreads(personal, "Mine");
     const outcome = await openLocally(location).then(({ titles }) => titles, String);
-    // DATABASE_URL is never replaced by another database.
+    // FIELDBOOK_DATABASE_URL is never replaced by another database.
     expect(outcome).toEqual(kind === "sqlite" ? ["Mine"] : expect.stringContaining(`are in ${personal.dataDir}`));
     expect(await openLocally(location, "off")).toMatchObject({
       titles: [teamThread],

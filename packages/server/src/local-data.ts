@@ -7,8 +7,8 @@ import type { Environment, Settings } from "./settings.ts";
 export const useSqliteIn = (dir: string, environment: Environment): Environment => ({
   ...environment,
   FIELDBOOK_DATA: dir,
-  DATABASE_URL: undefined,
-  DATABASE_URL_FILE: undefined,
+  FIELDBOOK_DATABASE_URL: undefined,
+  FIELDBOOK_DATABASE_URL_FILE: undefined,
 });
 
 /** The database code is slow to load, so a first start skips it. Opening a missing SQLite file would also create it. */
@@ -22,14 +22,14 @@ const isUsedByServe = (dataDir: string): boolean => existsSync(join(dataDir, "se
 
 /** Explains why a server without accounts won't show this database, and the ways to continue. */
 export function describeTeamData({ dataDir, databaseUrl }: Settings): string {
-  const location = databaseUrl === undefined ? `The database in ${dataDir}` : "The database at DATABASE_URL";
+  const location = databaseUrl === undefined ? `The database in ${dataDir}` : "The database at FIELDBOOK_DATABASE_URL";
   const withoutSignIn = isUsedByServe(dataDir)
     ? "run fieldbook serve with FIELDBOOK_ACCOUNTS=off"
     : "set FIELDBOOK_ACCOUNTS=off";
   return [
     `${location} has a team's accounts, so its threads are private, but this server has no sign-in.`,
     "  To require sign-in, run fieldbook serve, or set FIELDBOOK_ACCOUNTS=on.",
-    `  To keep your own comments separately, ${databaseUrl === undefined ? "" : "unset DATABASE_URL and "}set FIELDBOOK_DATA=${join(dataDir, "personal")}.`,
+    `  To keep your own comments separately, ${databaseUrl === undefined ? "" : "unset FIELDBOOK_DATABASE_URL and "}set FIELDBOOK_DATA=${join(dataDir, "personal")}.`,
     `  If the team has stopped using accounts, ${withoutSignIn}. Anyone on this machine can then read and change its threads.`,
   ].join("\n");
 }
@@ -64,7 +64,7 @@ export async function chooseLocalData(environment: Environment, write: (line: st
   const hasDroppedAccounts = accounts === "off" && !isUsedByServe(dataDir);
   const hasTeam = !hasDroppedAccounts && (await hasStoredRows(settings, "user"));
   if (databaseUrl === undefined && hasTeam && hasPersonalContent) return usePersonal();
-  const notice = `Comments that you made earlier are in ${personalDir}. To open them, set FIELDBOOK_DATA to that directory, without DATABASE_URL.`;
+  const notice = `Comments that you made earlier are in ${personalDir}. To open them, set FIELDBOOK_DATA to that directory, without FIELDBOOK_DATABASE_URL.`;
   if (hasTeam) throw new SettingsError(describeTeamData(settings) + (hasPersonalContent ? `\n${notice}` : ""));
   if (hasPersonalContent) write(`${notice}\n`);
   return hasDroppedAccounts ? environment : { ...environment, FIELDBOOK_ACCOUNTS: undefined };

@@ -6,7 +6,7 @@ import { readSettings, SettingsError } from "./settings.ts";
 
 describe("settings", () => {
   it("default to a single local user", () => {
-    const settings = readSettings({ HOME: "/srv/ada", DATABASE_URL: "" });
+    const settings = readSettings({ HOME: "/srv/ada", FIELDBOOK_DATABASE_URL: "" });
     expect(settings.dataDir).toMatch(/\/\.local\/share\/fieldbook$/);
     expect(settings).toEqual({ dataDir: settings.dataDir, connections: 10 });
   });
@@ -15,12 +15,12 @@ describe("settings", () => {
     expect(
       readSettings({
         FIELDBOOK_DATA: "/var/lib/fieldbook",
-        DATABASE_URL: "postgres://a:b@db/fieldbook",
-        DATABASE_CONNECTIONS: "20",
+        FIELDBOOK_DATABASE_URL: "postgres://a:b@db/fieldbook",
+        FIELDBOOK_DATABASE_CONNECTIONS: "20",
         FIELDBOOK_URL: "https://handbook.example.org/",
         FIELDBOOK_FRAMED_BY: "https://Wiki.example.org:443/; http://localhost:8080,",
-        SMTP_URL: "smtp://mail:587",
-        MAIL_FROM: "Fieldbook <f@example.org>",
+        FIELDBOOK_SMTP_URL: "smtp://mail:587",
+        FIELDBOOK_MAIL_FROM: "Fieldbook <f@example.org>",
       }),
     ).toEqual({
       dataDir: "/var/lib/fieldbook",
@@ -37,23 +37,31 @@ describe("settings", () => {
     onTestFinished(() => rmSync(dir, { recursive: true }));
     const file = join(dir, "database");
     writeFileSync(file, "postgres://a:b@db/fieldbook\n");
-    expect(readSettings({ DATABASE_URL_FILE: file }).databaseUrl).toBe("postgres://a:b@db/fieldbook");
-    expect(() => readSettings({ DATABASE_URL_FILE: file, DATABASE_URL: "x" })).toThrow("not both");
-    expect(() => readSettings({ DATABASE_URL_FILE: `${file}2` })).toThrow(/^DATABASE_URL_FILE: .* can't be read/);
+    expect(readSettings({ FIELDBOOK_DATABASE_URL_FILE: file }).databaseUrl).toBe("postgres://a:b@db/fieldbook");
+    expect(() => readSettings({ FIELDBOOK_DATABASE_URL_FILE: file, FIELDBOOK_DATABASE_URL: "x" })).toThrow("not both");
+    expect(() => readSettings({ FIELDBOOK_DATABASE_URL_FILE: `${file}2` })).toThrow(
+      /^FIELDBOOK_DATABASE_URL_FILE: .* can't be read/,
+    );
   });
 
   it.each([
     [{ FIELDBOOK_DATA: "data" }, /^FIELDBOOK_DATA: expected an absolute path; got "data"\.$/],
     [{ XDG_DATA_HOME: "data" }, /^XDG_DATA_HOME: expected an absolute path; got "data"\./],
-    [{ DATABASE_URL: "mysql://me:secret@db/x" }, /^DATABASE_URL: expected a URL that starts with postgres:\/\/ or/],
-    [{ DATABASE_CONNECTIONS: "many" }, /^DATABASE_CONNECTIONS: expected an integer/],
+    [
+      { FIELDBOOK_DATABASE_URL: "mysql://me:secret@db/x" },
+      /^FIELDBOOK_DATABASE_URL: expected a URL that starts with postgres:\/\/ or/,
+    ],
+    [{ FIELDBOOK_DATABASE_CONNECTIONS: "many" }, /^FIELDBOOK_DATABASE_CONNECTIONS: expected an integer/],
     [{ FIELDBOOK_URL: "handbook.example.org" }, /^FIELDBOOK_URL: expected a URL that starts with http:\/\//],
     [{ FIELDBOOK_URL: "https://example.org/book" }, /^FIELDBOOK_URL: expected a URL without a path/],
     [{ FIELDBOOK_FRAMED_BY: "https://a.example.org/wiki" }, /^FIELDBOOK_FRAMED_BY: expected sites without a path/],
     [{ FIELDBOOK_FRAMED_BY: "https://a.example.org 'self'" }, /^FIELDBOOK_FRAMED_BY: expected sites/],
-    [{ SMTP_URL: "smtp://mail" }, /^MAIL_FROM: expected a sender address/],
-    [{ SMTP_URL: "smtp://mail", MAIL_FROM: "nobody" }, /^MAIL_FROM: expected an address/],
-    [{ SMTP_URL: "mail:587", MAIL_FROM: "a@b.c" }, /^SMTP_URL: expected a URL that starts with smtp:\/\//],
+    [{ FIELDBOOK_SMTP_URL: "smtp://mail" }, /^FIELDBOOK_MAIL_FROM: expected a sender address/],
+    [{ FIELDBOOK_SMTP_URL: "smtp://mail", FIELDBOOK_MAIL_FROM: "nobody" }, /^FIELDBOOK_MAIL_FROM: expected an address/],
+    [
+      { FIELDBOOK_SMTP_URL: "mail:587", FIELDBOOK_MAIL_FROM: "a@b.c" },
+      /^FIELDBOOK_SMTP_URL: expected a URL that starts with smtp:\/\//,
+    ],
   ])("reject %j with the name and a fix", (environment, message) => {
     expect(() => readSettings(environment)).toThrow(SettingsError);
     expect(() => readSettings(environment)).toThrow(message);

@@ -38,7 +38,12 @@ export interface Settings {
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Settings that can also be read from a file, which is how Docker and Kubernetes provide secrets. */
-const secretSettings = ["DATABASE_URL", "SMTP_URL", "FIELDBOOK_SECRET", "OIDC_CLIENT_SECRET"] as const;
+const secretSettings = [
+  "FIELDBOOK_DATABASE_URL",
+  "FIELDBOOK_SMTP_URL",
+  "FIELDBOOK_SECRET",
+  "FIELDBOOK_OIDC_CLIENT_SECRET",
+] as const;
 
 /**
  * Returns a function that reads a setting by name. Empty values count as unset.
@@ -80,12 +85,12 @@ export const settingDescriptions: readonly SettingDescription[] = [
     fallback: "`~/.local/share/fieldbook`",
   },
   {
-    name: "DATABASE_URL",
+    name: "FIELDBOOK_DATABASE_URL",
     meaning: "PostgreSQL instead of SQLite: `postgres://user:password@host:5432/name`.",
     fallback: "SQLite",
   },
   {
-    name: "DATABASE_CONNECTIONS",
+    name: "FIELDBOOK_DATABASE_CONNECTIONS",
     meaning: "Maximum number of PostgreSQL connections per process, 1 to 100.",
     fallback: "`10`",
   },
@@ -100,11 +105,11 @@ export const settingDescriptions: readonly SettingDescription[] = [
     fallback: "none",
   },
   {
-    name: "SMTP_URL",
+    name: "FIELDBOOK_SMTP_URL",
     meaning: "Mail server: `smtps://user:password@host`, or `smtp://` for port 587.",
     fallback: "no email",
   },
-  { name: "MAIL_FROM", meaning: "Sender address. Required with `SMTP_URL`.", fallback: "none" },
+  { name: "FIELDBOOK_MAIL_FROM", meaning: "Sender address. Required with `FIELDBOOK_SMTP_URL`.", fallback: "none" },
   {
     name: "FIELDBOOK_READINESS",
     meaning: "Directory with your services' `fieldbook.yaml`; see guides/ready.md.",
@@ -130,7 +135,7 @@ export const settingDescriptions: readonly SettingDescription[] = [
 export function readSettings(environment: Environment): Settings {
   const get = createSettingReader(environment);
   const dataDir = readDataDir(get("FIELDBOOK_DATA"), get("XDG_DATA_HOME"));
-  const databaseUrl = parseUrl(get("DATABASE_URL"), "DATABASE_URL", postgresProtocols);
+  const databaseUrl = parseUrl(get("FIELDBOOK_DATABASE_URL"), "FIELDBOOK_DATABASE_URL", postgresProtocols);
   const publicUrl = parseUrl(get("FIELDBOOK_URL"), "FIELDBOOK_URL", ["http:", "https:"])?.replace(/\/+$/, "");
   if (publicUrl !== undefined && new URL(publicUrl).pathname !== "/") {
     reject("FIELDBOOK_URL", "a URL without a path, such as https://handbook.example.org", publicUrl);
@@ -139,11 +144,11 @@ export function readSettings(environment: Environment): Settings {
     ?.split(/[\s,;]+/)
     .filter((site) => site !== "")
     .map(parseSite);
-  const mail = readMail(get("SMTP_URL"), get("MAIL_FROM"));
+  const mail = readMail(get("FIELDBOOK_SMTP_URL"), get("FIELDBOOK_MAIL_FROM"));
   const readinessDir = get("FIELDBOOK_READINESS");
   return {
     dataDir,
-    connections: parseConnections(get("DATABASE_CONNECTIONS")),
+    connections: parseConnections(get("FIELDBOOK_DATABASE_CONNECTIONS")),
     databaseUrl,
     publicUrl,
     framedBy,
@@ -178,7 +183,7 @@ function isUrlWithHost(text: string, protocols: readonly string[]): boolean {
   return url !== null && protocols.includes(url.protocol) && url.hostname !== "";
 }
 
-/** Whether `readSettings` accepts this as `DATABASE_URL`. */
+/** Whether `readSettings` accepts this as `FIELDBOOK_DATABASE_URL`. */
 export const isPostgresUrl = (text: string): boolean => isUrlWithHost(text, postgresProtocols);
 
 function parseUrl(text: string | undefined, name: string, protocols: readonly string[]): string | undefined {
@@ -198,19 +203,25 @@ function parseSite(text: string): string {
 
 function parseConnections(text: string | undefined): number {
   if (text === undefined) return 10;
-  if (!/^(?:[1-9]\d?|100)$/.test(text)) reject("DATABASE_CONNECTIONS", "an integer from 1 to 100", text);
+  if (!/^(?:[1-9]\d?|100)$/.test(text)) reject("FIELDBOOK_DATABASE_CONNECTIONS", "an integer from 1 to 100", text);
   return Number(text);
 }
 
 function readMail(smtp: string | undefined, from: string | undefined): MailSettings | undefined {
-  const url = parseUrl(smtp, "SMTP_URL", ["smtp:", "smtps:"]);
+  const url = parseUrl(smtp, "FIELDBOOK_SMTP_URL", ["smtp:", "smtps:"]);
   if (url === undefined && from !== undefined)
-    return reject("SMTP_URL", "a mail server, because MAIL_FROM is set. If that's another application's, unset it");
+    return reject(
+      "FIELDBOOK_SMTP_URL",
+      "a mail server, because FIELDBOOK_MAIL_FROM is set. If that's another application's, unset it",
+    );
   if (url === undefined) return undefined;
   if (from === undefined)
-    return reject("MAIL_FROM", "a sender address, because SMTP_URL is set. If that's another application's, unset it");
+    return reject(
+      "FIELDBOOK_MAIL_FROM",
+      "a sender address, because FIELDBOOK_SMTP_URL is set. If that's another application's, unset it",
+    );
   if (!/^[^\r\n]*[^\s@<>]+@[^\s@<>]+>?$/.test(from)) {
-    return reject("MAIL_FROM", 'an address such as "Fieldbook <fieldbook@example.org>"', from);
+    return reject("FIELDBOOK_MAIL_FROM", 'an address such as "Fieldbook <fieldbook@example.org>"', from);
   }
   return { url, from };
 }

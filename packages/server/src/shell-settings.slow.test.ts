@@ -46,19 +46,22 @@ describeEachStore(
       const { databaseUrl } = await newSettings();
       await runSql(databaseUrl, setup);
       const before = await listRelations(databaseUrl);
-      const { settings, lines } = await choose({ DATABASE_URL: databaseUrl, DATABASE_CONNECTIONS: "500" });
+      const { settings, lines } = await choose({
+        FIELDBOOK_DATABASE_URL: databaseUrl,
+        FIELDBOOK_DATABASE_CONNECTIONS: "500",
+      });
       expect(settings.databaseUrl).toBeUndefined();
       expect(lines).toEqual([expect.stringMatching(/^Using SQLite, .* has another application's tables\.\n$/)]);
       expect(await listRelations(databaseUrl)).toEqual(before);
     });
 
-    it("uses SQLite if DATABASE_URL_FILE names another application's database", async () => {
+    it("uses SQLite if FIELDBOOK_DATABASE_URL_FILE names another application's database", async () => {
       const { databaseUrl } = await newSettings();
       await runSql(databaseUrl, "create table orders (id int)");
       const dir = mkdtempSync(join(tmpdir(), "fieldbook-secret-"));
       onTestFinished(() => rmSync(dir, { recursive: true }));
       writeFileSync(join(dir, "url"), databaseUrl!);
-      expect((await choose({ DATABASE_URL_FILE: join(dir, "url") })).settings.databaseUrl).toBeUndefined();
+      expect((await choose({ FIELDBOOK_DATABASE_URL_FILE: join(dir, "url") })).settings.databaseUrl).toBeUndefined();
     });
 
     it("sees tables that its role can't read", async () => {
@@ -66,7 +69,7 @@ describeEachStore(
       const role = `reader_${url.pathname.slice(1)}`;
       await runSql(url.href, `create table orders (id int); create role ${role} login password 'secret'`);
       Object.assign(url, { username: role, password: "secret" });
-      expect((await choose({ DATABASE_URL: url.href })).settings.databaseUrl).toBeUndefined();
+      expect((await choose({ FIELDBOOK_DATABASE_URL: url.href })).settings.databaseUrl).toBeUndefined();
     });
 
     it("uses an empty database or ours, and names it first, without its password", async () => {
@@ -74,12 +77,15 @@ describeEachStore(
       await runSql(monitored.databaseUrl, "create extension pg_stat_statements");
       await (await openStore(oldest)).close();
       for (const { databaseUrl } of [empty, monitored, oldest, await migratedSettings()]) {
-        const { settings, lines } = await choose({ DATABASE_URL: databaseUrl, SMTP_URL: "smtp://mail" });
+        const { settings, lines } = await choose({
+          FIELDBOOK_DATABASE_URL: databaseUrl,
+          FIELDBOOK_SMTP_URL: "smtp://mail",
+        });
         const { host, pathname } = new URL(databaseUrl!);
         expect(settings.databaseUrl).toBe(databaseUrl);
         expect(lines).toEqual([
-          `Using the PostgreSQL database in DATABASE_URL (${host}${pathname}).\n`,
-          expect.stringMatching(/^Ignoring SMTP_URL/),
+          `Using the PostgreSQL database in FIELDBOOK_DATABASE_URL (${host}${pathname}).\n`,
+          expect.stringMatching(/^Ignoring FIELDBOOK_SMTP_URL/),
         ]);
       }
     });
@@ -87,7 +93,7 @@ describeEachStore(
     it("keeps using a database with our tables and others, with a warning", async () => {
       const { databaseUrl } = await migratedSettings();
       await runSql(databaseUrl, 'create schema shop; create table shop."user" (id int)');
-      const { settings, lines } = await choose({ DATABASE_URL: databaseUrl });
+      const { settings, lines } = await choose({ FIELDBOOK_DATABASE_URL: databaseUrl });
       expect(settings.databaseUrl).toBe(databaseUrl);
       expect(lines[1]).toMatch(/^Warning: .* has both Fieldbook's tables and others, such as shop\.user\./);
     });
@@ -111,24 +117,26 @@ describeEachStore(
     it("stops if the database can't be opened, and says how to go on", async () => {
       const url = new URL("missing", (await newSettings()).databaseUrl);
       url.password = "hunter2";
-      const message = await choose({ DATABASE_URL: url.href }).catch(String);
-      expect(message).toMatch(/can't be opened.*\n.* run: DATABASE_URL= npm start$/);
+      const message = await choose({ FIELDBOOK_DATABASE_URL: url.href }).catch(String);
+      expect(message).toMatch(/can't be opened.*\n.* run: FIELDBOOK_DATABASE_URL= npm start$/);
       expect(message).not.toContain("hunter2");
-      await expect(choose({ DATABASE_URL_FILE: "/missing" })).rejects.toThrow("run: DATABASE_URL_FILE= npm start");
+      await expect(choose({ FIELDBOOK_DATABASE_URL_FILE: "/missing" })).rejects.toThrow(
+        "run: FIELDBOOK_DATABASE_URL_FILE= npm start",
+      );
     });
   },
   ["postgres"],
 );
 
 describe.each<Environment>([
-  { DATABASE_URL: "mysql://shop:hunter2@127.0.0.1/shop" },
-  { DATABASE_URL: "jdbc:postgresql://127.0.0.1/shop?password=hunter2" },
-  { DATABASE_URL: "file:./dev.db" },
-  { SMTP_URL: "smtp://shop:hunter2@127.0.0.1" },
-  { SMTP_URL_FILE: "/missing" },
-  { MAIL_FROM: "shop@example.org" },
-  { OIDC_CLIENT_ID: "shop" },
-  { OIDC_DISCOVERY_URL: "https://login.example.org" },
+  { FIELDBOOK_DATABASE_URL: "mysql://shop:hunter2@127.0.0.1/shop" },
+  { FIELDBOOK_DATABASE_URL: "jdbc:postgresql://127.0.0.1/shop?password=hunter2" },
+  { FIELDBOOK_DATABASE_URL: "file:./dev.db" },
+  { FIELDBOOK_SMTP_URL: "smtp://shop:hunter2@127.0.0.1" },
+  { FIELDBOOK_SMTP_URL_FILE: "/missing" },
+  { FIELDBOOK_MAIL_FROM: "shop@example.org" },
+  { FIELDBOOK_OIDC_CLIENT_ID: "shop" },
+  { FIELDBOOK_OIDC_DISCOVERY_URL: "https://login.example.org" },
   { OTEL_EXPORTER_OTLP_ENDPOINT: "localhost:4317" },
 ])("with %o", (given) => {
   it.each([undefined, "off"])("goes on, and says so in one line (accounts: %s)", async (accounts) => {
@@ -145,7 +153,11 @@ describe.each<Environment>([
 });
 
 it("keeps Fieldbook's own settings, and prints nothing", async () => {
-  const given = { FIELDBOOK_DATA: "/data", OTEL_EXPORTER_OTLP_ENDPOINT: "http://127.0.0.1:4318", SMTP_URL: "" };
+  const given = {
+    FIELDBOOK_DATA: "/data",
+    OTEL_EXPORTER_OTLP_ENDPOINT: "http://127.0.0.1:4318",
+    FIELDBOOK_SMTP_URL: "",
+  };
   expect(await choose(given)).toMatchObject({
     lines: [],
     settings: { dataDir: "/data" },

@@ -30,7 +30,7 @@ interface VerifyOptions {
 }
 
 const serverDataHelp = `
-If server data exists (FIELDBOOK_DATA, DATABASE_URL, or the default directory), this also replays the counterexamples
+If server data exists (FIELDBOOK_DATA, FIELDBOOK_DATABASE_URL, or the default directory), this also replays the counterexamples
 that readers have posted against these claims. If a counterexample reproduces, its claim is false.`;
 
 /**

@@ -175,7 +175,7 @@ export class AccountMailer {
   /** Sends an email during a request. If the mail server is slow, this returns early and the delivery continues. */
   async #sendWithTimeout(mail: Mail): Promise<SendResult | null> {
     const { requestWaitMs = 15_000 } = this.#options;
-    const problem = `The mail server hasn't responded in ${requestWaitMs / 1_000} s, but may still deliver the email. If it doesn't, check the host and port in SMTP_URL.`;
+    const problem = `The mail server hasn't responded in ${requestWaitMs / 1_000} s, but may still deliver the email. If it doesn't, check the host and port in FIELDBOOK_SMTP_URL.`;
     const slow = Promise.withResolvers<SendResult>();
     const timer = setTimeout(() => slow.resolve({ to: mail.to, accepted: false, problem }), requestWaitMs);
     return Promise.race([this.#send(mail), slow.promise]).finally(() => clearTimeout(timer));

@@ -105,7 +105,8 @@ const mailRoutes = (mailer: AccountMailer): readonly Route[] => [
     response: sentResponse,
     handle: async ({ actor }) => {
       const sent = await mailer.sendTest(requireActor(actor));
-      if (sent === null) throw new AccountError("Email isn't configured. Set SMTP_URL and MAIL_FROM.");
+      if (sent === null)
+        throw new AccountError("Email isn't configured. Set FIELDBOOK_SMTP_URL and FIELDBOOK_MAIL_FROM.");
       return { status: 200, body: { to: sent.to, taken: sent.accepted, problem: sent.problem ?? null } };
     },
   }),

@@ -72,7 +72,7 @@ describe("roles from groups", () => {
     expect(await signIn()).toMatchObject({ id: owner.id, role: "owner" });
   });
 
-  it("leave an assigned role alone without OIDC_ROLES", async () => {
+  it("leave an assigned role alone without FIELDBOOK_OIDC_ROLES", async () => {
     const { team, signIn } = await setUp({}, {}, []);
     const { person: owner } = await createUser(team.accounts, "Root");
     await team.accounts.updateUser(owner, (await signIn())!.id, "editor");
@@ -144,12 +144,12 @@ describe("the OIDC client", () => {
       (await restart(issuer).createRoutes().request(`${origin}/sign-in/oidc/`)).headers.get("Location");
     expect(await start()).toContain("error=provider_away");
     expect(log.splice(0)).toEqual([
-      expect.stringContaining(`"${other.issuer}". If that's your provider, set OIDC_ISSUER`),
+      expect.stringContaining(`"${other.issuer}". If that's your provider, set FIELDBOOK_OIDC_ISSUER`),
     ]);
     expect((await signInWithSso(restart(other.issuer), "ada")).actor?.role).toBe("editor");
     expect(log).toEqual([]);
     expect((await signInWithSso(restart(), "ada")).actor?.role).toBe("editor");
-    expect(log).toEqual([expect.stringMatching(/^OIDC_DISCOVERY_URL doesn't match/)]);
+    expect(log).toEqual([expect.stringMatching(/^FIELDBOOK_OIDC_DISCOVERY_URL doesn't match/)]);
     expect(await start(`${other.issuer}/other`)).toContain("error=provider_away");
   });
 
@@ -163,7 +163,7 @@ describe("the OIDC client", () => {
 describe("a failed sign-in", () => {
   it.for([
     ["access_denied", "assigned to the application", "denied the sign-in"],
-    ["invalid_scope", "OIDC_SCOPES", "contact your administrator"],
+    ["invalid_scope", "FIELDBOOK_OIDC_SCOPES", "contact your administrator"],
     ["unheard_of", "settings at the provider", "contact your administrator"],
   ] as const)("explains the provider's %s", async ([error, advice, message]) => {
     const { provider, team, log } = await setUp();
@@ -208,19 +208,19 @@ describe("an invitee who uses SSO", () => {
   });
 });
 
-describe("with OIDC_DEFAULT_ROLE=none", () => {
+describe("with FIELDBOOK_OIDC_DEFAULT_ROLE=none", () => {
   it("only group members get an account or a session", async () => {
     const { provider, team, signIn, log } = await setUp({}, {}, ["leads"], { hasNoDefaultRole: true });
     const { to } = await signInWithSso(team, "grace");
     expect(await (await team.createRoutes().request(origin + to)).text()).toContain("in a group that has access");
     expect(await team.accounts.listUsers()).toEqual([]);
-    expect(log).toEqual([expect.stringContaining("no group in OIDC_ROLES")]);
+    expect(log).toEqual([expect.stringContaining("no group in FIELDBOOK_OIDC_ROLES")]);
     expect((await signIn())?.role).toBe("editor");
     provider.claims.set("ada", { groups: ["sales"] });
     expect(await signIn()).toBeUndefined();
   });
 
-  it("and no OIDC_ROLES, new users need an invitation for a verified address", async () => {
+  it("and no FIELDBOOK_OIDC_ROLES, new users need an invitation for a verified address", async () => {
     const { provider, team, signIn } = await setUp({}, {}, [], { hasNoDefaultRole: true });
     const { person: owner } = await createUser(team.accounts, "Root");
     await team.invitations.invite(owner, "contributor", ["ada@example.org"]);
@@ -239,7 +239,7 @@ describe("with OIDC_DEFAULT_ROLE=none", () => {
   });
 });
 
-it("OIDC_DOMAINS admits only verified addresses in exactly those domains", async () => {
+it("FIELDBOOK_OIDC_DOMAINS admits only verified addresses in exactly those domains", async () => {
   const { provider, team } = await setUp({}, {}, [], { domains: ["example.org"] });
   for (const [email, verified, error] of [
     ["ada@notexample.org", true, "wrong_domain"],

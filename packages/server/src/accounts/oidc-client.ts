@@ -59,16 +59,16 @@ export class OidcClient {
   #authMethods: readonly AuthMethod[];
 
   /**
-   * @param roleClaim The claim that determines roles, if `OIDC_ROLES` is set.
+   * @param roleClaim The claim that determines roles, if `FIELDBOOK_OIDC_ROLES` is set.
    * @throws ProviderError if the provider is unreachable or unusable.
    */
   static async discover(settings: OidcSettings, roleClaim: string | undefined): Promise<OidcClient> {
-    const { ok, status, body } = await request("OIDC_DISCOVERY_URL", settings.discoveryUrl, {}, settings);
-    if (!ok) throw new ProviderError(`OIDC_DISCOVERY_URL: the provider returned ${status}. Check the URL.`);
+    const { ok, status, body } = await request("FIELDBOOK_OIDC_DISCOVERY_URL", settings.discoveryUrl, {}, settings);
+    if (!ok) throw new ProviderError(`FIELDBOOK_OIDC_DISCOVERY_URL: the provider returned ${status}. Check the URL.`);
     const parsed = v.safeParse(discoverySchema, body);
     if (parsed.success) return new OidcClient(settings, parsed.output, roleClaim);
     throw new ProviderError(
-      "OIDC_DISCOVERY_URL: no discovery document found. Its URL usually ends in /.well-known/openid-configuration.",
+      "FIELDBOOK_OIDC_DISCOVERY_URL: no discovery document found. Its URL usually ends in /.well-known/openid-configuration.",
     );
   }
 
@@ -124,7 +124,9 @@ export class OidcClient {
       }
     }
     const methods = this.#authMethods.join(" and ");
-    throw new ProviderError(`The provider rejected OIDC_CLIENT_ID or OIDC_CLIENT_SECRET with ${methods} (${reason}).`);
+    throw new ProviderError(
+      `The provider rejected FIELDBOOK_OIDC_CLIENT_ID or FIELDBOOK_OIDC_CLIENT_SECRET with ${methods} (${reason}).`,
+    );
   }
 
   #requestTokens({ code, redirectURI, codeVerifier = "" }: AuthorizationCode, method: AuthMethod) {

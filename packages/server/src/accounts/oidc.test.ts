@@ -96,9 +96,9 @@ it("logs which setting the provider rejected", async () => {
   }
   brokenServer.close();
   expect(errors).toEqual([
-    expect.stringContaining("OIDC_CLIENT_SECRET"),
-    expect.stringContaining("OIDC_DISCOVERY_URL: the provider returned 404"),
-    expect.stringContaining(`OIDC_DISCOVERY_URL: ${host} is unreachable`),
+    expect.stringContaining("FIELDBOOK_OIDC_CLIENT_SECRET"),
+    expect.stringContaining("FIELDBOOK_OIDC_DISCOVERY_URL: the provider returned 404"),
+    expect.stringContaining(`FIELDBOOK_OIDC_DISCOVERY_URL: ${host} is unreachable`),
   ]);
 }, 30_000);
 

@@ -34,8 +34,8 @@ const issuers = {
   google: "https://accounts.google.com",
   keycloak: "https://login.example.org/realms/staff",
 };
-const byDomain = { OIDC_DOMAINS: "example.org" };
-const byInvitation = { OIDC_DEFAULT_ROLE: "none" };
+const byDomain = { FIELDBOOK_OIDC_DOMAINS: "example.org" };
+const byInvitation = { FIELDBOOK_OIDC_DEFAULT_ROLE: "none" };
 const groupId = "93e8f556-8661-4955-87b6-890bc043c30f";
 
 describeEachStore(({ open }) => {
@@ -46,8 +46,12 @@ describeEachStore(({ open }) => {
     const log: unknown[] = [];
     const start = (environment: Record<string, string>) => {
       const { discoveryUrl, clientId, clientSecret } = provider.oidc;
-      const base = { FIELDBOOK_ACCOUNTS: "on", FIELDBOOK_SECRET: "s".repeat(32), OIDC_ISSUER: issuer };
-      const oidc = { OIDC_DISCOVERY_URL: discoveryUrl, OIDC_CLIENT_ID: clientId, OIDC_CLIENT_SECRET: clientSecret };
+      const base = { FIELDBOOK_ACCOUNTS: "on", FIELDBOOK_SECRET: "s".repeat(32), FIELDBOOK_OIDC_ISSUER: issuer };
+      const oidc = {
+        FIELDBOOK_OIDC_DISCOVERY_URL: discoveryUrl,
+        FIELDBOOK_OIDC_CLIENT_ID: clientId,
+        FIELDBOOK_OIDC_CLIENT_SECRET: clientSecret,
+      };
       const settings = readTeamSettings({ ...base, ...oidc, ...environment }, origin)!;
       const team = createTeam({ store, settings, onError: (error) => log.push(error) });
       const signIn = (response: ProviderResponse) => provider.signIn(team, response);
@@ -73,7 +77,7 @@ describeEachStore(({ open }) => {
 
   describe("Okta", () => {
     it("verifies only the ID token's address, and maps groups from UserInfo", async () => {
-      const { admit } = await setUp(issuers.okta, { ...byDomain, OIDC_ROLES: "eng=editor" });
+      const { admit } = await setUp(issuers.okta, { ...byDomain, FIELDBOOK_OIDC_ROLES: "eng=editor" });
       expect(await admit(okta("ada", { email_verified: false }))).toBe("unverified_email");
       expect(await admit(okta("ada", { email: "ada@other.example", xms_edov: true }))).toBe("unverified_email");
       expect(await admit(okta("ada", { email: "Ada@example.org", groups: ["Everyone", "eng"] }))).toBe("editor");
@@ -109,7 +113,7 @@ describeEachStore(({ open }) => {
       { _claim_names: { groups: "src1" }, _claim_sources: { src1: { endpoint: "http://127.0.0.1:1/groups" } } },
       { hasgroups: true },
     ])("changes nothing and grants nothing after the group overage %j", async (overage) => {
-      const roles = { OIDC_ROLES: `${groupId}=editor; guests=reader` };
+      const roles = { FIELDBOOK_OIDC_ROLES: `${groupId}=editor; guests=reader` };
       const { store, accounts, admit, signIn, restart, log } = await setUp(issuers.entra, {
         ...roles,
         ...byInvitation,
@@ -121,7 +125,7 @@ describeEachStore(({ open }) => {
       expect(await accounts.identify(session)).toMatchObject({ role: "editor" });
       expect(await identifyByToken(store, token, true)).toMatchObject({ role: "editor" });
 
-      const withDefault = restart({ ...roles, OIDC_DEFAULT_ROLE: "contributor" });
+      const withDefault = restart({ ...roles, FIELDBOOK_OIDC_DEFAULT_ROLE: "contributor" });
       expect(await withDefault.admit(entra("ada", overage))).toBe("editor");
       expect(await withDefault.admit(entra("ben", overage))).toBe("reader");
       expect(log).toEqual(Array.from({ length: 4 }, () => expect.stringContaining("above 200") as string));
@@ -142,7 +146,7 @@ describeEachStore(({ open }) => {
       const { accounts, signIn, restart } = await setUp(issuers.google, {});
       const { person: owner } = await createUser(accounts, "Root");
       const former = (await signIn(verified("former"))).actor!;
-      const { admit } = restart({ OIDC_DOMAINS: "example.org gmail.com" });
+      const { admit } = restart({ FIELDBOOK_OIDC_DOMAINS: "example.org gmail.com" });
       await accounts.invite(owner, "editor", "invited@example.org");
       expect([await admit(verified("invited")), await admit(verified("invited"))]).toEqual(["editor", "editor"]);
       expect(await admit(verified("stranger"))).toBe("personal_account");
@@ -160,10 +164,13 @@ describeEachStore(({ open }) => {
   });
 
   it("maps Keycloak's full group paths and realm roles", async () => {
-    const { admit, restart } = await setUp(issuers.keycloak, { OIDC_ROLES: "/eng=editor" });
+    const { admit, restart } = await setUp(issuers.keycloak, { FIELDBOOK_OIDC_ROLES: "/eng=editor" });
     expect(await admit(verified("ada", { groups: ["/eng"] }))).toBe("editor");
     expect(await admit(verified("ben", { groups: ["/partners/eng"] }))).toBe("reader");
-    const byRealmRole = restart({ OIDC_ROLES: "eng=contributor", OIDC_ROLE_CLAIM: "realm_access.roles" });
+    const byRealmRole = restart({
+      FIELDBOOK_OIDC_ROLES: "eng=contributor",
+      FIELDBOOK_OIDC_ROLE_CLAIM: "realm_access.roles",
+    });
     expect(await byRealmRole.admit(verified("ben", { realm_access: { roles: ["eng"] } }))).toBe("contributor");
   });
 

@@ -101,7 +101,7 @@ export class SingleSignOn {
     return this.#signIn;
   }
 
-  /** The claim that determines roles. Undefined without `OIDC_ROLES`. */
+  /** The claim that determines roles. Undefined without `FIELDBOOK_OIDC_ROLES`. */
   get #roleClaim(): string | undefined {
     const { claim, roles } = this.#settings.roleRules ?? defaultRoleRules;
     return roles.size === 0 ? undefined : claim;
@@ -146,12 +146,12 @@ export class SingleSignOn {
   async #checkIssuer({ issuer, hasExpectedIssuer }: OidcClient): Promise<void> {
     if (issuer.includes("{tenantid}")) {
       throw new ProviderError(
-        "OIDC_DISCOVERY_URL is shared by all Entra ID tenants. Replace common or organizations in it with your tenant's ID.",
+        "FIELDBOOK_OIDC_DISCOVERY_URL is shared by all Entra ID tenants. Replace common or organizations in it with your tenant's ID.",
       );
     }
     if (hasExpectedIssuer) return;
     const isPinned = this.#settings.oidc.issuer !== undefined;
-    const problem = `${isPinned ? "OIDC_ISSUER" : "OIDC_DISCOVERY_URL"} doesn't match the issuer in the discovery document, ${JSON.stringify(issuer)}. If that's your provider, set OIDC_ISSUER to it.`;
+    const problem = `${isPinned ? "FIELDBOOK_OIDC_ISSUER" : "FIELDBOOK_OIDC_DISCOVERY_URL"} doesn't match the issuer in the discovery document, ${JSON.stringify(issuer)}. If that's your provider, set FIELDBOOK_OIDC_ISSUER to it.`;
     // Earlier releases accepted an alias, and an upgrade mustn't lock out the users who signed in through it.
     if (isPinned || !(await hasLinks(this.#store, issuer))) throw new ProviderError(problem);
     this.#onError(problem);
@@ -164,7 +164,7 @@ export class SingleSignOn {
     this.#onError(
       hasGroupOverage(profile, claim)
         ? `A user's role wasn't updated. ${groupOverage}`
-        : `The provider sent no "${claim}" claim in the ID token or UserInfo, so the default role applies. Unless this user has no groups, check OIDC_ROLE_CLAIM, OIDC_SCOPES, and the provider's claim mapping.`,
+        : `The provider sent no "${claim}" claim in the ID token or UserInfo, so the default role applies. Unless this user has no groups, check FIELDBOOK_OIDC_ROLE_CLAIM, FIELDBOOK_OIDC_SCOPES, and the provider's claim mapping.`,
     );
   }
 

@@ -1,7 +1,7 @@
 /** Advice for the log, by OAuth error code (RFC 6749, section 4.1.2.1). */
 const advice = new Map([
   ["access_denied", "Unless the user canceled, check that they're assigned to the application at the provider."],
-  ["invalid_scope", "The provider rejected a scope. Set OIDC_SCOPES to the scopes it allows."],
+  ["invalid_scope", "The provider rejected a scope. Set FIELDBOOK_OIDC_SCOPES to the scopes it allows."],
   ["server_error", "Check the provider's status."],
   ["temporarily_unavailable", "Check the provider's status."],
 ]);
@@ -19,19 +19,19 @@ export const groupOverage =
 /** Our own reasons to deny a sign-in, explained for the log. `signInProblems` has the messages for users. */
 export const denials = {
   no_email:
-    "The provider sent no email address in the ID token or UserInfo. Check that the user has one, that OIDC_SCOPES includes email if it's set, and the provider's claim mapping.",
+    "The provider sent no email address in the ID token or UserInfo. Check that the user has one, that FIELDBOOK_OIDC_SCOPES includes email if it's set, and the provider's claim mapping.",
   malformed_email:
     "The provider sent a malformed email address, or one with a look-alike character. Correct the user's address at the provider, or check its claim mapping.",
   no_group:
-    "The user has no group in OIDC_ROLES, and OIDC_DEFAULT_ROLE is none. If they should have access, check their groups and OIDC_ROLE_CLAIM.",
+    "The user has no group in FIELDBOOK_OIDC_ROLES, and FIELDBOOK_OIDC_DEFAULT_ROLE is none. If they should have access, check their groups and FIELDBOOK_OIDC_ROLE_CLAIM.",
   groups_not_listed: groupOverage,
   not_invited:
-    "The user has no linked account and no open invitation, and OIDC_DEFAULT_ROLE is none. If they should have access, invite them or approve single sign-on at /people/.",
-  wrong_domain: "The user's email domain isn't in OIDC_DOMAINS.",
+    "The user has no linked account and no open invitation, and FIELDBOOK_OIDC_DEFAULT_ROLE is none. If they should have access, invite them or approve single sign-on at /people/.",
+  wrong_domain: "The user's email domain isn't in FIELDBOOK_OIDC_DOMAINS.",
   unverified_email:
     "The provider didn't mark the address as verified, which admission by domain or invitation requires. Check its email_verified claim. On Entra ID, add the optional claim xms_edov to the ID token.",
   personal_account:
-    "The user has a personal Google account, which OIDC_DOMAINS doesn't admit even with a company address. If they should have access, invite them or approve single sign-on at /people/.",
+    "The user has a personal Google account, which FIELDBOOK_OIDC_DOMAINS doesn't admit even with a company address. If they should have access, invite them or approve single sign-on at /people/.",
 };
 
 export type Denial = keyof typeof denials;

@@ -67,11 +67,11 @@ export async function syncProfile(
       const email = (isEmailUnverified(profile) ? "" : readEmail(profile)) || user.email;
       const name = readName(profile, "") || user.name || readName({}, email);
       const areGroupsUnknown = hasGroupOverage(profile, rules.claim);
-      // Without OIDC_ROLES, owners assign the roles of existing users.
+      // Without FIELDBOOK_OIDC_ROLES, owners assign the roles of existing users.
       const isManaged = user.role !== "owner" && (isNew || (rules.roles.size > 0 && !areGroupsUnknown));
       const groupRole = areGroupsUnknown ? findLowestRole(rules) : mapGroupsToRole(profile, rules);
       const invitedRole = isNew ? await redeemInvitations(store, tx, userId, profile) : undefined;
-      // With OIDC_ROLES, the next sign-in would undo the invitation's role.
+      // With FIELDBOOK_OIDC_ROLES, the next sign-in would undo the invitation's role.
       const assignedRole = rules.roles.size > 0 ? groupRole : limitToSsoRole(invitedRole);
       const role = isManaged ? (assignedRole ?? rules.fallback) : user.role;
       try {

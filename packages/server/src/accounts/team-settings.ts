@@ -28,38 +28,42 @@ export const teamSettingDescriptions: readonly SettingDescription[] = [
     fallback: "`0`",
   },
   {
-    name: "OIDC_DISCOVERY_URL",
+    name: "FIELDBOOK_OIDC_DISCOVERY_URL",
     meaning: "Enables SSO: `https://login.example.org/.well-known/openid-configuration`.",
     fallback: "no SSO",
   },
-  { name: "OIDC_CLIENT_ID", meaning: "Required with `OIDC_DISCOVERY_URL`.", fallback: "none" },
-  { name: "OIDC_CLIENT_SECRET", meaning: "Required with `OIDC_DISCOVERY_URL`.", fallback: "none" },
+  { name: "FIELDBOOK_OIDC_CLIENT_ID", meaning: "Required with `FIELDBOOK_OIDC_DISCOVERY_URL`.", fallback: "none" },
+  { name: "FIELDBOOK_OIDC_CLIENT_SECRET", meaning: "Required with `FIELDBOOK_OIDC_DISCOVERY_URL`.", fallback: "none" },
   {
-    name: "OIDC_ISSUER",
-    meaning: "The provider's exact issuer, if `OIDC_DISCOVERY_URL` is an alias.",
+    name: "FIELDBOOK_OIDC_ISSUER",
+    meaning: "The provider's exact issuer, if `FIELDBOOK_OIDC_DISCOVERY_URL` is an alias.",
     fallback: "from the URL",
   },
-  { name: "OIDC_DOMAINS", meaning: "Email domains that can use SSO: `example.org example.com`.", fallback: "all" },
+  {
+    name: "FIELDBOOK_OIDC_DOMAINS",
+    meaning: "Email domains that can use SSO: `example.org example.com`.",
+    fallback: "all",
+  },
   { name: "FIELDBOOK_PASSWORDS", meaning: "`owners` requires SSO for everyone else.", fallback: "`all`" },
   {
-    name: "OIDC_DEFAULT_ROLE",
+    name: "FIELDBOOK_OIDC_DEFAULT_ROLE",
     meaning: "Role for SSO users with no matching group: `reader`, `contributor`, or `editor`. `none` denies them.",
     fallback: "`reader`",
   },
   {
-    name: "OIDC_ROLES",
+    name: "FIELDBOOK_OIDC_ROLES",
     meaning: "Maps groups to roles: `engineering=contributor; platform leads=editor`. The highest match wins.",
     fallback: "none",
   },
-  { name: "OIDC_ROLE_CLAIM", meaning: "Claim that lists a user's groups.", fallback: "`groups`" },
+  { name: "FIELDBOOK_OIDC_ROLE_CLAIM", meaning: "Claim that lists a user's groups.", fallback: "`groups`" },
   {
-    name: "OIDC_SCOPES",
+    name: "FIELDBOOK_OIDC_SCOPES",
     meaning:
-      "Scopes to request, separated by spaces. The default adds `groups` if `OIDC_ROLES` is set and the provider lists it.",
+      "Scopes to request, separated by spaces. The default adds `groups` if `FIELDBOOK_OIDC_ROLES` is set and the provider lists it.",
     fallback: "`openid profile email`",
   },
   {
-    name: "OIDC_SESSION_HOURS",
+    name: "FIELDBOOK_OIDC_SESSION_HOURS",
     meaning: "Maximum session age for SSO users, 1 to 8760 hours.",
     fallback: "`24`",
   },
@@ -92,12 +96,12 @@ function readRole(name: string, text: string): SsoRole {
 }
 
 function readDomains(get: Get): readonly string[] | undefined {
-  const domains = get("OIDC_DOMAINS")
+  const domains = get("FIELDBOOK_OIDC_DOMAINS")
     ?.split(/[\s,]+/)
     .map(foldAddress);
   const invalid = domains?.find((domain) => !/^[a-z\d-]+(?:\.[a-z\d-]+)*$/.test(domain));
   if (invalid === undefined) return domains;
-  throw new SettingsError(`OIDC_DOMAINS: expected a domain such as example.org; got "${invalid}".`);
+  throw new SettingsError(`FIELDBOOK_OIDC_DOMAINS: expected a domain such as example.org; got "${invalid}".`);
 }
 
 function readPasswords(get: Get): "owners" | undefined {
@@ -105,28 +109,28 @@ function readPasswords(get: Get): "owners" | undefined {
   if (passwords === "all") return undefined;
   if (passwords !== "owners")
     throw new SettingsError(`FIELDBOOK_PASSWORDS: expected "all" or "owners"; got "${passwords}".`);
-  if (get("OIDC_DISCOVERY_URL") !== undefined) return passwords;
-  throw new SettingsError("OIDC_DISCOVERY_URL is not set, but FIELDBOOK_PASSWORDS=owners requires it.");
+  if (get("FIELDBOOK_OIDC_DISCOVERY_URL") !== undefined) return passwords;
+  throw new SettingsError("FIELDBOOK_OIDC_DISCOVERY_URL is not set, but FIELDBOOK_PASSWORDS=owners requires it.");
 }
 
 function readRoleRules(get: Get): RoleRules {
-  const pairs = (get("OIDC_ROLES") ?? "").split(";").filter((pair) => pair.trim() !== "");
+  const pairs = (get("FIELDBOOK_OIDC_ROLES") ?? "").split(";").filter((pair) => pair.trim() !== "");
   const roles = pairs.map((pair): [string, SsoRole] => {
     // A group can be an LDAP distinguished name, which contains "=".
     const separator = pair.lastIndexOf("=");
     if (separator < 1)
       throw new SettingsError(
-        `OIDC_ROLES: expected a group and its role, such as engineering=contributor; got "${pair.trim()}".`,
+        `FIELDBOOK_OIDC_ROLES: expected a group and its role, such as engineering=contributor; got "${pair.trim()}".`,
       );
-    return [pair.slice(0, separator).trim(), readRole("OIDC_ROLES", pair.slice(separator + 1))];
+    return [pair.slice(0, separator).trim(), readRole("FIELDBOOK_OIDC_ROLES", pair.slice(separator + 1))];
   });
-  const fallback = get("OIDC_DEFAULT_ROLE") ?? defaultRoleRules.fallback;
+  const fallback = get("FIELDBOOK_OIDC_DEFAULT_ROLE") ?? defaultRoleRules.fallback;
   const hasNoDefaultRole = fallback.toLowerCase() === "none";
   return {
-    fallback: hasNoDefaultRole ? defaultRoleRules.fallback : readRole("OIDC_DEFAULT_ROLE", fallback),
+    fallback: hasNoDefaultRole ? defaultRoleRules.fallback : readRole("FIELDBOOK_OIDC_DEFAULT_ROLE", fallback),
     ...(hasNoDefaultRole && { hasNoDefaultRole }),
     domains: readDomains(get),
-    claim: get("OIDC_ROLE_CLAIM") ?? defaultRoleRules.claim,
+    claim: get("FIELDBOOK_OIDC_ROLE_CLAIM") ?? defaultRoleRules.claim,
     roles: new Map(roles),
   };
 }
@@ -145,7 +149,9 @@ export function readTeamSettings(environment: Environment, publicUrl: string | u
   };
   const accounts = get("FIELDBOOK_ACCOUNTS") ?? "off";
   if (accounts === "off") {
-    const dependent = ["OIDC_DISCOVERY_URL", "OIDC_CLIENT_ID"].find((name) => get(name) !== undefined);
+    const dependent = ["FIELDBOOK_OIDC_DISCOVERY_URL", "FIELDBOOK_OIDC_CLIENT_ID"].find(
+      (name) => get(name) !== undefined,
+    );
     if (dependent === undefined) return undefined;
     throw new SettingsError(
       `FIELDBOOK_ACCOUNTS is off, but ${dependent} is set and requires it. Set FIELDBOOK_ACCOUNTS to on.`,
@@ -168,7 +174,7 @@ export function readTeamSettings(environment: Environment, publicUrl: string | u
     throw new SettingsError(`FIELDBOOK_TRUSTED_PROXIES: expected a number from 0 to 9; got "${proxies}".`);
   }
   const days = readCount(get, "FIELDBOOK_SESSION_DAYS", 365);
-  const hours = readCount(get, "OIDC_SESSION_HOURS", 8_760);
+  const hours = readCount(get, "FIELDBOOK_OIDC_SESSION_HOURS", 8_760);
   const sessionLimits =
     days === undefined && hours === undefined
       ? undefined
@@ -177,24 +183,26 @@ export function readTeamSettings(environment: Environment, publicUrl: string | u
           ssoMaxAgeMs: hours === undefined ? defaultSessionLimits.ssoMaxAgeMs : hours * hourMs,
         };
   const settings = { publicUrl, secret, trustedProxies: Number(proxies), sessionLimits, passwords: readPasswords(get) };
-  const discoveryUrl = get("OIDC_DISCOVERY_URL");
+  const discoveryUrl = get("FIELDBOOK_OIDC_DISCOVERY_URL");
   if (discoveryUrl === undefined) {
-    const dependent = ["OIDC_CLIENT_ID", "OIDC_CLIENT_SECRET", "OIDC_DOMAINS"].find((name) => get(name) !== undefined);
+    const dependent = ["FIELDBOOK_OIDC_CLIENT_ID", "FIELDBOOK_OIDC_CLIENT_SECRET", "FIELDBOOK_OIDC_DOMAINS"].find(
+      (name) => get(name) !== undefined,
+    );
     if (dependent === undefined) return settings;
     throw new SettingsError(
-      `OIDC_DISCOVERY_URL is not set, but ${dependent} requires it. If that's another application's, unset it.`,
+      `FIELDBOOK_OIDC_DISCOVERY_URL is not set, but ${dependent} requires it. If that's another application's, unset it.`,
     );
   }
   if (!/^https?:$/.test(URL.parse(discoveryUrl)?.protocol ?? "")) {
-    throw new SettingsError("OIDC_DISCOVERY_URL: expected a URL that starts with https://.");
+    throw new SettingsError("FIELDBOOK_OIDC_DISCOVERY_URL: expected a URL that starts with https://.");
   }
   const providerHint = "Your provider issues it when you register the handbook.";
-  const clientId = requireSetting("OIDC_CLIENT_ID", providerHint);
-  const configuredScopes = get("OIDC_SCOPES")
+  const clientId = requireSetting("FIELDBOOK_OIDC_CLIENT_ID", providerHint);
+  const configuredScopes = get("FIELDBOOK_OIDC_SCOPES")
     ?.split(/[\s,]+/)
     .filter((scope) => scope !== "");
   const scopes = configuredScopes && [...new Set(["openid", ...configuredScopes])];
-  const clientSecret = requireSetting("OIDC_CLIENT_SECRET", providerHint);
-  const oidc = { discoveryUrl, issuer: get("OIDC_ISSUER"), clientId, clientSecret, scopes };
+  const clientSecret = requireSetting("FIELDBOOK_OIDC_CLIENT_SECRET", providerHint);
+  const oidc = { discoveryUrl, issuer: get("FIELDBOOK_OIDC_ISSUER"), clientId, clientSecret, scopes };
   return { ...settings, roleRules: readRoleRules(get), oidc };
 }

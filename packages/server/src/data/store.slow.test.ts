@@ -163,7 +163,7 @@ describe("the store", () => {
     await expect(notADirectory).rejects.toThrow(StoreError);
     await expect(notADirectory).rejects.toThrow(/FIELDBOOK_DATA/);
     const unreachable = openStore({ dataDir: scratch, databaseUrl: "postgres://me:secret@127.0.0.1:1/none" });
-    await expect(unreachable).rejects.toThrow(/127\.0\.0\.1:1\/none can't be opened .*check DATABASE_URL/);
+    await expect(unreachable).rejects.toThrow(/127\.0\.0\.1:1\/none can't be opened .*check FIELDBOOK_DATABASE_URL/);
     await expect(unreachable).rejects.not.toThrow(/secret/);
     rmSync(scratch, { recursive: true });
   });

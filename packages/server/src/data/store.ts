@@ -118,7 +118,7 @@ const connect = async ({ dataDir, databaseUrl, connections }: StoreSettings): Pr
 export function toOpenError(error: unknown, settings: StoreSettings): StoreError {
   const location = settings.databaseUrl === undefined ? settings.dataDir : withoutPassword(settings.databaseUrl);
   const reason = error instanceof Error ? error.message || (error as NodeJS.ErrnoException).code : String(error);
-  const hint = settings.databaseUrl === undefined ? "FIELDBOOK_DATA" : "DATABASE_URL";
+  const hint = settings.databaseUrl === undefined ? "FIELDBOOK_DATA" : "FIELDBOOK_DATABASE_URL";
   const advice = settings.databaseUrl === undefined ? "" : adviseOnTls(reason ?? "");
   return new StoreError(`The data in ${location} can't be opened (${reason ?? "unknown"}): check ${hint}.${advice}`, {
     cause: error,
@@ -197,8 +197,8 @@ export function withoutPassword(url: string): string {
     const { host, pathname, search, hash, password } = new URL(url);
     // With an unescaped "/", "?", or "#" in the password, its start is parsed as the port, and the rest as what follows.
     const isMisparsed = pathname.includes("@") || (password === "" && `${search}${hash}`.includes("@"));
-    return isMisparsed ? "DATABASE_URL" : `${host}${pathname}`;
+    return isMisparsed ? "FIELDBOOK_DATABASE_URL" : `${host}${pathname}`;
   } catch {
-    return "DATABASE_URL";
+    return "FIELDBOOK_DATABASE_URL";
   }
 }

@@ -33,7 +33,7 @@ interface SmtpError {
 }
 
 export interface FailedDelivery {
-  /** The mail server's host, with the port if `SMTP_URL` has one. */
+  /** The mail server's host, with the port if `FIELDBOOK_SMTP_URL` has one. */
   readonly host: string;
   /** Whether the whole message had been sent when the error occurred. */
   readonly wasTransmitted?: boolean;
@@ -82,10 +82,11 @@ function classify(error: SmtpError, { host, wasTransmitted }: FailedDelivery): r
       ? ["deferred", `${server} deferred this email (${status}).`]
       : ["unavailable", `${server} is temporarily unavailable (${status}).`];
   }
-  if (responseCode === 530) return ["unavailable", `${server} requires a login or TLS (${status}). Check SMTP_URL.`];
+  if (responseCode === 530)
+    return ["unavailable", `${server} requires a login or TLS (${status}). Check FIELDBOOK_SMTP_URL.`];
   // 552 is about the size of this message.
   if (code === "EENVELOPE" && command === "MAIL FROM" && responseCode !== 552) {
-    return ["unavailable", `${server} rejected the sender (${status}). Check MAIL_FROM.`];
+    return ["unavailable", `${server} rejected the sender (${status}). Check FIELDBOOK_MAIL_FROM.`];
   }
   if (isMessageError) {
     // Without a reply, nodemailer found the address invalid.
@@ -93,7 +94,7 @@ function classify(error: SmtpError, { host, wasTransmitted }: FailedDelivery): r
       ? ["rejected", `${server} rejected the recipient (${status}).`]
       : [
           "deferred",
-          `${server} rejected this email (${status}). If it rejects others too, check MAIL_FROM and your quota.`,
+          `${server} rejected this email (${status}). If it rejects others too, check FIELDBOOK_MAIL_FROM and your quota.`,
         ];
   }
   if (wasTransmitted === true)
@@ -103,19 +104,19 @@ function classify(error: SmtpError, { host, wasTransmitted }: FailedDelivery): r
 
 function explainConnectionFailure({ code = "", originalCode = "", message = "" }: SmtpError, server: string): string {
   if (code === "EAUTH" || code === "ENOAUTH") {
-    return `${server} rejected the username or password. Check SMTP_URL, and that your provider allows passwords for SMTP.`;
+    return `${server} rejected the username or password. Check FIELDBOOK_SMTP_URL, and that your provider allows passwords for SMTP.`;
   }
   if (code === "ETIMEDOUT")
-    return `${server} isn't responding. Check the host and port in SMTP_URL, and any firewall in between.`;
+    return `${server} isn't responding. Check the host and port in FIELDBOOK_SMTP_URL, and any firewall in between.`;
   if (code === "EDNS" || /^(?:ENOTFOUND|EAI_AGAIN)$/.test(originalCode))
-    return `${server} wasn't found. Check the host in SMTP_URL.`;
+    return `${server} wasn't found. Check the host in FIELDBOOK_SMTP_URL.`;
   if (originalCode === "ECONNREFUSED")
-    return `${server} refused the connection. Check that it's running and that the port in SMTP_URL is correct.`;
+    return `${server} refused the connection. Check that it's running and that the port in FIELDBOOK_SMTP_URL is correct.`;
   if (/certificate|CERT|altname/i.test(`${originalCode} ${message}`)) {
-    return `${server} has an untrusted certificate (${message}). Use the certificate's hostname in SMTP_URL, or set NODE_EXTRA_CA_CERTS for a private CA.`;
+    return `${server} has an untrusted certificate (${message}). Use the certificate's hostname in FIELDBOOK_SMTP_URL, or set NODE_EXTRA_CA_CERTS for a private CA.`;
   }
   if (code === "ETLS" || /SSL|TLS/.test(originalCode)) {
-    return `${server} failed the TLS handshake. Use smtps:// for port 465, and smtp:// for 587 and 25. If it doesn't support TLS, append ?requireTLS=false to SMTP_URL, which sends the password in plaintext.`;
+    return `${server} failed the TLS handshake. Use smtps:// for port 465, and smtp:// for 587 and 25. If it doesn't support TLS, append ?requireTLS=false to FIELDBOOK_SMTP_URL, which sends the password in plaintext.`;
   }
   if (code === "EABORT") return "The server is shutting down, so the email wasn't sent.";
   return `${server} didn't accept the email (${originalCode || code || message}).`;

@@ -32,16 +32,16 @@ it("waits as long as RFC 5321 recommends", () => {
 
 it.for([
   ["MAIL FROM", 451, "4.3.0 Try later", "unavailable", "temporarily unavailable"],
-  ["MAIL FROM", 550, "5.7.1 Sender not allowed", "unavailable", "MAIL_FROM"],
+  ["MAIL FROM", 550, "5.7.1 Sender not allowed", "unavailable", "FIELDBOOK_MAIL_FROM"],
   ["MAIL FROM", 530, "5.7.0 Log in first", "unavailable", "requires a login"],
   ["RCPT TO", 421, "Busy", "unavailable", "temporarily unavailable"],
   ["RCPT TO", 450, "4.7.1 Greylisted", "deferred", "deferred"],
   ["RCPT TO", 550, "5.1.1 No such user", "rejected", "rejected the recipient"],
-  ["RCPT TO", 550, "5.1.0 Sender address rejected", "deferred", "MAIL_FROM"],
-  ["RCPT TO", 554, "5.7.1 Relay access denied", "deferred", "MAIL_FROM"],
+  ["RCPT TO", 550, "5.1.0 Sender address rejected", "deferred", "FIELDBOOK_MAIL_FROM"],
+  ["RCPT TO", 554, "5.7.1 Relay access denied", "deferred", "FIELDBOOK_MAIL_FROM"],
   ["DATA", 452, "Out of space", "deferred", "deferred"],
   ["DATA", 550, "5.4.5 Daily sending limit exceeded", "deferred", "quota"],
-  ["DATA", 554, "Email address is not verified", "deferred", "MAIL_FROM"],
+  ["DATA", 554, "Email address is not verified", "deferred", "FIELDBOOK_MAIL_FROM"],
 ] as const)("classifies %s with reply %s %s as %s", async ([step, code, text, failure, advice]) => {
   const error = await failWith(step, code, text);
   expect(error.failure).toBe(failure);

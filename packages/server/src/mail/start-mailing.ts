@@ -32,7 +32,7 @@ export interface Mailing {
   stop(): Promise<void>;
 }
 
-/** Emails notifications in the background. Does nothing without SMTP_URL. */
+/** Emails notifications in the background. Does nothing without FIELDBOOK_SMTP_URL. */
 export function startMailing(store: Store, { mail }: Pick<Settings, "mail">, options: MailingOptions): Mailing {
   if (mail === undefined || options.lookUpEmail === undefined) {
     return { sendNow: async () => {}, stop: async () => {} };

@@ -83,7 +83,8 @@ export function createOperationsPage(options: OperationsPageOptions): Hono {
 }
 
 function renderTestEmailPage(result: SendResult | null): Html {
-  if (result === null) return renderMessagePage("Not sent", "Email isn't configured. Set SMTP_URL and MAIL_FROM.");
+  if (result === null)
+    return renderMessagePage("Not sent", "Email isn't configured. Set FIELDBOOK_SMTP_URL and FIELDBOOK_MAIL_FROM.");
   if (!result.accepted)
     return renderMessagePage("Not sent", result.problem ?? "The mail server didn't accept the email.");
   return renderMessagePage(

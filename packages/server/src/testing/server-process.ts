@@ -32,7 +32,7 @@ export async function startServerProcess(
   flags: readonly string[] = [],
 ): Promise<ServerProcess> {
   const child = spawn(process.execPath, [...flags, main, "--folder", dir, "--port", "0"], {
-    env: { ...process.env, FIELDBOOK_DATA: settings.dataDir, DATABASE_URL: settings.databaseUrl ?? "" },
+    env: { ...process.env, FIELDBOOK_DATA: settings.dataDir, FIELDBOOK_DATABASE_URL: settings.databaseUrl ?? "" },
     stdio: ["ignore", "pipe", "inherit"],
   });
   let output = "";

@@ -23,9 +23,9 @@ export function addBackup(data: Command, terminal: Terminal, environment: Enviro
         return countThreads(store.db);
       });
       const restoreTarget =
-        environment["DATABASE_URL"] === undefined
+        environment["FIELDBOOK_DATABASE_URL"] === undefined
           ? "with a different FIELDBOOK_DATA"
-          : "with DATABASE_URL set to an empty database";
+          : "with FIELDBOOK_DATABASE_URL set to an empty database";
       const threads = pluralize(open + resolved, "thread");
       terminal.out(
         `Backed up ${threads} to ${output}. To test it, run this ${restoreTarget}: fieldbook data restore ${output}\n`,

@@ -53,7 +53,7 @@ async function rejectOtherDatabase({ databaseUrl }: StoreSettings): Promise<void
   const { inspectDatabase, withoutPassword } = await import("@fieldbook/server/internal");
   if ((await inspectDatabase(databaseUrl)).owner !== "another application") return;
   throw new UserError(
-    `The database in DATABASE_URL (${withoutPassword(databaseUrl)}) has another application's tables, and no Fieldbook data. Set it to Fieldbook's database, or unset it to use SQLite.`,
+    `The database in FIELDBOOK_DATABASE_URL (${withoutPassword(databaseUrl)}) has another application's tables, and no Fieldbook data. Set it to Fieldbook's database, or unset it to use SQLite.`,
   );
 }
 

@@ -175,12 +175,12 @@ describe("fieldbook data", () => {
       const source = await createDataDir();
       const url = await postgres.newDatabase();
       expect(await runCli(source, "move", "--to", url)).toMatch(/thread +1\n[\s\S]*Row counts match/);
-      const postgresEnv = { ...source, DATABASE_URL: url };
+      const postgresEnv = { ...source, FIELDBOOK_DATABASE_URL: url };
       const file = join(scratch, "backup.dump");
       await runCli(postgresEnv, "backup", "-o", file);
-      expect(await runCli({ ...source, DATABASE_URL: await postgres.newDatabase() }, "restore", file)).toMatch(
-        /post +1\n/,
-      );
+      expect(
+        await runCli({ ...source, FIELDBOOK_DATABASE_URL: await postgres.newDatabase() }, "restore", file),
+      ).toMatch(/post +1\n/);
     } finally {
       await postgres.stop();
     }

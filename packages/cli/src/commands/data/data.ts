@@ -21,7 +21,7 @@ import { UserError } from "../../terminal.ts";
 import type { Environment, ExitStatus } from "../../command-line.ts";
 
 const locationHelp = `
-These commands use the server's settings: FIELDBOOK_DATA (a directory) or DATABASE_URL (PostgreSQL).
+These commands use the server's settings: FIELDBOOK_DATA (a directory) or FIELDBOOK_DATABASE_URL (PostgreSQL).
 With neither, they use the same default directory as \`fieldbook serve\`. See docs/hosting/backup.md.`;
 
 /** `fieldbook data …`: backup, restore, export, move, audit, owner-link. */
@@ -91,12 +91,16 @@ function addMove(data: Command, terminal: Terminal, environment: Environment): v
       }
       const { move, openFieldbookStore } = await loadServer();
       const counts = await withUserErrors(async () => {
-        const from = await loadStoreSettings({ ...environment, DATABASE_URL: undefined });
-        return move(from, await loadTargetSettings({ ...environment, DATABASE_URL: to }, terminal), openFieldbookStore);
+        const from = await loadStoreSettings({ ...environment, FIELDBOOK_DATABASE_URL: undefined });
+        return move(
+          from,
+          await loadTargetSettings({ ...environment, FIELDBOOK_DATABASE_URL: to }, terminal),
+          openFieldbookStore,
+        );
       });
       terminal.out(formatCounts(counts));
       terminal.out(
-        "Row counts match. Set DATABASE_URL and start the server. Keep the old directory until you've checked that it works.\n",
+        "Row counts match. Set FIELDBOOK_DATABASE_URL and start the server. Keep the old directory until you've checked that it works.\n",
       );
     });
 }

@@ -21,7 +21,10 @@ async function createShop() {
   await client.query("create table orders as select 7 as id");
   const listTables = async () => (await client.query<object>("select relname from pg_stat_user_tables")).rows;
   const expectUnchanged = async (): Promise<void> => expect(await listTables()).toEqual([{ relname: "orders" }]);
-  return { settings: { DATABASE_URL: url, FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) }, expectUnchanged };
+  return {
+    settings: { FIELDBOOK_DATABASE_URL: url, FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) },
+    expectUnchanged,
+  };
 }
 
 /** Starts a server, and waits until it's open or has exited. */
@@ -37,7 +40,7 @@ async function start(args: readonly string[], settings: NodeJS.ProcessEnv) {
   return { output, exitCode: child.exitCode, threadsUrl: `http://127.0.0.1:${port}/api/v1/threads` };
 }
 
-const accountSettings = { SMTP_URL: "smtp://127.0.0.1", OIDC_CLIENT_ID: "shop" };
+const accountSettings = { FIELDBOOK_SMTP_URL: "smtp://127.0.0.1", FIELDBOOK_OIDC_CLIENT_ID: "shop" };
 
 it.each([
   ["fieldbook open", [fieldbookScript, "open"]],
@@ -70,7 +73,7 @@ it.each([
   ["a clone's server", [repoFile("packages/server/src/main.ts"), "--folder", site]],
 ])("%s stops on a bad setting, and shares a database after a warning", async (_name, args) => {
   const settings = { ...(await createShop()).settings, FIELDBOOK_ACCOUNTS: "off" };
-  for (const bad of [{ DATABASE_URL: "mysql://127.0.0.1/shop" }, accountSettings]) {
+  for (const bad of [{ FIELDBOOK_DATABASE_URL: "mysql://127.0.0.1/shop" }, accountSettings]) {
     expect((await start(args, { ...settings, ...bad })).exitCode).toBeGreaterThan(0);
   }
   const { output, threadsUrl } = await start(args, settings);
@@ -81,7 +84,7 @@ it.each([
 
 it("only marks the data as a team's once fieldbook serve has started", async () => {
   const { settings } = await createShop();
-  const missingDatabase = { ...settings, DATABASE_URL: `${settings.DATABASE_URL}_missing` };
+  const missingDatabase = { ...settings, FIELDBOOK_DATABASE_URL: `${settings.FIELDBOOK_DATABASE_URL}_missing` };
   const serve = (given: NodeJS.ProcessEnv) => start([fieldbookScript, "serve", site], given);
   const marker = join(settings.FIELDBOOK_DATA, "serve", "url");
   expect((await serve(missingDatabase)).exitCode).toBe(2);
@@ -102,7 +105,7 @@ it("verifies a claim without adding tables to any database", async () => {
   await expectUnchanged();
 
   const emptyUrl = await postgres.newDatabase();
-  const { out } = await runFieldbookWith({ DATABASE_URL: emptyUrl }, ...args);
+  const { out } = await runFieldbookWith({ FIELDBOOK_DATABASE_URL: emptyUrl }, ...args);
   expect(JSON.parse(out)).toMatchObject([{ disputes: [] }]);
   const client = await connect(emptyUrl);
   onTestFinished(() => client.end());
@@ -125,6 +128,6 @@ it("stops a data command that has nothing to read, and warns in one that sets up
 
   const sqlite = { FIELDBOOK_DATA: join(dir, "to-move") };
   expect((await runFieldbookWith(sqlite, "data", "restore", backup)).code).toBe(0);
-  const target = (await createShop()).settings.DATABASE_URL;
+  const target = (await createShop()).settings.FIELDBOOK_DATABASE_URL;
   expect(await runFieldbookWith(sqlite, "data", "move", "--to", target)).toMatchObject(warned);
 });

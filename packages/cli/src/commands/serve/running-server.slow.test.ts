@@ -153,7 +153,7 @@ it("survives a PostgreSQL restart in the middle of a publish", { timeout: 2 * bu
   savePage("Version one.");
   const env = {
     FIELDBOOK_DATA: join(dir, "restart-data"),
-    DATABASE_URL: databaseUrl,
+    FIELDBOOK_DATABASE_URL: databaseUrl,
     XDG_CACHE_HOME: join(dir, "cache"),
   };
   const { output, url, waitFor } = await start([fieldbookScript, "serve", edition], env);
