@@ -30,6 +30,22 @@ it("keeps the content of existing dotfiles", async () => {
   expect(read("cloned/.github/workflows/check-edition.yml")).toBe("# mine");
 });
 
+it.each([
+  ["own-tgz", ".gitignore", "*.tgz"],
+  ["own-vendor", ".gitignore", "vendor/"],
+  ["parent", "../.gitignore", "vendor/**\nvendor\n*.tgz\npackage-lock.json"],
+])("commits the tarball and the lock file despite ignore rules (%s)", async (name, file, rules) => {
+  writeTempFile(`${name}/ours/${file}`, `${rules}\nsecret.tgz\n`);
+  await create(`${name}/ours`, tarball);
+  for (const path of ["package-lock.json", "secret.tgz"]) writeTempFile(`${name}/ours/${path}`, "");
+  const git = (...args: string[]) => execFileSync("git", args, { cwd: join(dir, name), encoding: "utf8" });
+  git("init", "--quiet");
+  git("add", "-A");
+  const files = git("ls-files").split("\n");
+  expect(files).toEqual(expect.arrayContaining(["ours/vendor/fieldbook-1.2.3.tgz", "ours/package-lock.json"]));
+  expect(files).not.toContain("ours/secret.tgz");
+});
+
 // npm 11's own parser gives each dependency the type that's allowed here.
 it.each([
   ["https://github.com/team/fieldbook#v1", "git+https://github.com/team/fieldbook#v1", "git"],

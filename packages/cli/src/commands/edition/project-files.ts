@@ -13,6 +13,9 @@ const scripts = {
   serve: "fieldbook serve .",
 };
 
+/** Every clone needs these for `npm ci`, but common ignore rules such as `*.tgz` and `vendor/` would leave them out. */
+const installInputs = ["!/package-lock.json", "!/vendor/", "!/vendor/*.tgz", "!/vendor/*.tar.gz"];
+
 const workflow = `name: Check
 on: [push, pull_request]
 permissions:
@@ -85,6 +88,7 @@ export function writeProjectFiles(dir: string, title: string, source: PackageSou
   writeFile(join(dir, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`, false);
   writeFile(join(dir, "README.md"), formatReadme(title), false);
   addLines(join(dir, ".gitignore"), ["/dist/", "node_modules/", "*.env", "*.backup", "blocked.txt", "erasures.txt"]);
+  addLines(join(dir, ".gitignore"), installInputs);
   const workflowFile = join(dir, ".github", "workflows", "check-edition.yml");
   mkdirSync(dirname(workflowFile), { recursive: true });
   if (!existsSync(workflowFile)) writeFile(workflowFile, workflow, false);
