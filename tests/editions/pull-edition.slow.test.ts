@@ -88,6 +88,36 @@ it.each([
   expectRefusal(message);
 });
 
+it.each([
+  ["echo 1 > package-lock.json", "echo 2 > package-lock.json", "served"],
+  ["echo 1 > handbook/package-lock.json", "echo 2 > handbook/package-lock.json", "served/handbook"],
+  ["echo 1 > package-lock.json", "git mv package-lock.json npm-shrinkwrap.json", "served"],
+  ["true", "echo 1 > package-lock.json", "served"],
+])("after `%s`, refuses `%s` until its upgrade command has run", (before, change, project) => {
+  const { root, sh, push, pull, expectRefusal, writeProgram } = setUp(before);
+  push(change);
+  push("echo later > other.md");
+  expectRefusal("changes the lock file");
+  writeProgram("bin/sudo", `echo "$*" >> ${root}/log`);
+  writeProgram("bin/npm", `echo "npm $* in $PWD" >> ${root}/log`);
+  sh(pull().stderr.split("then run:")[1]!);
+  expect(sh("cat log").split("\n")).toEqual([
+    "systemctl start fieldbook-backup",
+    "systemctl stop fieldbook",
+    `npm ci in ${fs.realpathSync(join(root, project))}`,
+    "systemctl start fieldbook",
+  ]);
+  push("echo newest > other.md");
+  expect(pull().status).toBe(0);
+  expect(sh("cat served/other.md")).toBe("newest");
+});
+
+it("ignores the lock files of a monorepo's other projects", () => {
+  const { push, pull } = setUp("echo 1 | tee package-lock.json handbook/package-lock.json");
+  push("mkdir api; echo 2 | tee package-lock.json api/package-lock.json");
+  expect(pull().status).toBe(0);
+});
+
 it("refuses to run as root or as the server's user", () => {
   const { sh, push, expectRefusal, writeProgram } = setUp();
   push("true");
