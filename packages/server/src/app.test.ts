@@ -28,6 +28,7 @@ beforeAll(() => {
   writeFileSync(join(site, "c/ducks/index.html"), chapter);
   writeFileSync(join(site, "_astro/page.a1b2c3.js"), "export {};");
   writeFileSync(join(site, "index.pf_meta"), Buffer.alloc(4_096));
+  writeFileSync(join(site, "demo.webm"), "0123456789");
   app = createApp(site);
 });
 
@@ -39,6 +40,24 @@ const get = async (path: string, headers: Record<string, string> = {}): Promise<
   app.request(path, { headers });
 
 const readBytes = async (response: Response): Promise<Buffer> => Buffer.from(await response.arrayBuffer());
+
+describe("a video", () => {
+  test("is allowed by the policy that it's sent with", async () => {
+    const response = await get("/demo.webm");
+    expect([response.status, response.headers.get("Content-Type")]).toEqual([200, "video/webm"]);
+    expect(response.headers.get("Content-Security-Policy")).toContain("media-src 'self'");
+    expect(await response.text()).toBe("0123456789");
+  });
+
+  test.each([
+    ["bytes=0-1", 206, "bytes 0-1/10", "01"],
+    ["bytes=-3", 206, "bytes 7-9/10", "789"],
+    ["bytes=10-", 416, "bytes */10", ""],
+  ])("responds to the range %s", async (range, ...expected) => {
+    const response = await get("/demo.webm", { Range: range });
+    expect([response.status, response.headers.get("Content-Range"), await response.text()]).toEqual(expected);
+  });
+});
 
 describe("a page", () => {
   test("is served at its directory's URL", async () => {

@@ -1,3 +1,4 @@
+import { serveStatic } from "@hono/node-server/serve-static";
 import { Hono } from "hono";
 import type { Context, MiddlewareHandler } from "hono";
 import { addHeaders } from "./add-headers.ts";
@@ -5,7 +6,7 @@ import { chooseEncoding } from "./content-encoding.ts";
 import { matchesEntityTag } from "./entity-tags.ts";
 import { getUserAdditions } from "./header/user-additions.ts";
 import { buildFramedHeaders, securityHeaders } from "./security-headers.ts";
-import { SiteFiles } from "./site-files.ts";
+import { getContentType, SiteFiles } from "./site-files.ts";
 import type { Additions, SiteFile } from "./site-files.ts";
 
 /** These files have content hashes in their names, so they never change. */
@@ -19,7 +20,15 @@ const cacheForever = "public, max-age=31536000, immutable";
 /** Cached but always revalidated, which usually returns 304. */
 const cacheAndRevalidate = "no-cache";
 
+/** The built site's files, without the routes that are mounted in front of them. */
+export interface StaticSite {
+  has(context: Context): boolean;
+  send(context: Context): Promise<Response>;
+}
+
 export interface AppOptions {
+  /** Creates middleware that runs before the discussion's routes, and can send a file without them. */
+  readonly createBypass?: (site: StaticSite) => MiddlewareHandler;
   /** The handbook's public URL, without a trailing slash. */
   readonly publicUrl?: string;
   /** Sites that can embed claims. Default: none. */
@@ -41,7 +50,7 @@ export function createApp(
   discussion?: Hono,
   middleware?: MiddlewareHandler,
   additions?: () => Promise<Additions | undefined>,
-  { publicUrl, framedBy = [] }: AppOptions = {},
+  { publicUrl, framedBy = [], createBypass }: AppOptions = {},
 ): Hono {
   const files = new SiteFiles(dir);
   const app = new Hono();
@@ -65,8 +74,7 @@ export function createApp(
       : context.text("NUL characters aren't allowed in a URL.\n", 400);
   });
 
-  if (discussion !== undefined) app.route("/", discussion);
-  app.get("*", async (context) => {
+  const sendFile = async (context: Context): Promise<Response> => {
     const { pathname, search } = new URL(context.req.url);
     // The site can be replaced during any `await`, so there's none between finding a file and opening it.
     const pageAdditions = await additions?.();
@@ -77,9 +85,13 @@ export function createApp(
     // Claim pages set their own canonical URL, because some are also served at an old URL.
     if (publicUrl !== undefined && pathname.endsWith("/") && !pathname.startsWith(claimPagesPrefix))
       context.header("Link", `<${publicUrl}${pathname}>; rel="canonical"`);
-    return send(context, files, match.file, 200, pageAdditions);
-  });
+    return isVideo(match.file) ? sendVideo(context, match.file) : send(context, files, match.file, 200, pageAdditions);
+  };
+  const has = (context: Context): boolean => files.find(new URL(context.req.url).pathname) !== undefined;
 
+  if (createBypass !== undefined) app.use(createBypass({ has, send: sendFile }));
+  if (discussion !== undefined) app.route("/", discussion);
+  app.get("*", sendFile);
   app.all("*", (context) => context.text("Only GET and HEAD are supported here.\n", 405, { Allow: "GET, HEAD" }));
   return app;
 }
@@ -101,6 +113,13 @@ async function send(
   context.header("Content-Type", contentType);
   if (encoding !== "identity") context.header("Content-Encoding", encoding);
   return context.body(content, status);
+}
+
+const isVideo = ({ path }: SiteFile): boolean => getContentType(path).startsWith("video/");
+
+/** Streams a video, with the range requests that Safari needs to play it, and every browser needs to seek. */
+async function sendVideo(context: Context, { path }: SiteFile): Promise<Response> {
+  return (await serveStatic({ path })(context, async () => {})) ?? context.text("Page not found.\n", 404);
 }
 
 async function sendNotFound(context: Context, files: SiteFiles): Promise<Response> {

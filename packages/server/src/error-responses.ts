@@ -18,8 +18,8 @@ export interface ErrorResponse {
   readonly says: string;
   /** The value for `Retry-After`. */
   readonly retrySeconds?: number;
-  /** Whether the handbook's pages are unavailable too, so that a reader needs a saved copy. */
-  readonly blocksReading?: boolean;
+  /** Whether sign-in is unavailable too, so that a reader may need a saved copy. */
+  readonly blocksSignIn?: boolean;
   /** Troubleshooting advice for the operator. */
   readonly operatorHint?: Html;
 }
@@ -80,7 +80,7 @@ const corrupt: ErrorResponse = {
   status: 503,
   title: "The data is corrupt",
   says: "The requested data can't be read. Contact the administrator of this server.",
-  blocksReading: true,
+  blocksSignIn: true,
   operatorHint: markup`A page of the SQLite file is corrupt. Stop the server and restore the latest good backup into an empty directory. <a href="/readyz">/readyz</a> has the details.`,
 };
 
@@ -100,18 +100,18 @@ export async function classifyError(store: Pick<Store, "ping">, error: unknown):
   return {
     status: 503,
     title: "The database isn't responding",
-    says: `The handbook is unavailable until it recovers. Earlier changes are safe. Reload this page in ${formatSeconds(databaseRetrySeconds)}.`,
+    says: `Comments and sign-in are unavailable until it recovers, but anyone who was already signed in can still read and search the handbook. Earlier changes are safe. Reload this page in ${formatSeconds(databaseRetrySeconds)}.`,
     retrySeconds: databaseRetrySeconds,
-    blocksReading: true,
+    blocksSignIn: true,
     operatorHint: markup`The server recovers as soon as the database does; no restart is needed. Check whether PostgreSQL
       is running and accepts connections at <code>FIELDBOOK_DATABASE_URL</code>, or, with SQLite, whether the disk holding <code>FIELDBOOK_DATA</code>
-      is available and has free space. The server's log has the cause, and <a href="/readyz">/readyz</a> shows when the database is available again.`,
+      is available and has free space. The server's log has the cause, and says when the database is available again.`,
   };
 }
 
-/** Sign-in needs the database, and browsers don't store private pages, so every option is a copy from before the outage. */
+/** Sign-in needs the database, so anyone without a session needs a copy from before the outage. */
 const savedCopies = markup`<h2>If you need a runbook now</h2>
-    <p>Your browser doesn't keep this site's pages. Use a copy that was made earlier:</p>
+    <p>If you were already signed in, <a href="/answers/">the answers</a> and your team's pages still open. Otherwise, use a copy that was made earlier:</p>
     <ul>
       <li><b>The ZIP archive</b>, if your administrator shares one. Unpack it and open <code>fieldbook/index.html</code>.</li>
       <li><b>A clone of the handbook's repository.</b> Your team's pages are Markdown files in <code>pages/</code>. To browse everything, run <code>npm install</code> and <code>npm start</code> there.</li>
@@ -120,7 +120,7 @@ const savedCopies = markup`<h2>If you need a runbook now</h2>
 
 /** Sends an error as a page, API problem details, or plain text, depending on the client. */
 export function sendError(context: Context, errorResponse: ErrorResponse, theme: SiteTheme): Response {
-  const { status, title, says, retrySeconds, blocksReading, operatorHint } = errorResponse;
+  const { status, title, says, retrySeconds, blocksSignIn, operatorHint } = errorResponse;
   context.header("Cache-Control", "no-store");
   if (retrySeconds !== undefined) context.header("Retry-After", String(retrySeconds));
   if (context.req.path.startsWith("/api/v1/")) return sendProblem(context, status, says);
@@ -128,7 +128,7 @@ export function sendError(context: Context, errorResponse: ErrorResponse, theme:
   const id = getCurrentRequest()?.id;
   const main = markup`<h1>${title}</h1>
     <p>${says}</p>
-    ${blocksReading === true && savedCopies}
+    ${blocksSignIn === true && savedCopies}
     ${operatorHint !== undefined && markup`<h2>If you run this server</h2><p>${operatorHint}${id !== undefined && markup` Request ID: <code>${id}</code>.`}</p>`}`;
   return sendPage(context, { title, theme }, main, status);
 }

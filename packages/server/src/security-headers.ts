@@ -12,6 +12,7 @@ const buildContentSecurityPolicy = (frameAncestors: string): string =>
     "style-src 'self'",
     "style-src-attr 'unsafe-inline'",
     "img-src 'self' data:",
+    "media-src 'self'",
     "font-src 'self'",
     "connect-src 'self'",
     "worker-src 'self' data:",
@@ -32,6 +33,10 @@ export const securityHeaders: Readonly<Record<string, string>> = {
   "X-Content-Type-Options": "nosniff",
   "X-Frame-Options": "DENY",
 };
+
+/** Returns the HSTS header for a team's server, if it uses HTTPS. */
+export const buildTransportHeaders = (publicUrl: string): Readonly<Record<string, string>> =>
+  publicUrl.startsWith("https:") ? { "Strict-Transport-Security": "max-age=63072000; includeSubDomains" } : {};
 
 /** Returns the headers for a page that `sites` can embed. `X-Frame-Options` has no allowlist, so it's omitted. */
 export function buildFramedHeaders(sites: readonly string[]): Readonly<Record<string, string>> {

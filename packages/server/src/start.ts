@@ -9,9 +9,10 @@ import type { TeamSettings } from "./accounts/team-settings.ts";
 import { AnchorResolver } from "./anchors/anchor-resolver.ts";
 import { readPublishedText } from "./anchors/published-text.ts";
 import type { PublishedText } from "./anchors/published-text.ts";
+import type { StaticSite } from "./app.ts";
 import { BackgroundJob, startJob } from "./background-job.ts";
 import { Counterexamples } from "./counterexamples/counterexamples.ts";
-import { createDisputeMarkLoader } from "./counterexamples/dispute-marks.ts";
+import { createDisputeMarkLoader, withLastMarks } from "./counterexamples/dispute-marks.ts";
 import { Replayer } from "./counterexamples/replayer.ts";
 import { tableHasRows, toOpenError } from "./data/store.ts";
 import type { Store } from "./data/store.ts";
@@ -24,8 +25,11 @@ import { describeTeamData } from "./local-data.ts";
 import { openFieldbookStore } from "./open-fieldbook-store.ts";
 import { createHealthRoutes, findReadinessProblem } from "./operations/health-routes.ts";
 import type { Log } from "./operations/log.ts";
+import { DatabaseMonitor } from "./outage/database-monitor.ts";
+import { readDuringOutage } from "./outage/read-during-outage.ts";
 import { startSweeping } from "./personal-data/sweep.ts";
 import { withAccountMark } from "./saved-work/mark-pages.ts";
+import { isForLocalhost } from "./security/same-site.ts";
 import { isLoopback, serve } from "./serve.ts";
 import type { RunningServer, ServeOptions } from "./serve.ts";
 import { withServicesLink } from "./services/link-to-services.ts";
@@ -86,6 +90,12 @@ async function createLocalUsers(store: Store, settings: StartSettings, log: Log)
   };
   return {
     identify,
+    // Without accounts, the site's files need no sign-in.
+    lastKnown: {
+      refresh: async () => void (await tableHasRows(store.db, "user")),
+      admitReader: (_, send) => send(),
+      canReadMetrics: (request) => !hasTeam && isForLocalhost(request),
+    },
     createRoutes: () => createHealthRoutes(store),
     start: () => async () => {},
     close: async () => {},
@@ -126,7 +136,7 @@ export async function start(
   const options = { ...serveOptions, publicUrl: settings.publicUrl, framedBy: settings.framedBy };
   if (teamSettings === undefined && !isLoopback(options.host)) {
     log.print("Discussion is disabled. Without accounts, it's only available on localhost.");
-    const server = await listen({ ...options, discussion: createHealthRoutes({ ping: async () => {} }) });
+    const server = await listen({ ...options, discussion: createHealthRoutes() });
     return { server, stop: () => server.close() };
   }
   const store = await openFieldbookStore({ ...settings, onWarning: log.print });
@@ -138,9 +148,12 @@ export async function start(
         : // Load the account code only if accounts are enabled.
           await (await import("./accounts/open-team.ts")).openTeam(store, { settings, teamSettings, log, builds });
     const acceptQueue = await openAcceptQueue(store, settings, teamSettings, log);
-    const context = { store, settings, teamSettings, log, builds, people, acceptQueue };
+    const monitor = new DatabaseMonitor(store, () => people.lastKnown.refresh(), log);
+    const context = { store, settings, teamSettings, log, builds, people, acceptQueue, monitor };
     let site = await openSite(options, context);
+    await people.lastKnown.refresh();
     const server = await listen(site.options);
+    void monitor.check();
     let jobs = Promise.resolve(site.startJobs());
     void acceptQueue?.run();
     const stopSweeping = startSweeping(store, teamSettings?.sessionLimits, log.error);
@@ -166,7 +179,7 @@ export async function start(
         await server.close();
         await Promise.all([site.retire(), acceptQueue?.stop()]);
         await Promise.all([jobs.then((stopJobs) => stopJobs()), people.close()]);
-        await Promise.all([stopSweeping(), notices.stop()]);
+        await Promise.all([stopSweeping(), notices.stop(), monitor.stop()]);
         await store.close();
       },
     };
@@ -186,6 +199,7 @@ interface ServerContext {
   readonly builds: BuildStatus;
   readonly people: Users;
   readonly acceptQueue: AcceptQueue | undefined;
+  readonly monitor: DatabaseMonitor;
 }
 
 /** The build that's being served while the next one opens. */
@@ -209,7 +223,7 @@ const createPlanner = (text: PublishedText | undefined, { editionDir }: StartSet
 /** Creates the routes and background jobs for one build of the site. */
 async function openSite(
   options: ServeOptions,
-  { store, settings, teamSettings, log, builds, people, acceptQueue }: ServerContext,
+  { store, settings, teamSettings, log, builds, people, acceptQueue, monitor }: ServerContext,
   replaced?: ReplacedSite,
 ) {
   const { folder } = options;
@@ -245,14 +259,15 @@ async function openSite(
     )
     .route("/", redirects)
     .route("/", discussion);
-  const marks = createDisputeMarkLoader(counterexamples, log.error);
+  const marks = withLastMarks(createDisputeMarkLoader(counterexamples, log.error), monitor);
   const linked = services === undefined ? marks : withServicesLink(marks);
   const additions = teamSettings === undefined ? linked : withAccountMark(linked);
+  const createBypass = (site: StaticSite) => readDuringOutage({ monitor, people, redirects, onError: log.error }, site);
   const stopReminders = startReminders(store, text ?? {}, log.error);
   const stopClosing = text && startJob(() => closePublishedSuggestions(store, text), log.error);
   return {
     text,
-    options: { ...options, discussion: routes, additions },
+    options: { ...options, discussion: routes, additions, createBypass },
     /** Sends email, and replays disputes in case the engine or a claim has changed. Returns a function that stops both. */
     startJobs: () => {
       const stopMailing = people.start(theme, services, text);

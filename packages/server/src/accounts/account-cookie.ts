@@ -17,6 +17,10 @@ const setAccount = (context: Context, publicUrl: string, value: string): void =>
 
 export const markSignedOut = (context: Context, publicUrl: string): void => setAccount(context, publicUrl, signedOut);
 
+export function markSignedIn(context: Context, publicUrl: string, userId: string): void {
+  if (getCookie(context, name, getPrefix(publicUrl)) !== userId) setAccount(context, publicUrl, userId);
+}
+
 /** Updates the cookie with each page and each sync. */
 export const markAccount =
   (identify: (request: Request) => Promise<Actor | undefined>, publicUrl: string): MiddlewareHandler =>
@@ -28,6 +32,5 @@ export const markAccount =
     // Public pages, such as the health checks, have to work while the database is down.
     if (isPublicPath(req.path)) return;
     const actor = await identify(req.raw);
-    if (actor !== undefined && getCookie(context, name, getPrefix(publicUrl)) !== actor.id)
-      setAccount(context, publicUrl, actor.id);
+    if (actor !== undefined) markSignedIn(context, publicUrl, actor.id);
   };

@@ -49,6 +49,11 @@ export async function lockAudit(store: Store, tx: Transaction<AccountTables>): P
   if (store.kind === "postgres") await sql`select pg_advisory_xact_lock(${sql.lit(auditLock)})`.execute(tx);
 }
 
+let eventCount = 0;
+
+/** Returns how many events this process has recorded, including any that were rolled back. */
+export const getAuditEventCount = (): number => eventCount;
+
 /** Appends an entry in the same transaction as the change it describes. */
 export async function recordAuditEvent(store: Store, tx: Transaction<AccountTables>, event: AuditEvent): Promise<void> {
   await lockAudit(store, tx);
@@ -71,6 +76,7 @@ export async function recordAuditEvent(store: Store, tx: Transaction<AccountTabl
     .insertInto("audit_entry")
     .values({ ...entry, hash: computeHash(entry) })
     .execute();
+  eventCount += 1;
 }
 
 /**

@@ -8,9 +8,15 @@ const readOnly = new Set(["GET", "HEAD", "OPTIONS"]);
 /** Renewed session cookies, keyed by request. */
 export type RenewedCookies = WeakMap<Request, readonly string[]>;
 
+/** Other kinds of `Authorization` are for a proxy, which may forward them. */
+export const usesBearerToken = (headers: Headers): boolean => /^Bearer\b/i.test(headers.get("Authorization") ?? "");
+
+/** Returns undefined if the token is missing or malformed. */
+export const readBearerToken = (headers: Headers): string | undefined =>
+  /^Bearer ([\w-]{1,100})$/i.exec(headers.get("Authorization") ?? "")?.[1];
+
 /**
- * Identifies a request's user by its bearer token, or by cookie if there's none. Other kinds of `Authorization` are for
- * a proxy, which may forward them.
+ * Identifies a request's user by its bearer token, or by cookie if there's none.
  *
  * @param renewed Receives the cookies the response must set.
  */
@@ -22,13 +28,12 @@ export function identifyRequest(
   // The rate limiter, the auth middleware, and the handler each identify the same request.
   const cache = new WeakMap<Request, Promise<Actor | undefined>>();
   const identify = async (request: Request): Promise<Actor | undefined> => {
-    const authorization = request.headers.get("Authorization") ?? "";
-    if (!/^Bearer\b/i.test(authorization)) {
+    if (!usesBearerToken(request.headers)) {
       const { actor, cookies } = await accounts.authenticate(request.headers);
       if (cookies.length > 0) renewed.set(request, cookies);
       return actor;
     }
-    const token = /^Bearer ([\w-]{1,100})$/i.exec(authorization)?.[1];
+    const token = readBearerToken(request.headers);
     return token === undefined ? undefined : identifyByToken(store, token, !readOnly.has(request.method));
   };
   return (request) => {

@@ -1,4 +1,5 @@
-import type { Hono } from "hono";
+import type { Context, Hono } from "hono";
+import { addHeaders } from "../add-headers.ts";
 import type { PublishedText } from "../anchors/published-text.ts";
 import type { Store } from "../data/store.ts";
 import type { ServicesFeature } from "../discussion.ts";
@@ -8,19 +9,33 @@ import { openMailServer, tagSubject } from "../mail/mail-server.ts";
 import { startMailing } from "../mail/start-mailing.ts";
 import type { MailRound } from "../mail/start-mailing.ts";
 import type { Log } from "../operations/log.ts";
+import { buildTransportHeaders } from "../security-headers.ts";
 import type { Settings } from "../settings.ts";
 import type { SiteTheme } from "../threads/pages/site-theme.ts";
+import { AccessSnapshot } from "./access-snapshot.ts";
+import { markSignedIn } from "./account-cookie.ts";
 import { getAccountDatabase } from "./account-tables.ts";
 import type { Actor } from "./actor.ts";
 import { buildSecretUrl } from "./link-emails.ts";
+import { privateCaching } from "./require-sign-in.ts";
 import { createTeam } from "./team.ts";
 import type { Team } from "./team.ts";
 import type { TeamSettings } from "./team-settings.ts";
 import { endPasswordSessions } from "./password-sessions.ts";
 
+/** The access that users had when the database last responded. */
+export interface LastKnownAccess {
+  /** @throws If the database is down. */
+  refresh(): Promise<void>;
+  /** Returns the response from `send` if the request's user could read the site's files, and otherwise undefined. */
+  admitReader(context: Context, send: () => Promise<Response | undefined>): Promise<Response | undefined>;
+  canReadMetrics(request: Request): boolean;
+}
+
 /** The handbook's users: either a team with accounts or the local user. Rate limits and unsent email outlast a build. */
 export interface Users {
   readonly identify: (request: Request) => Promise<Actor | undefined>;
+  readonly lastKnown: LastKnownAccess;
   readonly team?: Team;
   /** Creates the authentication and health routes for one build. Mount them first. */
   createRoutes(theme: SiteTheme): Hono;
@@ -56,6 +71,7 @@ export async function openTeam(store: Store, { settings, teamSettings, log, buil
   let secret = await team.accounts.setUp();
   return {
     identify: team.identify,
+    lastKnown: rememberAccess(store, teamSettings),
     team,
     createRoutes: (theme) => team.createRoutes({ ...theme, hasServices: settings.readinessDir !== undefined }),
     start: (theme, services, text) => {
@@ -84,6 +100,23 @@ export async function openTeam(store: Store, { settings, teamSettings, log, buil
       return () => mailing.stop();
     },
     close: async () => mailServer?.close(team.mailer.idle()),
+  };
+}
+
+function rememberAccess(store: Store, settings: TeamSettings): LastKnownAccess {
+  const snapshot = new AccessSnapshot(store, settings);
+  return {
+    refresh: () => snapshot.refresh(),
+    canReadMetrics: (request) => snapshot.hasOwnerToken(request),
+    admitReader: async (context, send) => {
+      const userId = await snapshot.findReader(context.req.raw);
+      const response = userId === undefined ? undefined : await send();
+      if (userId === undefined || response === undefined) return undefined;
+      context.res = response;
+      markSignedIn(context, settings.publicUrl, userId);
+      addHeaders(context, { ...privateCaching, ...buildTransportHeaders(settings.publicUrl) });
+      return context.res;
+    },
   };
 }
 

@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import type { AccountTables } from "./account-tables.ts";
 
 /** Selects the sessions that `FIELDBOOK_PASSWORDS=owners` forbids: a non-owner's, if a password could have started it. */
-const selectForbidden = (db: Kysely<AccountTables>) =>
+export const selectForbiddenSessions = (db: Kysely<AccountTables>) =>
   db
     .selectFrom("session")
     .innerJoin("user", "user.id", "session.userId")
@@ -13,10 +13,10 @@ const selectForbidden = (db: Kysely<AccountTables>) =>
     .where("session.provider", "is", null);
 
 export async function isForbiddenPasswordSession(db: Kysely<AccountTables>, sessionId: string): Promise<boolean> {
-  return (await selectForbidden(db).where("session.id", "=", sessionId).executeTakeFirst()) !== undefined;
+  return (await selectForbiddenSessions(db).where("session.id", "=", sessionId).executeTakeFirst()) !== undefined;
 }
 
 /** Ends the password sessions of everyone but owners. */
 export async function endPasswordSessions(db: Kysely<AccountTables>): Promise<void> {
-  await db.deleteFrom("session").where("id", "in", selectForbidden(db)).execute();
+  await db.deleteFrom("session").where("id", "in", selectForbiddenSessions(db)).execute();
 }

@@ -22,6 +22,9 @@ export const isPublicPath = (path: string): boolean => publicPaths.some((pattern
 /** These handlers reject anonymous posts themselves, so that they can return the user's draft. */
 const draftPaths = /^\/(?:threads|services)\//;
 
+/** Shared caches must not store private pages. */
+export const privateCaching = { "Cache-Control": "private, no-cache" };
+
 /** Requires sign-in. Anonymous page requests are redirected to the sign-in page, and other requests get a 401. */
 export const requireSignIn =
   (identify: (request: Request) => Promise<Actor | undefined>): MiddlewareHandler =>
@@ -30,8 +33,7 @@ export const requireSignIn =
     if (isPublicPath(path) || (method === "POST" && draftPaths.test(path))) return next();
     if (isAtLeast(await identify(context.req.raw), "reader")) {
       await next();
-      // Shared caches must not store private pages.
-      addHeaders(context, { "Cache-Control": "private, no-cache" });
+      addHeaders(context, privateCaching);
       return undefined;
     }
     context.header("Cache-Control", "no-store");

@@ -11,6 +11,9 @@ export interface SessionLimits {
 const hourMs = 60 * 60 * 1_000;
 export const defaultSessionLimits: SessionLimits = { passwordMaxAgeMs: 30 * 24 * hourMs, ssoMaxAgeMs: 24 * hourMs };
 
+export const getMaxAgeMs = (limits: SessionLimits, usesSso: boolean): number =>
+  usesSso ? limits.ssoMaxAgeMs : limits.passwordMaxAgeMs;
+
 /** Whether a session has exceeded its maximum age. */
 export async function isExpired(
   store: Store,
@@ -23,5 +26,5 @@ export async function isExpired(
   if (age <= Math.min(limits.passwordMaxAgeMs, limits.ssoMaxAgeMs)) return false;
   const signInMethods = getAccountDatabase(store).selectFrom("account").select("userId").where("userId", "=", userId);
   const usesSso = (await signInMethods.where("providerId", "=", "oidc").executeTakeFirst()) !== undefined;
-  return age > (usesSso ? limits.ssoMaxAgeMs : limits.passwordMaxAgeMs);
+  return age > getMaxAgeMs(limits, usesSso);
 }

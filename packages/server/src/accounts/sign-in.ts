@@ -35,6 +35,12 @@ export interface SignInSettings {
 const sessionSeconds = 7 * 24 * 60 * 60;
 const renewSeconds = 24 * 60 * 60;
 
+const cookiePrefix = "fieldbook";
+
+/** Returns the name that better-auth gives the session cookie. */
+export const getSessionCookieName = (publicUrl: string): string =>
+  `${publicUrl.startsWith("https:") ? "__Secure-" : ""}${cookiePrefix}.session_token`;
+
 /** Shared so that the memory limit applies across all sign-ins. */
 export const sharedHasher = new PasswordHasher();
 
@@ -84,7 +90,7 @@ function makeSignIn(
     rateLimit: { enabled: false },
     advanced: {
       useSecureCookies: publicUrl.startsWith("https:"),
-      cookiePrefix: "fieldbook",
+      cookiePrefix,
       // Schema validation needs a separate connection, which isn't available inside a transaction.
       database: { validateSchema: !db.isTransaction },
     },

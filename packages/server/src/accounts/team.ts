@@ -9,6 +9,7 @@ import { classifyError, sendError, createRateLimitedResponse } from "../error-re
 import { resolveClientAddress, ProxyCheck } from "../security/client-address.ts";
 import { AttemptLimiter } from "../security/attempts.ts";
 import { RateLimiter } from "../security/rate-limiter.ts";
+import { buildTransportHeaders } from "../security-headers.ts";
 import type { Deliver } from "../mail/mail-server.ts";
 import { plainTheme } from "../threads/pages/site-theme.ts";
 import type { SiteTheme } from "../threads/pages/site-theme.ts";
@@ -96,12 +97,10 @@ export function createTeam({ store, settings, deliver, onError = () => {} }: Tea
       if (headers.has("Set-Cookie")) return;
       for (const cookie of renewedCookies.get(context.req.raw) ?? []) headers.append("Set-Cookie", cookie);
     });
-    if (settings.publicUrl.startsWith("https:")) {
-      routes.use("*", async (context, next) => {
-        await next();
-        addHeaders(context, { "Strict-Transport-Security": "max-age=63072000; includeSubDomains" });
-      });
-    }
+    routes.use("*", async (context, next) => {
+      await next();
+      addHeaders(context, buildTransportHeaders(publicUrl));
+    });
     routes.use("*", requireSignIn(identify));
     routes.route("/", createHealthRoutes(store));
     routes.route(

@@ -1,4 +1,5 @@
 import type { Dispute } from "@fieldbook/content/discussion";
+import type { DatabaseMonitor } from "../outage/database-monitor.ts";
 import type { Additions } from "../site-files.ts";
 import { markup } from "../threads/pages/html.ts";
 import type { Counterexamples } from "./counterexamples.ts";
@@ -21,6 +22,18 @@ function insertNotes(page: string, disputes: readonly Dispute[]): string {
     marked = marked.slice(0, insertAt) + renderNote(dispute) + marked.slice(insertAt);
   }
   return marked;
+}
+
+/** Keeps the last marks during a database outage, so that pages don't wait for the query. */
+export function withLastMarks(
+  loadMarks: () => Promise<Additions | undefined>,
+  monitor: Pick<DatabaseMonitor, "waitFor">,
+): () => Promise<Additions | undefined> {
+  let marks: Additions | undefined;
+  return async () => {
+    await monitor.waitFor(async () => (marks = await loadMarks()));
+    return marks;
+  };
 }
 
 /**

@@ -1,6 +1,6 @@
 export const headerStylePath = "/threads/header.css";
 
-/** Styles for the account menu and build errors. The server has them because older built sites don't. */
+/** Styles for the account menu and the notices above a page. The server has them because older built sites don't. */
 export const headerStyle = `.site-header > .account-open { position: relative; }
 .site-header > .search-open[hidden] ~ .account-open { margin-inline-start: auto; }
 .account-unread { min-width: 1.1rem; padding-inline: 0.25rem; border-radius: 1rem; background: var(--accent);
@@ -11,11 +11,11 @@ export const headerStyle = `.site-header > .account-open { position: relative; }
 #account-menu a { display: flex; gap: 1rem; align-items: center; justify-content: space-between; min-height: 2.75rem;
   padding-inline: 0.75rem; border-radius: 0.25rem; color: inherit; text-decoration: none; }
 #account-menu a:hover { background: var(--paper-raised); }
-.build-failure { width: min(var(--page-width), 100% - 2 * var(--gutter)); margin: 1rem auto 0; padding: 0.75rem 1rem;
+.build-failure, .outage-notice { width: min(var(--page-width), 100% - 2 * var(--gutter)); margin: 1rem auto 0; padding: 0.75rem 1rem;
   border-inline-start: 4px solid var(--loss); background: var(--loss-soft); color: var(--ink); }
 .threads-header ~ .build-failure { width: min(44rem, 100% - 2rem); }
 .build-failure samp { display: block; margin-block: 0.5rem 0.25rem; font: 0.85rem / 1.45 var(--font-code);
   white-space: pre-wrap; overflow-wrap: anywhere; }
 @media (max-width: 59.99rem) { #account-menu { right: 0.45rem; } }
-@media print { .build-failure { display: none; } }
+@media print { .build-failure, .outage-notice { display: none; } }
 `;

@@ -13,6 +13,8 @@ export interface HeaderState {
   readonly menu?: Menu;
   /** The latest build's errors. */
   readonly failure?: string;
+  /** Whether the page is being served without the database. */
+  readonly isOutage?: boolean;
 }
 
 const english = {
@@ -26,6 +28,8 @@ const english = {
   buildFailed: "The latest build failed",
   consequence: "Edits won’t be published until this is fixed. Only owners and editors see this message.",
   moreErrors: "Show the rest",
+  databaseDown: "The handbook’s database is unavailable",
+  stillWorks: "You can still read and search. Comments, sign-in, and syncing will work again when it’s back.",
 };
 
 type Labels = typeof english;
@@ -42,6 +46,9 @@ const german: Labels = {
   consequence:
     "Änderungen erscheinen erst, wenn der Fehler behoben ist. Nur die Rollen Owner und Editor sehen diese Meldung.",
   moreErrors: "Rest anzeigen",
+  databaseDown: "Die Datenbank des Handbuchs ist nicht verfügbar",
+  stillWorks:
+    "Lesen und Suchen funktionieren weiterhin. Kommentare, Anmeldung und Synchronisierung pausieren so lange.",
 };
 
 const maxBadgeCount = 99;
@@ -72,12 +79,16 @@ function renderFailure(failure: string, labels: Labels): Html {
   </aside>`;
 }
 
+const renderOutage = ({ databaseDown, stillWorks }: Labels): Html =>
+  markup`<aside class="outage-notice" aria-label="${databaseDown}"><p><strong>${databaseDown}.</strong> ${stillWorks}</p></aside>`;
+
 /** Pages without the site's header are left as is, because other sites can embed them. */
-export function addToHeader(page: string, { menu, failure }: HeaderState): string {
+export function addToHeader(page: string, { menu, failure, isOutage }: HeaderState): string {
   if (!page.includes('<header class="site-header"')) return page;
   const labels = /<html [^>]*\blang="(\w+)"/.exec(page)?.[1] === "de" ? german : english;
   return page
     .replace("</head>", `<link rel="stylesheet" href="${headerStylePath}"></head>`)
     .replace("</header>", (end) => (menu === undefined ? end : renderMenu(menu, labels).text + end))
-    .replace("<main", (start) => (failure === undefined ? start : renderFailure(failure, labels).text + start));
+    .replace("<main", (start) => (failure === undefined ? start : renderFailure(failure, labels).text + start))
+    .replace("<main", (start) => (isOutage === true ? renderOutage(labels).text + start : start));
 }

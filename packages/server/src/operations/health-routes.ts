@@ -4,12 +4,15 @@ import type { Store } from "../data/store.ts";
 
 const readyTimeoutMs = 2_000;
 
-/** `/healthz` is the liveness probe. `/readyz` is the readiness probe, which also checks the database. */
-export function createHealthRoutes(store: Pick<Store, "ping">): Hono {
+/**
+ * `/healthz` is the liveness probe, and `/readyz` is the readiness probe. It checks a SQLite file, but not PostgreSQL,
+ * because an outage would then remove every replica from rotation while they can still serve the pages.
+ */
+export function createHealthRoutes(store?: Pick<Store, "kind" | "ping">): Hono {
   const routes = new Hono();
   routes.get("/healthz", (context) => context.text("ok\n", 200, { "Cache-Control": "no-store" }));
   routes.get("/readyz", async (context) => {
-    const problem = await findReadinessProblem(store);
+    const problem = store?.kind === "sqlite" ? await findReadinessProblem(store) : undefined;
     context.header("Cache-Control", "no-store");
     return problem === undefined ? context.text("ready\n") : context.text(`${problem}\n`, 503);
   });

@@ -14,7 +14,7 @@ import type { SiteTheme } from "../threads/pages/site-theme.ts";
 import { renderMessagePage } from "../threads/pages/templates.ts";
 import { readAuditEntries } from "./audit-entries.ts";
 import type { AuditEntry } from "./audit-entries.ts";
-import { formatMetrics } from "./metrics.ts";
+import { sendMetrics } from "./metrics.ts";
 import { readState } from "./state.ts";
 import type { ServerState } from "./state.ts";
 
@@ -69,8 +69,7 @@ export function createOperationsPage(options: OperationsPageOptions): Hono {
     const actor = await identify(context.req.raw);
     if (actor === undefined) return context.text("Send an owner's token with the read scope.\n", 401);
     if (!isAtLeast(actor, "owner")) return context.text("Only an owner's token can read this.\n", 403);
-    context.header("Cache-Control", "no-store");
-    return context.text(await formatMetrics(store, sendsMail), 200, { "Content-Type": "text/plain; version=0.0.4" });
+    return sendMetrics(context, store, sendsMail);
   });
   if (sendTest === undefined) return pages;
   pages.post(
