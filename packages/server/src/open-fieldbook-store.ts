@@ -7,6 +7,7 @@ import { mailMigrations } from "./mail/mail-tables.ts";
 import { removalMigrations } from "./personal-data/removal-tables.ts";
 import { workMigrations } from "./saved-work/work-tables.ts";
 import { chapterMigrations } from "./threads/chapter-followers.ts";
+import { storeIdMigration } from "./data/store-id.ts";
 import { openStore } from "./data/store.ts";
 import type { Store, StoreSettings } from "./data/store.ts";
 import { noticeMigration } from "./edition/notice-tables.ts";
@@ -25,6 +26,7 @@ export const allMigrations = [
   ...workMigrations,
   ...pageMigrations,
   noticeMigration,
+  storeIdMigration,
 ];
 
 /**

@@ -37,6 +37,7 @@ export const ownTables: ReadonlySet<string> = new Set([
   "session",
   "signed_review",
   "sso_approval",
+  "store_id",
   "subscription",
   "thread",
   "thread_event",
