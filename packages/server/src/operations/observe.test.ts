@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { localUser } from "../accounts/actor.ts";
 import { createApp } from "../app.ts";
 import { createDiscussion } from "../discussion.ts";
@@ -88,14 +88,18 @@ describe("the log", () => {
 });
 
 /** Starts a collector that records what it receives. */
-async function startCollector() {
-  const received: { path: string; body: string }[] = [];
+async function startCollector(status = 200) {
+  const received: { path: string; type?: string; body: string }[] = [];
   const server = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on("data", (chunk: Buffer) => void chunks.push(chunk));
     request.on("end", () => {
-      received.push({ path: request.url ?? "", body: Buffer.concat(chunks).toString() });
-      response.writeHead(200, { "Content-Type": "application/json" }).end("{}");
+      received.push({
+        path: request.url ?? "",
+        type: request.headers["content-type"],
+        body: Buffer.concat(chunks).toString(),
+      });
+      response.writeHead(status, { "Content-Type": "application/json" }).end("{}");
     });
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -115,7 +119,14 @@ interface SentSpan {
 describe("telemetry", () => {
   it("exports metrics, and request and query spans under the caller's trace", async () => {
     const collector = await startCollector();
-    const telemetry = await startTelemetry({ endpoint: collector.url, serviceName: "handbook", intervalMs: 60_000 });
+    const telemetry = await startTelemetry(
+      readTelemetrySettings({
+        OTEL_EXPORTER_OTLP_ENDPOINT: collector.url,
+        OTEL_SERVICE_NAME: "handbook",
+        OTEL_EXPORTER_OTLP_PROTOCOL: "http/json",
+      })!,
+      expect.unreachable,
+    );
     const store = await openFieldbookStore({ dataDir: join(scratch, "data"), onQuery: telemetry.query });
     const routes = createDiscussion({ store, identify: async () => localUser, localOnly: false });
     const { app } = createTestApp("off", routes, telemetry);
@@ -148,11 +159,32 @@ describe("telemetry", () => {
     expect(durations?.[0]).toContain('{"key":"url.scheme","value":{"stringValue":"http"}}');
   });
 
+  it("sends Protobuf with the resource's attributes, and reports a rejected export", async () => {
+    const collector = await startCollector(415);
+    vi.stubEnv("OTEL_RESOURCE_ATTRIBUTES", "deployment.environment.name=staging");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const errors: string[] = [];
+    const settings = readTelemetrySettings({ OTEL_EXPORTER_OTLP_ENDPOINT: collector.url })!;
+    const telemetry = await startTelemetry(settings, (message) => void errors.push(message));
+    telemetry.begin({ method: "GET", scheme: "http", traceparent: undefined }).end({ route: "/", status: 200, ms: 1 });
+    await telemetry.close();
+    collector.close();
+    expect(new Set(collector.received.map(({ path, type }) => `${path} ${type}`))).toEqual(
+      new Set(["/v1/traces application/x-protobuf", "/v1/metrics application/x-protobuf"]),
+    );
+    for (const { body } of collector.received) expect(body).toMatch(/(?=.*service\.instance\.id)(?=.*staging)/s);
+    expect(errors.join()).toMatch(/wasn't exported.*Unsupported Media Type/);
+  });
+
   it("is disabled without an endpoint and rejects an invalid one", () => {
     expect(readTelemetrySettings({})).toBeUndefined();
+    expect(
+      readTelemetrySettings({ OTEL_EXPORTER_OTLP_ENDPOINT: "http://c", OTEL_SDK_DISABLED: "true" }),
+    ).toBeUndefined();
     expect(readTelemetrySettings({ OTEL_EXPORTER_OTLP_ENDPOINT: "http://collector:4318/" })).toEqual({
       endpoint: "http://collector:4318",
       serviceName: "fieldbook",
+      encoding: "protobuf",
       intervalMs: 60_000,
     });
     expect(() => readTelemetrySettings({ OTEL_EXPORTER_OTLP_ENDPOINT: "collector:4318" })).toThrow(SettingsError);

@@ -11,6 +11,16 @@ export const telemetrySettingDescriptions: readonly SettingDescription[] = [
     meaning: "OpenTelemetry collector for traces and metrics (OTLP over HTTP): `http://collector:4318`.",
     fallback: "nothing is sent",
   },
+  {
+    name: "OTEL_EXPORTER_OTLP_PROTOCOL",
+    meaning: "`http/json` sends JSON. With any other value, it's Protobuf over HTTP.",
+    fallback: "`http/protobuf`",
+  },
+  {
+    name: "OTEL_RESOURCE_ATTRIBUTES",
+    meaning: "Attributes for all traces and metrics: `deployment.environment.name=production`.",
+    fallback: "a random `service.instance.id`",
+  },
   { name: "OTEL_SERVICE_NAME", meaning: "Service name in traces and metrics.", fallback: "`fieldbook`" },
   {
     name: "OTEL_METRIC_EXPORT_INTERVAL",
@@ -23,6 +33,7 @@ export interface TelemetrySettings {
   /** Without a trailing slash. */
   readonly endpoint: string;
   readonly serviceName: string;
+  readonly encoding: "json" | "protobuf";
   readonly intervalMs: number;
 }
 
@@ -32,7 +43,7 @@ export function readTelemetrySettings(
 ): TelemetrySettings | undefined {
   const get = (name: string): string | undefined => environment[name]?.trim() || undefined;
   const endpoint = get("OTEL_EXPORTER_OTLP_ENDPOINT");
-  if (endpoint === undefined) return undefined;
+  if (endpoint === undefined || get("OTEL_SDK_DISABLED")?.toLowerCase() === "true") return undefined;
   if (!/^https?:$/.test(URL.parse(endpoint)?.protocol ?? "")) {
     throw new SettingsError("OTEL_EXPORTER_OTLP_ENDPOINT: expected a URL that starts with http:// or https://.");
   }
@@ -43,6 +54,7 @@ export function readTelemetrySettings(
   return {
     endpoint: endpoint.replace(/\/+$/, ""),
     serviceName: get("OTEL_SERVICE_NAME") ?? "fieldbook",
+    encoding: get("OTEL_EXPORTER_OTLP_PROTOCOL") === "http/json" ? "json" : "protobuf",
     intervalMs: Number(interval),
   };
 }
@@ -70,13 +82,17 @@ export interface Telemetry {
   close(): Promise<void>;
 }
 
-const loadSdk = async () => {
+const loadSdk = async (encoding: TelemetrySettings["encoding"]) => {
   const [api, trace, metrics, spans, metricsExporter, resources] = await Promise.all([
     import("@opentelemetry/api"),
     import("@opentelemetry/sdk-trace-base"),
     import("@opentelemetry/sdk-metrics"),
-    import("@opentelemetry/exporter-trace-otlp-http"),
-    import("@opentelemetry/exporter-metrics-otlp-http"),
+    encoding === "json"
+      ? import("@opentelemetry/exporter-trace-otlp-http")
+      : import("@opentelemetry/exporter-trace-otlp-proto"),
+    encoding === "json"
+      ? import("@opentelemetry/exporter-metrics-otlp-http")
+      : import("@opentelemetry/exporter-metrics-otlp-proto"),
     import("@opentelemetry/resources"),
   ]).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
@@ -96,10 +112,25 @@ const knownMethods = new Set(["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "
 
 const traceparentPattern = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
-/** Starts tracing and metrics. The SDK is loaded only if an endpoint is configured. */
-export async function startTelemetry({ endpoint, serviceName, intervalMs }: TelemetrySettings): Promise<Telemetry> {
-  const { api, trace, metrics, spans, metricsExporter, resources } = await loadSdk();
-  const resource = resources.resourceFromAttributes({ "service.name": serviceName, "service.version": release });
+type Sdk = Awaited<ReturnType<typeof loadSdk>>;
+
+/** The SDK only reports a failed export to its diagnostic logger, which prints nothing by default. */
+function reportExportErrors({ diag, DiagLogLevel }: Sdk["api"], onError: (message: string) => void): void {
+  const error = (message: string): void =>
+    onError(`Telemetry wasn't exported. Check OTEL_EXPORTER_OTLP_ENDPOINT. ${message}`);
+  const logger = { error, warn: error, info: error, debug: error, verbose: error };
+  diag.setLogger(logger, { logLevel: DiagLogLevel.ERROR, suppressOverrideMessage: true });
+}
+
+function createProviders(sdk: Sdk, { endpoint, serviceName, intervalMs }: TelemetrySettings) {
+  const { trace, metrics, spans, metricsExporter, resources } = sdk;
+  // Without an instance ID, replicas would write to the same metric series.
+  const detected = resources.detectResources({
+    detectors: [resources.serviceInstanceIdDetector, resources.envDetector],
+  });
+  const resource = resources
+    .resourceFromAttributes({ "service.name": serviceName, "service.version": release })
+    .merge(detected);
   const tracerProvider = new trace.BasicTracerProvider({
     resource,
     spanProcessors: [new trace.BatchSpanProcessor(new spans.OTLPTraceExporter({ url: `${endpoint}/v1/traces` }))],
@@ -114,6 +145,18 @@ export async function startTelemetry({ endpoint, serviceName, intervalMs }: Tele
       }),
     ],
   });
+  return { tracerProvider, meterProvider };
+}
+
+/** Starts tracing and metrics. The SDK is loaded only if an endpoint is configured. */
+export async function startTelemetry(
+  settings: TelemetrySettings,
+  onError: (message: string) => void,
+): Promise<Telemetry> {
+  const sdk = await loadSdk(settings.encoding);
+  const { api } = sdk;
+  reportExportErrors(api, onError);
+  const { tracerProvider, meterProvider } = createProviders(sdk, settings);
   const tracer = tracerProvider.getTracer("fieldbook");
   const meter = meterProvider.getMeter("fieldbook");
   const { duration, active, queries } = makeInstruments(meter);
@@ -165,12 +208,7 @@ export async function startTelemetry({ endpoint, serviceName, intervalMs }: Tele
   };
 }
 
-function beginSpan(
-  tracer: Tracer,
-  method: string,
-  traceparent: string | undefined,
-  api: Awaited<ReturnType<typeof loadSdk>>["api"],
-): Span {
+function beginSpan(tracer: Tracer, method: string, traceparent: string | undefined, api: Sdk["api"]): Span {
   const [, traceId, spanId, flags] = traceparentPattern.exec(traceparent ?? "") ?? [];
   const options = { kind: api.SpanKind.SERVER };
   if (traceId === undefined || spanId === undefined) return tracer.startSpan(method, options, api.ROOT_CONTEXT);
@@ -178,7 +216,7 @@ function beginSpan(
   return tracer.startSpan(method, options, api.trace.setSpanContext(api.ROOT_CONTEXT, caller));
 }
 
-type Meter = ReturnType<InstanceType<Awaited<ReturnType<typeof loadSdk>>["metrics"]["MeterProvider"]>["getMeter"]>;
+type Meter = ReturnType<InstanceType<Sdk["metrics"]["MeterProvider"]>["getMeter"]>;
 
 const makeInstruments = (meter: Meter) => ({
   duration: meter.createHistogram("http.server.request.duration", {
