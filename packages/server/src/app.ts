@@ -1,6 +1,6 @@
 import { serveStatic } from "@hono/node-server/serve-static";
 import { Hono } from "hono";
-import type { Context, MiddlewareHandler } from "hono";
+import type { Context, Env, MiddlewareHandler } from "hono";
 import { addHeaders } from "./add-headers.ts";
 import { chooseEncoding } from "./content-encoding.ts";
 import { matchesEntityTag } from "./entity-tags.ts";
@@ -118,7 +118,7 @@ async function send(
 const isVideo = ({ path }: SiteFile): boolean => getContentType(path).startsWith("video/");
 
 /** Streams a video, with the range requests that Safari needs to play it, and every browser needs to seek. */
-async function sendVideo(context: Context, { path }: SiteFile): Promise<Response> {
+async function sendVideo(context: Context<Env, string>, { path }: SiteFile): Promise<Response> {
   return (await serveStatic({ path })(context, async () => {})) ?? context.text("Page not found.\n", 404);
 }
 

@@ -41,7 +41,7 @@ async function createTeam(storeSettings: StoreSettings) {
   url.port = String(database.port);
   const folder = join(storeSettings.dataDir, "site");
   writeSite(folder);
-  const settings = { ...readSettings({}), ...storeSettings, databaseUrl: url.href, publicUrl };
+  const settings = { ...readSettings({}), dataDir: storeSettings.dataDir, databaseUrl: url.href, publicUrl };
   const serve = async (team: TeamSettings | undefined) => {
     const log = createLog("off", () => {});
     const started = await start({ folder, port: 0 }, { ...settings, showsTeamData: true }, team, log);
