@@ -115,10 +115,10 @@ interface SsoApprovalTable {
   readonly expires_at: number;
 }
 
-/** A blocked SSO identity whose link was lost in a restore. */
+/** The SSO identity or address of a blocked person who has no account. */
 interface BlockedIdentityTable {
   readonly identity_hash: string;
-  /** The blocked user, who may not be in this database. */
+  /** Empty, except in rows from earlier releases. */
   readonly user_id: string;
 }
 

@@ -2,6 +2,7 @@ import type { Store } from "../data/store.ts";
 import { getAccountDatabase, oidcProvider } from "./account-tables.ts";
 import type { UserTable } from "./account-tables.ts";
 import { recordAuditEvent } from "./audit-log.ts";
+import { isIdentityBlocked } from "./blocked-identities.ts";
 import { hasGroupOverage, isEmailVerified, isPersonalGoogleAccount, readClaim, readEmail } from "./provider-profile.ts";
 import type { Profile } from "./provider-profile.ts";
 import { revokeAccess } from "./revoke-access.ts";
@@ -30,7 +31,7 @@ export function findLinkedUser(store: Store, profile: Profile): Promise<LinkedUs
 }
 
 const lacksGroup = (rules: RoleRules, profile: Profile): boolean =>
-  rules.hasNoDefaultRole === true && rules.roles.size > 0 && mapGroupsToRole(profile, rules) === undefined;
+  rules.defaultRole === "none" && rules.roles.size > 0 && mapGroupsToRole(profile, rules) === undefined;
 
 const isOutsideDomains = ({ domains }: RoleRules, email: string): boolean =>
   domains !== undefined && !domains.some((domain) => email.endsWith(`@${domain}`));
@@ -54,6 +55,9 @@ async function isChosenByOwner(store: Store, email: string, user: LinkedUser | u
 /**
  * Returns the reason an SSO user can't sign in, if any. Runs before an account or session is created.
  *
+ * Domains, and groups with the default role "none", are requirements for everyone but owners. Someone who meets them
+ * gets in with an account, an invitation, or a setting that admits them. Keep docs/hosting/single-sign-on.md in sync.
+ *
  * @param user The account that the identity is linked to.
  */
 export async function findDenial(
@@ -73,9 +77,27 @@ export async function findDenial(
     if (isPersonalGoogleAccount(profile) && !(await isChosenByOwner(store, email, user))) return "personal_account";
   }
   if (lacksGroup(rules, profile)) return hasGroupOverage(profile, rules.claim) ? "groups_not_listed" : "no_group";
-  if (rules.hasNoDefaultRole !== true || rules.roles.size > 0 || user !== undefined) return undefined;
-  if (!isEmailVerified(profile)) return "unverified_email";
-  return (await isInvited(store, email)) ? undefined : "not_invited";
+  return user === undefined ? findNewUserDenial(store, rules, profile) : undefined;
+}
+
+/** Whether the settings admit a new user without an invitation. The caller has checked their domain. */
+function isAdmittedBySettings(rules: RoleRules, profile: Profile): boolean {
+  if (mapGroupsToRole(profile, rules) !== undefined) return true;
+  if (rules.defaultRole === "none") return false;
+  return rules.defaultRole !== undefined || rules.domains !== undefined;
+}
+
+async function findNewUserDenial(store: Store, rules: RoleRules, profile: Profile): Promise<Denial | undefined> {
+  const db = getAccountDatabase(store);
+  const email = readEmail(profile);
+  if (isEmailVerified(profile) && (await isInvited(store, email))) return undefined;
+  if (await isIdentityBlocked(db, profile)) return "blocked_identity";
+  if (isAdmittedBySettings(rules, profile)) return undefined;
+  if (rules.roles.size > 0 && hasGroupOverage(profile, rules.claim)) return "groups_not_listed";
+  if (!isEmailVerified(profile)) return rules.roles.size > 0 ? "no_group" : "unverified_email";
+  const account = await db.selectFrom("user").select("id").where("email", "=", email).executeTakeFirst();
+  if (account !== undefined) return "account_not_linked";
+  return rules.roles.size > 0 ? "no_group" : "not_invited";
 }
 
 /** Ends the sessions and tokens of a user who has left the allowed groups or domains. */

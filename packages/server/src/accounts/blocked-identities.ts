@@ -1,43 +1,51 @@
-import type { Transaction } from "kysely";
-import type { Store } from "../data/store.ts";
-import { getAccountDatabase } from "./account-tables.ts";
+import type { Kysely } from "kysely";
+import { oidcProvider } from "./account-tables.ts";
 import type { AccountTables } from "./account-tables.ts";
-import { lockAudit, recordAuditEvent, serverCommandActor } from "./audit-log.ts";
-import { readClaim } from "./provider-profile.ts";
+import { readClaim, readEmail } from "./provider-profile.ts";
 import type { Profile } from "./provider-profile.ts";
-import { revokeAccess } from "./revoke-access.ts";
 import { hashSecret } from "./secrets.ts";
 import { getIdentity } from "./sso-links.ts";
+
+/* Blocks for people who have no account, because it was erased or is newer than a restored backup. */
+
+type Db = Kysely<AccountTables>;
 
 /** Hashes a link's `accountId`, because some providers put the user's name in the subject. */
 export const hashIdentity = (accountId: string): string => hashSecret(accountId);
 
-/** Blocks a user because of a block that a restore carried over. */
-export async function blockAgain(store: Store, tx: Transaction<AccountTables>, id: string): Promise<void> {
-  const event = { actorId: serverCommandActor, action: "person.changed", subject: id, detail: "shut-out" };
-  await recordAuditEvent(store, tx, event);
-  const shutOut = store.kind === "postgres" ? true : 1;
-  await tx.updateTable("user").set({ shutOut }).where("id", "=", id).execute();
-  await revokeAccess(tx, id);
+export const hashAddress = (email: string): string => hashSecret(`address=${email}`);
+
+/** Links from earlier releases hold only the subject. */
+const hashProfile = (profile: Profile): readonly string[] => [
+  hashIdentity(getIdentity(profile)),
+  hashIdentity(readClaim(profile, "sub")),
+  hashAddress(readEmail(profile)),
+];
+
+/** Stores hashes without a user ID, which would tie a guessed address to an erased user's posts. */
+export async function blockHashes(db: Db, hashes: Iterable<string>): Promise<void> {
+  for (const hash of hashes) {
+    const insert = db.insertInto("blocked_identity").values({ identity_hash: hash, user_id: "" });
+    await insert.onConflict((conflict) => conflict.column("identity_hash").doNothing()).execute();
+  }
 }
 
-/**
- * Moves an identity's block to the account that its sign-in just created, where an owner can see it and lift it. An
- * identity only reaches an existing account with an owner's approval, which lifts the block.
- */
-export async function transferIdentityBlock(
-  store: Store,
-  profile: Profile,
-  { userId, isNew }: { readonly userId: string; readonly isNew: boolean },
-): Promise<void> {
-  // Links from earlier releases hold only the subject.
-  const hashes = [getIdentity(profile), readClaim(profile, "sub")].map(hashIdentity);
-  await getAccountDatabase(store)
-    .transaction()
-    .execute(async (tx) => {
-      await lockAudit(store, tx);
-      const blocks = tx.deleteFrom("blocked_identity").where("identity_hash", "in", hashes);
-      const { numDeletedRows } = await blocks.executeTakeFirstOrThrow();
-      if (numDeletedRows > 0n && isNew) await blockAgain(store, tx, userId);
-    });
+/** Keeps the block of a user who's about to be erased. Their address is covered too, in case they have no SSO link. */
+export async function keepBlock(db: Db, userId: string): Promise<void> {
+  await db.updateTable("blocked_identity").set({ user_id: "" }).where("user_id", "=", userId).execute();
+  const user = await db.selectFrom("user").select(["email", "shutOut"]).where("id", "=", userId).executeTakeFirst();
+  if (!user?.shutOut) return;
+  const accounts = db.selectFrom("account").select("accountId").where("userId", "=", userId);
+  const links = await accounts.where("providerId", "=", oidcProvider).execute();
+  await blockHashes(db, [hashAddress(user.email), ...links.map(({ accountId }) => hashIdentity(accountId))]);
+}
+
+export async function isIdentityBlocked(db: Db, profile: Profile): Promise<boolean> {
+  const blocks = db.selectFrom("blocked_identity").select("identity_hash");
+  return (await blocks.where("identity_hash", "in", hashProfile(profile)).executeTakeFirst()) !== undefined;
+}
+
+/** Lifts the block of someone whom an owner let back in, with an invitation or an approved link. */
+export async function liftIdentityBlock(db: Db, profile: Profile): Promise<void> {
+  await db.deleteFrom("blocked_identity").where("identity_hash", "in", hashProfile(profile)).execute();
 }

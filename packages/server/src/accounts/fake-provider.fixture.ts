@@ -39,7 +39,12 @@ function createIdToken(base: object, { header, claims, sign = createSigner(provi
 /** @param claimedIssuer The issuer in its tokens. It's only a name: every endpoint is on loopback. */
 export async function startFakeProvider(claimedIssuer?: string) {
   const bodies = new Map<string | undefined, object | undefined>();
+  /** The requests that get no response, counting from 1. */
+  const dropped = new Set<number>();
+  let requests = 0;
   const server = createServer(({ url }, response) => {
+    requests += 1;
+    if (dropped.has(requests)) return;
     const body = bodies.get(url);
     response.writeHead(body === undefined ? 404 : 200, { "Content-Type": "application/json" });
     response.end(JSON.stringify(body ?? {}));
@@ -73,5 +78,5 @@ export async function startFakeProvider(claimedIssuer?: string) {
     return { session, error, actor: await team.accounts.identify(session) };
   };
   const oidc = { ...client, issuer, discoveryUrl: `${url}/.well-known/openid-configuration` };
-  return { oidc, signIn, stop: (): void => server.close().closeAllConnections() };
+  return { oidc, dropped, signIn, stop: (): void => server.close().closeAllConnections() };
 }

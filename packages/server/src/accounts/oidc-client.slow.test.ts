@@ -35,7 +35,7 @@ async function setUp(
   });
   provider.claims.set("ada", { groups: ["leads"] });
   const roles = new Map(groups.map((group) => [group, "editor" as const]));
-  const roleRules = { fallback: "reader", claim: "groups", roles, ...rules } as const;
+  const roleRules = { defaultRole: "reader", claim: "groups", roles, ...rules } as const;
   const settings = { ...createTestSettings(origin), roleRules, oidc: { ...provider.oidc, ...oidc } };
   const log: unknown[] = [];
   const team = createTeam({ store, settings, onError: (error) => log.push(error) });
@@ -210,7 +210,7 @@ describe("an invitee who uses SSO", () => {
 
 describe("with FIELDBOOK_OIDC_DEFAULT_ROLE=none", () => {
   it("only group members get an account or a session", async () => {
-    const { provider, team, signIn, log } = await setUp({}, {}, ["leads"], { hasNoDefaultRole: true });
+    const { provider, team, signIn, log } = await setUp({}, {}, ["leads"], { defaultRole: "none" });
     const { to } = await signInWithSso(team, "grace");
     expect(await (await team.createRoutes().request(origin + to)).text()).toContain("in a group that has access");
     expect(await team.accounts.listUsers()).toEqual([]);
@@ -221,7 +221,7 @@ describe("with FIELDBOOK_OIDC_DEFAULT_ROLE=none", () => {
   });
 
   it("and no FIELDBOOK_OIDC_ROLES, new users need an invitation for a verified address", async () => {
-    const { provider, team, signIn } = await setUp({}, {}, [], { hasNoDefaultRole: true });
+    const { provider, team, signIn } = await setUp({}, {}, [], { defaultRole: "none" });
     const { person: owner } = await createUser(team.accounts, "Root");
     await team.invitations.invite(owner, "contributor", ["ada@example.org"]);
     expect((await signInWithSso(team, "ada")).to).toContain("unverified_email");
@@ -231,7 +231,7 @@ describe("with FIELDBOOK_OIDC_DEFAULT_ROLE=none", () => {
   });
 
   it("owners need no group", async () => {
-    const { provider, team, signIn } = await setUp({}, {}, ["leads"], { hasNoDefaultRole: true });
+    const { provider, team, signIn } = await setUp({}, {}, ["leads"], { defaultRole: "none" });
     const { person: owner } = await createUser(team.accounts, "Ada");
     await team.accounts.allowSingleSignOn(owner, owner.id);
     provider.claims.set("ada", { groups: [] });

@@ -21,6 +21,9 @@ export class ProviderError extends Error {
   override readonly name = "ProviderError";
 }
 
+const defaultTimeoutMs = 10_000;
+const describeTimeout = (timeoutMs: number): string => `no response within ${timeoutMs / 1_000} s`;
+
 const url = v.pipe(v.string(), v.url());
 const discoverySchema = v.object({
   issuer: v.string(),
@@ -102,6 +105,19 @@ export class OidcClient {
     // Some providers send groups only for this scope, and others reject a scope they don't know.
     const needsGroups = this.#roleClaim !== undefined && this.#discovery.scopes_supported?.includes("groups") === true;
     return this.#settings.scopes ?? ["openid", "profile", "email", ...(needsGroups ? ["groups"] : [])];
+  }
+
+  /**
+   * Waits for another library's discovery request, for as long as we'd wait for our own.
+   *
+   * @throws ProviderError if it takes longer.
+   */
+  async awaitDiscovery(discovery: Promise<unknown>): Promise<void> {
+    const { discoveryUrl, timeoutMs = defaultTimeoutMs } = this.#settings;
+    const message = `FIELDBOOK_OIDC_DISCOVERY_URL: ${new URL(discoveryUrl).host} is unreachable (${describeTimeout(timeoutMs)}).`;
+    const { promise: timeout, reject } = Promise.withResolvers<never>();
+    const timer = setTimeout(() => reject(new ProviderError(message)), timeoutMs);
+    await Promise.race([discovery, timeout]).finally(() => clearTimeout(timer));
   }
 
   /** @throws ProviderError */
@@ -189,15 +205,19 @@ function mergeClaims(idToken: Profile, userInfo: Profile): Profile {
 }
 
 /** Fetches JSON. `body` is undefined if the response isn't JSON. */
-async function request(label: string, target: string, init: RequestInit, { timeoutMs = 10_000 }: OidcSettings) {
+async function request(
+  label: string,
+  target: string,
+  init: RequestInit,
+  { timeoutMs = defaultTimeoutMs }: OidcSettings,
+) {
   try {
     const response = await fetch(target, { ...init, signal: AbortSignal.timeout(timeoutMs) });
     const parsed = v.safeParse(v.pipe(v.string(), v.parseJson()), await response.text());
     return { ok: response.ok, status: response.status, body: parsed.success ? parsed.output : undefined };
   } catch (error) {
     const { name, cause } = error as Error & { readonly cause?: { readonly code?: string; readonly message?: string } };
-    const reason =
-      name === "TimeoutError" ? `no response within ${timeoutMs / 1_000} s` : (cause?.code ?? cause?.message ?? name);
+    const reason = name === "TimeoutError" ? describeTimeout(timeoutMs) : (cause?.code ?? cause?.message ?? name);
     const hint = /CERT|SIGNATURE|ALTNAME/.test(reason)
       ? " Its certificate isn't trusted. Renew it if it has expired, or set NODE_EXTRA_CA_CERTS for a private CA."
       : "";

@@ -104,7 +104,7 @@ it("logs which setting the provider rejected", async () => {
 
 it("syncs the role, name, and address, and stores no provider tokens", async () => {
   const roleRules = {
-    fallback: "contributor",
+    defaultRole: "contributor",
     claim: "groups",
     roles: new Map([["leads", "editor" as const]]),
   } as const;

@@ -35,7 +35,8 @@ const issuers = {
   keycloak: "https://login.example.org/realms/staff",
 };
 const byDomain = { FIELDBOOK_OIDC_DOMAINS: "example.org" };
-const byInvitation = { FIELDBOOK_OIDC_DEFAULT_ROLE: "none" };
+const byInvitation = {};
+const everyone = { FIELDBOOK_OIDC_DEFAULT_ROLE: "reader" };
 const groupId = "93e8f556-8661-4955-87b6-890bc043c30f";
 
 describeEachStore(({ open }) => {
@@ -84,7 +85,7 @@ describeEachStore(({ open }) => {
     });
 
     it("needs UserInfo only for the rules that need a verified address", async () => {
-      const { accounts, admit, signIn, restart, log } = await setUp(issuers.okta, {});
+      const { accounts, admit, signIn, restart, log } = await setUp(issuers.okta, everyone);
       const failing = { claims: okta("ada").claims };
       const { session } = await signIn(failing);
       expect(log).toEqual([expect.stringContaining("UserInfo endpoint returned 404")]);
@@ -116,7 +117,7 @@ describeEachStore(({ open }) => {
       const roles = { FIELDBOOK_OIDC_ROLES: `${groupId}=editor; guests=reader` };
       const { store, accounts, admit, signIn, restart, log } = await setUp(issuers.entra, {
         ...roles,
-        ...byInvitation,
+        FIELDBOOK_OIDC_DEFAULT_ROLE: "none",
       });
       const { actor, session } = await signIn(entra("ada", { groups: [groupId] }));
       const token = await createApiToken(store, actor!, { name: "CI", scope: "write" });
@@ -143,7 +144,7 @@ describeEachStore(({ open }) => {
 
   describe("Google", () => {
     it("admits a personal account with a company address only if an owner chose it", async () => {
-      const { accounts, signIn, restart } = await setUp(issuers.google, {});
+      const { accounts, signIn, restart } = await setUp(issuers.google, everyone);
       const { person: owner } = await createUser(accounts, "Root");
       const former = (await signIn(verified("former"))).actor!;
       const { admit } = restart({ FIELDBOOK_OIDC_DOMAINS: "example.org gmail.com" });
@@ -166,7 +167,7 @@ describeEachStore(({ open }) => {
   it("maps Keycloak's full group paths and realm roles", async () => {
     const { admit, restart } = await setUp(issuers.keycloak, { FIELDBOOK_OIDC_ROLES: "/eng=editor" });
     expect(await admit(verified("ada", { groups: ["/eng"] }))).toBe("editor");
-    expect(await admit(verified("ben", { groups: ["/partners/eng"] }))).toBe("reader");
+    expect(await admit(verified("ben", { groups: ["/partners/eng"] }))).toBe("no_group");
     const byRealmRole = restart({
       FIELDBOOK_OIDC_ROLES: "eng=contributor",
       FIELDBOOK_OIDC_ROLE_CLAIM: "realm_access.roles",
@@ -175,7 +176,7 @@ describeEachStore(({ open }) => {
   });
 
   it("accepts a session behind a proxy that forwards its own Basic credentials", async () => {
-    const { team, signIn } = await setUp(issuers.keycloak, {});
+    const { team, signIn } = await setUp(issuers.keycloak, everyone);
     const { session } = await signIn(verified("ada"));
     session.set("Authorization", `Basic ${btoa("proxy:password")}`);
     expect(await team.identify(new Request(origin, { headers: session }))).toMatchObject({ name: "ada" });

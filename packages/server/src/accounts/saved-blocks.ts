@@ -6,7 +6,9 @@ import type { Store } from "../data/store.ts";
 import { listRemovals } from "../personal-data/removal-tables.ts";
 import { getAccountDatabase, oidcProvider } from "./account-tables.ts";
 import type { AccountTables } from "./account-tables.ts";
-import { blockAgain, hashIdentity } from "./blocked-identities.ts";
+import { recordAuditEvent, serverCommandActor } from "./audit-log.ts";
+import { hashIdentity } from "./blocked-identities.ts";
+import { revokeAccess } from "./revoke-access.ts";
 
 /** The blocked users, stored next to backups. Older releases would reject these lines in `erasures.txt`. */
 const blocksFile = "blocked.txt";
@@ -51,7 +53,11 @@ export async function writeBlocks(store: Store, dir: string): Promise<void> {
   if (users.length === 0) return;
   const userIds = new Set(saved.userIds);
   const identities = new Map(saved.identities);
-  for (const { identity_hash, user_id } of await db.selectFrom("blocked_identity").selectAll().execute()) {
+  for (const { identity_hash, user_id } of await db
+    .selectFrom("blocked_identity")
+    .selectAll()
+    .where("user_id", "<>", "")
+    .execute()) {
     userIds.add(user_id);
     identities.set(identity_hash, user_id);
   }
@@ -89,7 +95,16 @@ export function reapplyBlocks(store: Store, { userIds, identities }: SavedBlocks
       for (const { hash, userId } of await listLinks(tx)) if (unlinked.delete(hash)) blockedIds.add(userId);
       const all = await tx.selectFrom("user").select(["id", "email", "shutOut"]).orderBy("email").execute();
       const users = all.filter(({ id, shutOut }) => blockedIds.has(id) && !shutOut);
-      for (const { id } of users) await blockAgain(store, tx, id);
+      for (const { id } of users) {
+        const event = { actorId: serverCommandActor, action: "person.changed", subject: id, detail: "shut-out" };
+        await recordAuditEvent(store, tx, event);
+        await tx
+          .updateTable("user")
+          .set({ shutOut: store.kind === "postgres" ? true : 1 })
+          .where("id", "=", id)
+          .execute();
+        await revokeAccess(tx, id);
+      }
       for (const [hash, userId] of unlinked) {
         const insert = tx.insertInto("blocked_identity").values({ identity_hash: hash, user_id: userId });
         await insert.onConflict((conflict) => conflict.column("identity_hash").doNothing()).execute();

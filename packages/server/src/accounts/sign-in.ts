@@ -24,7 +24,7 @@ export interface SignInSettings {
   readonly hasher?: PasswordHasher;
   /** Default: 30 days, or one day for SSO users. */
   readonly sessionLimits?: SessionLimits;
-  /** Default: new SSO users are readers. */
+  /** Default: only invited and existing users can use SSO. */
   readonly roleRules?: RoleRules;
   /** Only set for SSO requests, so that sessions and passwords keep working while the provider is down. */
   readonly provider?: GenericOAuthConfig;

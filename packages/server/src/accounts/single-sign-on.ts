@@ -7,7 +7,7 @@ import { upsertPerson } from "../threads/people.ts";
 import { getAccountDatabase, oidcProvider } from "./account-tables.ts";
 import { findDenial, findLinkedUser, revokeIfLeft } from "./admission-rules.ts";
 import { recordAuditEvent } from "./audit-log.ts";
-import { transferIdentityBlock } from "./blocked-identities.ts";
+import { liftIdentityBlock } from "./blocked-identities.ts";
 import { recordFailedSignIn } from "./failed-sign-ins.ts";
 import { findActor } from "./find-actor.ts";
 import { defaultRoleRules, syncProfile } from "./sync-profile.ts";
@@ -76,16 +76,21 @@ export class SingleSignOn {
   async #ensureDiscovered(): Promise<SignIn | undefined> {
     if (this.#signIn !== undefined) return this.#signIn;
     if (Date.now() - this.#failedAt < discoveryRetryMs) return undefined;
-    let client: OidcClient;
     try {
-      client = await OidcClient.discover(this.#settings.oidc, this.#roleClaim);
-      await this.#checkIssuer(client);
+      const signIn = await this.#discover();
+      return (this.#signIn ??= signIn);
     } catch (error) {
       if (!(error instanceof ProviderError)) throw error;
       this.#failedAt = Date.now();
       this.#onError(`Single sign-on is unavailable. ${error.message}`);
       return undefined;
     }
+  }
+
+  /** @throws ProviderError */
+  async #discover(): Promise<SignIn> {
+    const client = await OidcClient.discover(this.#settings.oidc, this.#roleClaim);
+    await this.#checkIssuer(client);
     const usersWithMultipleLinks = await bindLegacyLinks(this.#store, client.issuer);
     if (usersWithMultipleLinks.length > 0) {
       const pages = usersWithMultipleLinks.map((id) => `/people/${id}/`).join(", ");
@@ -97,8 +102,10 @@ export class SingleSignOn {
       if (cause instanceof ProviderError) this.#onError(`Single sign-on failed. ${cause.message}`);
       else if (providerErrors.test(message)) this.#onError(`Single sign-on failed. ${message}.`);
     };
-    this.#signIn ??= createSignIn(this.#store, { ...this.#settings, onProblem, provider: this.#configure(client) });
-    return this.#signIn;
+    const signIn = createSignIn(this.#store, { ...this.#settings, onProblem, provider: this.#configure(client) });
+    // better-auth fetches the discovery document again, without a timeout, and every request would wait for that.
+    await client.awaitDiscovery(signIn.$context);
+    return signIn;
   }
 
   /** The claim that determines roles. Undefined without `FIELDBOOK_OIDC_ROLES`. */
@@ -128,7 +135,8 @@ export class SingleSignOn {
           this.#onError(`Single sign-on failed. ${error.message}`);
         });
         if (profile === undefined || readClaim(profile, "sub") === "") return null;
-        await linkIfApproved(this.#store, profile);
+        if (await linkIfApproved(this.#store, profile))
+          await liftIdentityBlock(getAccountDatabase(this.#store), profile);
         const rules = this.#settings.roleRules ?? defaultRoleRules;
         const user = await findLinkedUser(this.#store, profile);
         const denial = await findDenial(this.#store, rules, profile, user);
@@ -206,7 +214,6 @@ export class SingleSignOn {
     const db = getAccountDatabase(this.#store);
     const entries = db.selectFrom("audit_entry").select("sequence").where("subject", "=", id);
     const isNew = (await entries.where("action", "=", "person.joined").executeTakeFirst()) === undefined;
-    await transferIdentityBlock(this.#store, profile ?? {}, { userId: id, isNew });
     const actor = await findActor(db, id);
     if (actor === undefined) {
       await db.deleteFrom("session").where("userId", "=", id).execute();
@@ -223,6 +230,8 @@ export class SingleSignOn {
       const name = (await findActor(tx, id))?.name ?? readName(profile ?? {}, email);
       const event = { actorId: id, subject: id, detail: "by single sign-on" };
       if (isNew) await recordAuditEvent(this.#store, tx, { ...event, action: "person.joined" });
+      // A blocked identity only gets this far with an invitation.
+      if (isNew) await liftIdentityBlock(tx, profile ?? {});
       await recordAuditEvent(this.#store, tx, { ...event, action: "session.began" });
       await upsertPerson(tx as unknown as Transaction<Tables>, { id, name });
     });

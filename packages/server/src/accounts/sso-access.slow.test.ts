@@ -1,20 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { sql } from "kysely";
-import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { backUp, restore } from "../data/backup.ts";
+import { afterAll, beforeAll, expect, it } from "vitest";
 import { describeEachStore } from "../data/each-store.fixture.ts";
 import { snapshotRows } from "../data/snapshot.fixture.ts";
 import type { Store } from "../data/store.ts";
-import { openFieldbookStore } from "../open-fieldbook-store.ts";
-import { removePerson } from "../personal-data/remove-person.ts";
 import { getAccountDatabase } from "./account-tables.ts";
 import { createApiToken, identifyByToken } from "./api-tokens.ts";
 import { origin, signInWithSso, startProvider } from "./oidc.fixture.ts";
 import type { TestProvider } from "./oidc.fixture.ts";
 import { endPasswordSessions } from "./password-sessions.ts";
-import { readBlocks, reapplyBlocks, writeBlocks } from "./saved-blocks.ts";
 import { defaultRoleRules } from "./sync-profile.ts";
 import type { RoleRules } from "./sync-profile.ts";
 import { createTestSettings } from "./team-settings.fixture.ts";
@@ -27,7 +20,7 @@ beforeAll(async () => void (provider = await startProvider()));
 afterAll(() => provider.stop());
 
 function createSsoTeam(store: Store, rules: Partial<RoleRules> = {}, passwords?: "owners"): Team {
-  const roleRules = { ...defaultRoleRules, ...rules };
+  const roleRules = { ...defaultRoleRules, defaultRole: "reader" as const, ...rules };
   return createTeam({ store, settings: { ...createTestSettings(origin), oidc: provider.oidc, roleRules, passwords } });
 }
 
@@ -38,49 +31,9 @@ async function signIn(team: Team, login: string, claims: object = {}) {
   return { actor, session, error: new URL(to, origin).searchParams.get("error") };
 }
 
-describeEachStore(({ open, newSettings }) => {
-  it("keeps a user blocked after restoring a backup from before they joined", async () => {
-    const dir = mkdtempSync(join(tmpdir(), "fieldbook-blocks-"));
-    onTestFinished(() => rmSync(dir, { recursive: true }));
-    const live = await open();
-    const before = createSsoTeam(live);
-    const { person: owner } = await createUser(before.accounts, "Root");
-    await backUp(live, join(dir, "monday.backup"));
-    const late = (await signIn(before, "late")).actor!;
-    await before.accounts.updateUser(owner, late.id, "shut-out");
-    await writeBlocks(live, dir);
-    // Earlier releases reject any other kind of line.
-    expect(readFileSync(join(dir, "blocked.txt"), "utf8")).toMatch(/^[\w-]+\nsso-[\w-]+\n$/);
-
-    const settings = await newSettings();
-    await restore(join(dir, "monday.backup"), settings, openFieldbookStore);
-    const store = await openFieldbookStore(settings);
-    onTestFinished(() => store.close());
-    const saved = readBlocks(dir);
-    expect(await reapplyBlocks(store, saved)).toEqual({ emails: [], identities: 1, unmatched: [] });
-    rmSync(join(dir, "blocked.txt"));
-    await writeBlocks(store, dir);
-    expect(readBlocks(dir)).toEqual(saved);
-
-    const team = createSsoTeam(store);
-    const denied = { actor: undefined, error: "shut_out" };
-    expect(await signIn(team, "late", { email: "new-address@example.org" })).toMatchObject(denied);
-    expect(await signIn(team, "late")).toMatchObject(denied);
-    const listed = (await team.accounts.listUsers()).find(({ shutOut }) => shutOut)!;
-    await team.accounts.updateUser(owner, listed.id, "reader");
-    expect((await signIn(team, "late")).actor?.id).toBe(listed.id);
-    await writeBlocks(store, dir);
-    expect(readBlocks(dir).identities.size).toBe(0);
-
-    await writeBlocks(live, dir);
-    expect(readBlocks(dir).identities.size).toBe(1);
-    await removePerson(live, { personId: late.id, by: owner.id, texts: "kept" });
-    await writeBlocks(live, dir);
-    expect(readBlocks(dir).identities.size).toBe(0);
-  });
-
+describeEachStore(({ open }) => {
   it("keeps an invitation for its address, and denies look-alikes", async () => {
-    const team = createSsoTeam(await open(), { hasNoDefaultRole: true });
+    const team = createSsoTeam(await open(), { defaultRole: "none" });
     const { person: owner } = await createUser(team.accounts, "Root");
     await team.accounts.invite(owner, "editor", "kay@work.example");
     for (const email of ["\u212Aay@work.example", "kay@work.example\u00A0"]) {
@@ -109,7 +62,7 @@ describeEachStore(({ open, newSettings }) => {
   ])("after $error, sessions and tokens work: $keepsAccess", async ({ claims, error, keepsAccess }) => {
     const store = await open();
     const roles = new Map([["eng", "contributor" as const]]);
-    const team = createSsoTeam(store, { hasNoDefaultRole: true, roles, domains: ["example.org"] });
+    const team = createSsoTeam(store, { defaultRole: "none", roles, domains: ["example.org"] });
     const { actor, session } = await signIn(team, "cam", { groups: ["eng"] });
     const token = await createApiToken(store, actor!, { name: "CI", scope: "write" });
     expect((await signIn(team, "cam", claims)).error).toBe(error);

@@ -23,13 +23,17 @@ export const denials = {
   malformed_email:
     "The provider sent a malformed email address, or one with a look-alike character. Correct the user's address at the provider, or check its claim mapping.",
   no_group:
-    "The user has no group in FIELDBOOK_OIDC_ROLES, and FIELDBOOK_OIDC_DEFAULT_ROLE is none. If they should have access, check their groups and FIELDBOOK_OIDC_ROLE_CLAIM.",
+    "The user has no group in FIELDBOOK_OIDC_ROLES. If they should have access, check their groups and FIELDBOOK_OIDC_ROLE_CLAIM. Unless FIELDBOOK_OIDC_DEFAULT_ROLE is none, you can also invite their verified address at /people/.",
   groups_not_listed: groupOverage,
   not_invited:
-    "The user has no linked account and no open invitation, and FIELDBOOK_OIDC_DEFAULT_ROLE is none. If they should have access, invite them or approve single sign-on at /people/.",
-  wrong_domain: "The user's email domain isn't in FIELDBOOK_OIDC_DOMAINS.",
+    "The user has no account and no open invitation. If they should have access, invite them at /people/. To admit people without invitations, set FIELDBOOK_OIDC_DOMAINS or FIELDBOOK_OIDC_ROLES. See docs/hosting/single-sign-on.md#who-can-sign-in.",
+  account_not_linked:
+    "An account has the user's address, but isn't linked to this identity. If it's the same person, approve single sign-on for them at /people/.",
+  blocked_identity:
+    "The user's identity or address is blocked, and has no account. If they should have access, invite them again at /people/.",
+  wrong_domain: "The user's email domain isn't in FIELDBOOK_OIDC_DOMAINS. If they should have access, add it.",
   unverified_email:
-    "The provider didn't mark the address as verified, which admission by domain or invitation requires. Check its email_verified claim. On Entra ID, add the optional claim xms_edov to the ID token.",
+    "The provider didn't mark the address as verified. The user needs an invitation at /people/ or a domain in FIELDBOOK_OIDC_DOMAINS, and both require that. Check the provider's email_verified claim. On Entra ID, add the optional claim xms_edov to the ID token.",
   personal_account:
     "The user has a personal Google account, which FIELDBOOK_OIDC_DOMAINS doesn't admit even with a company address. If they should have access, invite them or approve single sign-on at /people/.",
 };

@@ -73,31 +73,36 @@ export async function approveLink(
     .execute();
 }
 
-/** Links a new identity to the account with the same email address, if an owner approved it. Consumes the approval. */
-export async function linkIfApproved(store: Store, profile: Profile): Promise<void> {
+/**
+ * Links a new identity to the account with the same email address, if an owner approved it. Consumes the approval.
+ *
+ * @returns Whether it made a link.
+ */
+export async function linkIfApproved(store: Store, profile: Profile): Promise<boolean> {
   // Some providers never send `email_verified`. The owner's approval stands in for it.
-  if (isEmailUnverified(profile)) return;
+  if (isEmailUnverified(profile)) return false;
   const accountId = getIdentity(profile);
-  await getAccountDatabase(store)
+  return getAccountDatabase(store)
     .transaction()
     .execute(async (tx) => {
       await lockAudit(store, tx);
       const links = tx.selectFrom("account").select("userId").where("providerId", "=", oidcProvider);
-      if ((await links.where("accountId", "=", accountId).executeTakeFirst()) !== undefined) return;
+      if ((await links.where("accountId", "=", accountId).executeTakeFirst()) !== undefined) return false;
       const approval = await tx
         .deleteFrom("sso_approval")
         .where("user_id", "in", tx.selectFrom("user").select("id").where("email", "=", readEmail(profile)))
         .returningAll()
         .executeTakeFirst();
-      if (approval === undefined || approval.expires_at <= store.now()) return;
+      if (approval === undefined || approval.expires_at <= store.now()) return false;
       const { user_id: userId, approved_by: ownerId } = approval;
       // Like an invitation, an approval is void once the approver is no longer an owner.
-      if (ownerId !== null && (await findActor(tx, ownerId))?.role !== "owner") return;
+      if (ownerId !== null && (await findActor(tx, ownerId))?.role !== "owner") return false;
       const now = new Date(store.now()).toISOString();
       const link = { id: store.newId(), userId, providerId: oidcProvider, accountId, createdAt: now, updatedAt: now };
       await tx.insertInto("account").values(link).execute();
       // The subject stays out of the audit log, which can't be erased: some providers put the user's name in it.
       const event = { actorId: ownerId ?? userId, subject: userId, detail: readClaim(profile, "iss") };
       await recordAuditEvent(store, tx, { ...event, action: "single-sign-on.linked" });
+      return true;
     });
 }

@@ -11,20 +11,21 @@ import { findClaim, hasGroupOverage, readEmail, isEmailUnverified, readName } fr
 /** The roles a provider can assign. Only owners can appoint owners. */
 export type SsoRole = Exclude<Role, "owner">;
 
-/** Maps SSO groups to roles. */
+/** The rules for who can use SSO, and with which role. `findDenial` has the combinations. */
 export interface RoleRules {
-  /** The role for users with no matching group. */
-  readonly fallback: SsoRole;
-  /** Whether users with no matching group are denied instead. Without `roles`, new users need an invitation. */
-  readonly hasNoDefaultRole?: boolean;
-  /** The allowed email domains, in lowercase. Default: all. */
+  /**
+   * A role admits everyone, and is given to users with no matching group. With "none", a domain isn't enough, and with
+   * `roles`, everyone needs a group.
+   */
+  readonly defaultRole?: SsoRole | "none";
+  /** The allowed email domains, in lowercase. */
   readonly domains?: readonly string[];
   /** The claim that lists groups. */
   readonly claim: string;
   readonly roles: ReadonlyMap<string, SsoRole>;
 }
 
-export const defaultRoleRules: RoleRules = { fallback: "reader", claim: "groups", roles: new Map() };
+export const defaultRoleRules: RoleRules = { claim: "groups", roles: new Map() };
 
 const order: readonly SsoRole[] = ["reader", "contributor", "editor"];
 
@@ -36,9 +37,13 @@ export function mapGroupsToRole(profile: Profile, { claim, roles }: RoleRules): 
   return order.findLast((role) => mapped.has(role));
 }
 
+/** Returns the role of an admitted user with no matching group. */
+const getFallbackRole = ({ defaultRole = "none" }: RoleRules): SsoRole =>
+  defaultRole === "none" ? "reader" : defaultRole;
+
 /** Returns the lowest role that any set of groups could map to. */
-const findLowestRole = ({ fallback, roles }: RoleRules): SsoRole | undefined =>
-  order.find((role) => role === fallback || [...roles.values()].includes(role));
+const findLowestRole = (rules: RoleRules): SsoRole | undefined =>
+  order.find((role) => role === getFallbackRole(rules) || [...rules.roles.values()].includes(role));
 
 const limitToSsoRole = (role: Role | undefined): SsoRole | undefined => (role === "owner" ? "editor" : role);
 
@@ -73,7 +78,7 @@ export async function syncProfile(
       const invitedRole = isNew ? await redeemInvitations(store, tx, userId, profile) : undefined;
       // With FIELDBOOK_OIDC_ROLES, the next sign-in would undo the invitation's role.
       const assignedRole = rules.roles.size > 0 ? groupRole : limitToSsoRole(invitedRole);
-      const role = isManaged ? (assignedRole ?? rules.fallback) : user.role;
+      const role = isManaged ? (assignedRole ?? getFallbackRole(rules)) : user.role;
       try {
         await updateProfile(store, tx, userId, { id: userId, name, email });
       } catch (error) {

@@ -36,7 +36,7 @@ describe("account settings", () => {
     };
     expect(readTeamSettings({ ...enabled, ...oidc, ...roles }, url)).toMatchObject({
       roleRules: {
-        fallback: "reader",
+        defaultRole: undefined,
         claim: "groups",
         roles: new Map([
           ["cn=leads,ou=it", "editor"],
@@ -46,7 +46,7 @@ describe("account settings", () => {
       sessionLimits: { ssoMaxAgeMs: 8 * 3_600_000, passwordMaxAgeMs: 30 * 24 * 3_600_000 },
     });
     const membersOnly = { ...enabled, ...oidc, FIELDBOOK_OIDC_DEFAULT_ROLE: "none" };
-    expect(readTeamSettings({ ...membersOnly, ...roles }, url)?.roleRules?.hasNoDefaultRole).toBe(true);
+    expect(readTeamSettings({ ...membersOnly, ...roles }, url)?.roleRules?.defaultRole).toBe("none");
     const strict = {
       FIELDBOOK_OIDC_DOMAINS: "Example.org, b.example",
       FIELDBOOK_PASSWORDS: "owners",

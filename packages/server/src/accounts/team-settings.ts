@@ -41,18 +41,19 @@ export const teamSettingDescriptions: readonly SettingDescription[] = [
   },
   {
     name: "FIELDBOOK_OIDC_DOMAINS",
-    meaning: "Email domains that can use SSO: `example.org example.com`.",
-    fallback: "all",
+    meaning: "Admits these email domains through SSO, and denies all others: `example.org example.com`.",
+    fallback: "none",
   },
   { name: "FIELDBOOK_PASSWORDS", meaning: "`owners` requires SSO for everyone else.", fallback: "`all`" },
   {
     name: "FIELDBOOK_OIDC_DEFAULT_ROLE",
-    meaning: "Role for SSO users with no matching group: `reader`, `contributor`, or `editor`. `none` denies them.",
-    fallback: "`reader`",
+    meaning:
+      "`reader`, `contributor`, or `editor` admits everyone with that role. `none` requires a group or an invitation.",
+    fallback: "unset",
   },
   {
     name: "FIELDBOOK_OIDC_ROLES",
-    meaning: "Maps groups to roles: `engineering=contributor; platform leads=editor`. The highest match wins.",
+    meaning: "Admits groups, with roles: `engineering=contributor; platform leads=editor`. The highest match wins.",
     fallback: "none",
   },
   { name: "FIELDBOOK_OIDC_ROLE_CLAIM", meaning: "Claim that lists a user's groups.", fallback: "`groups`" },
@@ -95,6 +96,9 @@ function readRole(name: string, text: string): SsoRole {
   throw new SettingsError(`${name}: expected the role reader, contributor, or editor; got "${text.trim()}".`);
 }
 
+const readDefaultRole = (text: string): SsoRole | "none" =>
+  text.toLowerCase() === "none" ? "none" : readRole("FIELDBOOK_OIDC_DEFAULT_ROLE", text);
+
 function readDomains(get: Get): readonly string[] | undefined {
   const domains = get("FIELDBOOK_OIDC_DOMAINS")
     ?.split(/[\s,]+/)
@@ -124,11 +128,9 @@ function readRoleRules(get: Get): RoleRules {
       );
     return [pair.slice(0, separator).trim(), readRole("FIELDBOOK_OIDC_ROLES", pair.slice(separator + 1))];
   });
-  const fallback = get("FIELDBOOK_OIDC_DEFAULT_ROLE") ?? defaultRoleRules.fallback;
-  const hasNoDefaultRole = fallback.toLowerCase() === "none";
+  const defaultRole = get("FIELDBOOK_OIDC_DEFAULT_ROLE");
   return {
-    fallback: hasNoDefaultRole ? defaultRoleRules.fallback : readRole("FIELDBOOK_OIDC_DEFAULT_ROLE", fallback),
-    ...(hasNoDefaultRole && { hasNoDefaultRole }),
+    defaultRole: defaultRole === undefined ? undefined : readDefaultRole(defaultRole),
     domains: readDomains(get),
     claim: get("FIELDBOOK_OIDC_ROLE_CLAIM") ?? defaultRoleRules.claim,
     roles: new Map(roles),

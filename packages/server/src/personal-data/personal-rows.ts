@@ -31,7 +31,7 @@ export const personalTables: readonly PersonalTable[] = [
     omittedColumns: ["password", "accessToken", "refreshToken", "idToken"],
     removal: "deleted",
   },
-  { table: "blocked_identity", column: "user_id", removal: "deleted" },
+  { table: "blocked_identity", column: "user_id", removal: "kept" },
   { table: "sso_approval", column: "user_id", removal: "deleted" },
   { table: "api_token", column: "user_id", omittedColumns: ["secret_hash"], removal: "deleted" },
   { table: "saved_work", column: "user_id", isPrivate: true, removal: "deleted" },

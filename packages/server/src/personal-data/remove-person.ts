@@ -3,6 +3,7 @@ import type { Transaction } from "kysely";
 import { AccountError } from "../accounts/account-error.ts";
 import type { AccountTables } from "../accounts/account-tables.ts";
 import { serverCommandActor, lockAudit, recordAuditEvent } from "../accounts/audit-log.ts";
+import { keepBlock } from "../accounts/blocked-identities.ts";
 import type { Tables } from "../data/schema.ts";
 import type { Store } from "../data/store.ts";
 import { findInvitations } from "./personal-invitations.ts";
@@ -27,7 +28,7 @@ export interface RemovalRequest {
 
 /**
  * Erases a user's account, sessions, tokens, and mentions. Their content is either deleted or attributed to "Former
- * member". IDs remain, so the audit log stays intact.
+ * member". IDs remain, so the audit log stays intact. A block remains too, as hashes.
  *
  * @returns False if the data is deleted but still readable in the SQLite files. See `purgeRemoved`.
  * @throws AccountError if the user doesn't exist or is the last owner.
@@ -55,6 +56,7 @@ async function deletePerson(store: Store, { personId, by, texts }: RemovalReques
     if (person !== undefined) await anonymize(tx, personId, person.handle, [person.name, user?.name, user?.email]);
     if (texts === "deleted") await deleteContent(store, tx, personId);
     await deleteInvitations(accounts, personId);
+    await keepBlock(accounts, personId);
     for (const { table, column, removal } of personalTables) {
       if (removal === "deleted") await asUntypedDatabase(tx).deleteFrom(table).where(column, "=", personId).execute();
     }

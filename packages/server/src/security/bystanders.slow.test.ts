@@ -6,7 +6,7 @@ import { getAccountDatabase } from "../accounts/account-tables.ts";
 import { Accounts } from "../accounts/accounts.ts";
 import type { Actor } from "../accounts/actor.ts";
 import { createApiToken, identifyByToken, listApiTokens, revokeApiToken } from "../accounts/api-tokens.ts";
-import { hashIdentity, transferIdentityBlock } from "../accounts/blocked-identities.ts";
+import { hashIdentity, liftIdentityBlock } from "../accounts/blocked-identities.ts";
 import { recordFailedSignIn } from "../accounts/failed-sign-ins.ts";
 import { writeBlocks } from "../accounts/saved-blocks.ts";
 import { bindLegacyLinks, getIdentity, linkIfApproved } from "../accounts/sso-links.ts";
@@ -125,8 +125,7 @@ const operations: Record<string, (user: User, bystander: User) => Promise<unknow
     await links.set({ accountId: "old" }).where("userId", "=", id).execute();
     await bindLegacyLinks(store, "https://other.example.org");
   },
-  "carrying over a block": ({ store, id, profile }) =>
-    transferIdentityBlock(store, profile, { userId: id, isNew: true }),
+  "lifting a block": ({ store, profile }) => liftIdentityBlock(getAccountDatabase(store), profile),
   "ending an old session": async ({ store, accounts, id, headers }) => {
     await asUntypedDatabase(store.db)
       .updateTable("session")

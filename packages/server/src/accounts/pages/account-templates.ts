@@ -27,7 +27,9 @@ export const signInProblems: Readonly<Record<string, string>> = {
   groups_not_listed:
     "Your organization's SSO provider didn't list your groups, so your access can't be checked. Contact your administrator.",
   personal_account: "This is a personal Google account. Sign in with your work account, or ask an owner for access.",
-  not_invited: "This handbook is by invitation only. Ask an owner for access.",
+  not_invited:
+    "This handbook is by invitation only. Ask an owner to invite your email address, and then sign in again.",
+  blocked_identity: "You're blocked from this handbook. Ask an owner for a new invitation.",
   wrong_domain: "Your email domain doesn't have access to this handbook. Sign in with your work account.",
   unverified_email: "Your organization's SSO provider hasn't verified your email address. Contact your administrator.",
   shut_out: "This account is blocked. Ask an owner.",
