@@ -237,7 +237,7 @@ it("keeps the anchors of guesses that left a unit's review", async () => {
   expect(redirects["course/security/index.html"]).toContain('id="guess-missed-commands"');
 });
 
-it("builds version pages for a removed chapter, and without a draft's history", async () => {
+it("builds no version page for a removed chapter, and none with a draft's history", async () => {
   const { hash, text } = readRecording(recordings[0]!).chapters[0]!.blocks[0]!;
   const [file, draft] = ["pages/operate/queues.md", "---\ndraft: true\n---\n\n"];
   const { book, chapters } = await build(
@@ -258,7 +258,7 @@ it("builds version pages for a removed chapter, and without a draft's history", 
   }
   const own = chapters.filter(({ id }) => id === "operate/queues" || id === "operate/gone");
   const pages = buildVersionPages({ ...book, parts: [{ ...book.parts[0]!, chapters: own }] });
-  expect(pages.map(({ html }) => html.includes("Unannounced"))).toEqual([false, false, false]);
+  expect(pages.map(({ html }) => html.includes("Unannounced"))).toEqual([false, false]);
 });
 
 it("keeps a course and a drill that name things that are gone, and accepts links to retired pages", async () => {

@@ -3,8 +3,8 @@ import { chapterUrl, compareVersions, queryGit } from "@fieldbook/content";
 import type { Chapter, VersionRow } from "@fieldbook/content";
 import { reuse } from "@fieldbook/content/internal";
 import { prebuilt } from "@fieldbook/lab/installation";
-import { existsSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { ChapterVersion } from "../data/stored-history.ts";
 import { readChapterHistory } from "../data/chapter-history.ts";
 import { listChaptersInOrder } from "../data/contents.ts";
@@ -94,38 +94,29 @@ ${pairs.length === 0 ? `<p>${emptyMessage}</p>` : pairs.join("\n")}`,
   };
 }
 
-/** Locates a chapter's source: in the handbook, or in the edition that added or replaced it. */
-function locateChapterFile({ id, path }: Chapter, { edition }: SiteBook): readonly [dir: string, file: string] {
-  const editionFile = `pages/${id}.md`;
-  // An edition can also have this file as a draft, so its existence proves nothing.
-  const dir = edition?.edition.chain.findLast((candidate) => path === `${basename(candidate)}/${editionFile}`);
-  return dir === undefined ? [bookDir, `${id}.md`] : [dir, editionFile];
-}
-
 /** Earlier versions ran the handbook's commands with npx, which can download a package that isn't ours. */
 const dropNpx = (version: ChapterVersion): ChapterVersion => ({
   ...version,
   text: version.text.replaceAll(/\bnpx\s+(?=fieldbook\b)/g, ""),
 });
 
-/** Returns a version history page for each chapter, plus an index. */
+/** Returns a version history page for each of the handbook's chapters, plus an index. */
 export function buildVersionPages(book: SiteBook): readonly Page[] {
-  const chapters = listChaptersInOrder(book);
+  // An edition's history can have a password that was removed, or text that was cut from a draft.
+  const chapters = listChaptersInOrder(book).filter(({ isEditionPage }) => !isEditionPage);
   const stored = readStoredHistory();
   const commit = prebuilt("book-commit", () => queryGit(bookDir, "log", "-1", "--format=%H", "--", ".") ?? "");
   const pages = chapters.map((chapter) => {
-    const [dir, file] = locateChapterFile(chapter, book);
-    // A chapter that the handbook removed has only an edition's passages.
-    if (!existsSync(join(dir, file))) return { chapter, summary: "no history", page: buildVersionPage(chapter, []) };
+    const file = `${chapter.id}.md`;
     const render = () => {
-      const versions = readChapterHistory(dir, file, readFileSync(join(dir, file), "utf8"), stored);
+      const versions = readChapterHistory(bookDir, file, readFileSync(join(bookDir, file), "utf8"), stored);
       const [newest] = versions;
       const summary = newest === undefined ? "no history" : `${versions.length}, latest: ${getName(newest)}`;
-      return { summary, page: buildVersionPage(chapter, dir === bookDir ? versions.map(dropNpx) : versions) };
+      return { summary, page: buildVersionPage(chapter, versions.map(dropNpx)) };
     };
     const renderStock = () => reuse("history", ["versions", chapter.id, chapter.title, commit], render);
     // Inside node_modules, Git would find the user's repository instead of the handbook's.
-    return { chapter, ...(dir === bookDir ? prebuilt(`versions/${chapter.id}`, renderStock) : render()) };
+    return { chapter, ...prebuilt(`versions/${chapter.id}`, renderStock) };
   });
   const rows = pages.map(
     ({ chapter: { id, title }, summary }) => `<li><a href="/versions/${id}/">${escapeHtml(title)}</a>: ${summary}</li>`,
@@ -134,7 +125,7 @@ export function buildVersionPages(book: SiteBook): readonly Page[] {
     id: "versions",
     title: "Versions",
     description: "Changes to the text of each chapter.",
-    html: `<p>Changes to the text of each chapter, from the repository's history.</p>\n<ul>${rows.join("\n")}</ul>`,
+    html: `<p>Changes to the text of Fieldbook’s chapters, from its repository's history.</p>\n<ul>${rows.join("\n")}</ul>`,
     headings: [],
     hasToc: false,
   };

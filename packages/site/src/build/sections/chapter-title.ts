@@ -25,7 +25,7 @@ export const summarizeReview = ({ reviewed, due = "" }: ReviewFacts): string =>
     ? uiText.notHumanReviewed.replace(/\.$/, "")
     : `${uiText.reviewed} ${renderDate(reviewed)}, ${uiText.dueBy} ${renderDate(due, " data-review-due")}`;
 
-function describeReview(review: ReviewFacts, { id, path }: Chapter): string {
+function describeReview(review: ReviewFacts, { id, path, isEditionPage }: Chapter): string {
   const { reviewed, reviewer = "", reviewCovers, owner, sources, due } = review;
   const firstDue = due === undefined ? "" : ` ${uiText.firstReviewDue} ${renderDate(due, " data-review-due")}.`;
   const unreviewed = review.isDraftedByModel ? uiText.notReviewed : uiText.notHumanReviewed;
@@ -34,10 +34,11 @@ function describeReview(review: ReviewFacts, { id, path }: Chapter): string {
     uiText.reviewEvery(review.everyDays),
     ...(sources > 0 ? [uiText.sourceCount(sources)] : []),
   ];
+  const versions = isEditionPage ? "" : ` · <a href="/versions/${id}/">${uiText.versions}</a>`;
   return `<div data-reviewer>${reviewed === undefined ? unreviewed + firstDue : `${renderDate(reviewed)} ${escapeHtml(uiText.reviewedBy(reviewer))}.`}
 ${reviewCovers === undefined ? "" : `<p dir="auto">${escapeHtml(reviewCovers)}</p>`}</div>
 <p>${escapeHtml(facts.join(" "))} ${uiText.writtenIn} <code>${escapeHtml(path)}</code>.
-<a href="/due/">${uiText.due}</a> · <a href="/versions/${id}/">${uiText.versions}</a></p>`;
+<a href="/due/">${uiText.due}</a>${versions}</p>`;
 }
 
 function describeChecks({ date, proved, claims, controls, engine, digest = "–" }: VerificationStatus): string {
