@@ -1,3 +1,4 @@
+import type { Block, Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import type { EditionDir } from "./edition-dir.ts";
@@ -9,15 +10,32 @@ export type PinStatus = Pick<Override, "pin" | "baseThen" | "state">;
 
 /** Snapshots of the base text, saved as `base/<pin>.txt` when overrides are pinned. */
 export class BaseTexts {
+  /** Whether the base is another edition. */
+  readonly isEdition: boolean;
   readonly #dir: EditionDir;
   readonly #isPinning: boolean;
   readonly #warnings: ContentError[];
 
   /** @param isPinning Whether to fill in missing pins from the current base, as `edition pin` does. */
-  constructor(dir: EditionDir, isPinning: boolean, warnings: ContentError[]) {
+  constructor(dir: EditionDir, isPinning: boolean, warnings: ContentError[], isEdition: boolean) {
+    this.isEdition = isEdition;
     this.#warnings = warnings;
     this.#dir = dir;
     this.#isPinning = isPinning;
+  }
+
+  /**
+   * Whether an override's original text may be an edition's. A snapshot doesn't record who wrote it, so one that no
+   * longer matches only counts as the handbook's if there's no base edition.
+   */
+  isPrivate(
+    pin: string | undefined,
+    current: PinnedText | undefined,
+    chapter: Chapter,
+    blocks: readonly Block[],
+  ): boolean {
+    if (chapter.isEditionPage === true || blocks.some(({ override }) => override !== undefined)) return true;
+    return this.isEdition && pin !== undefined && pin !== current?.hash;
   }
 
   /**

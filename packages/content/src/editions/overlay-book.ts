@@ -70,7 +70,8 @@ export function overlayBook(
     // Falling back to the base lets a copy of a handbook page keep its figures and recipes.
     readFile: (name) => {
       const file = `pages/${name}`;
-      return dir.has(file) ? { path: dir.resolvePath(file), text: dir.read(file) } : baseDraft.readFile?.(name);
+      if (!dir.has(file) || isUnpublished(dir, file)) return baseDraft.readFile?.(name);
+      return { path: dir.resolvePath(file), text: dir.read(file) };
     },
   };
   const pages = overlayPages(baseDraft, { plan, dir, base, vocabulary, reader });
@@ -82,8 +83,7 @@ export function overlayBook(
   const overrides = [
     ...pages.overrides,
     ...blocks,
-    ...editionClaims.overrides,
-    ...glossary.overrides,
+    ...[...editionClaims.overrides, ...glossary.overrides].map((item) => ({ ...item, isBasePrivate: base.isEdition })),
     ...rings.overrides,
   ];
   const hidden = listHiddenIds(overrides);
@@ -120,19 +120,16 @@ function overlayPages(
   ];
   for (const [index, entry] of (plan.pages ?? []).entries()) {
     const file = `pages/${entry.add ?? entry.replace}.md`;
-    if (entry.hide === undefined && isUnpublished(dir, file)) {
-      reader.unpublished.set(dir.resolvePath(file), file);
-      continue;
-    }
+    const replaces = findPartByPage(parts, entry.add ?? entry.replace) && "chapter";
+    if (entry.hide === undefined && reader.unpublished.leaveOut(dir, file, replaces)) continue;
     const changed = overlayPage(parts, entry, index, context);
     parts = changed.parts;
     overrides.push(changed.override);
   }
-  const draftFiles = new Set(reader.unpublished.values());
   const unpublished = new Set(
     (plan.blocks ?? [])
       .map(getTargetPage)
-      .filter((id) => draftFiles.has(`pages/${id}.md`) && findPartByPage(parts, id) === undefined),
+      .filter((id) => reader.unpublished.files.has(`pages/${id}.md`) && findPartByPage(parts, id) === undefined),
   );
   parts = addPlaceholders(parts, unpublished, context).map((part) => ({
     ...part,

@@ -33,6 +33,8 @@ export interface Override {
   readonly now?: PinnedText;
   /** The base's text when the override was written. Absent for additions. */
   readonly baseThen?: string;
+  /** Whether `now` or `baseThen` may be an edition's own text, which readers never get once it's replaced or removed. */
+  readonly isBasePrivate?: boolean;
   /** The edition's text. Absent for removals. */
   readonly ours?: string;
 }
@@ -40,6 +42,12 @@ export interface Override {
 /** Whether the base is known to have changed since the override was written. */
 export const isOutdated = ({ state }: Pick<Override, "state">): boolean =>
   state === "base changed" || state === "base gone";
+
+/** Returns the original text that readers may see: as it is now, and as it was pinned if it has changed since. */
+export function getBaseQuotes(override: Override): { readonly current?: string; readonly former?: string } {
+  if (override.isBasePrivate === true) return {};
+  return { current: override.now?.text, former: isOutdated(override) ? override.baseThen : undefined };
+}
 
 /** Returns the IDs of hidden pages and blocks. */
 export const listHiddenIds = (overrides: readonly Override[]): ReadonlySet<string> =>

@@ -10,7 +10,6 @@ import type { Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
 import type { AnswerDraft, PageReader } from "../pages/draft-page.ts";
 import { describeLimit, sizeLimits } from "../pages/page-files.ts";
-import { isUnpublished } from "../pages/unpublished.ts";
 import { slugify } from "../parse/block-ids.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
 import { isKnownId } from "../parse/former-ids.ts";
@@ -142,6 +141,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
   const baseThen = current !== undefined && pin === current.hash ? current.text : base.text(pin);
   const nodes = toNodes(draft, replaced, baseThen);
   for (const root of nodes) visit(root, (node) => void (node.data = { ...node.data, file: path }));
+  const { chapter: chapterOfAnswer } = "page" in replaced ? replaced.page : replaced.section;
   const override: Override = {
     edition: plan.title,
     target: "block",
@@ -154,6 +154,7 @@ function readOwnAnswer(file: string, replaced: ReplacedAnswer, context: OwnAnswe
     pin,
     baseThen,
     now: current,
+    isBasePrivate: base.isPrivate(pin, current, chapterOfAnswer, page ? [page.heading, ...page.body] : []),
     ours: text.trim(),
     ...(merge && page && { movedTo: `${page.chapter.id}#${page.heading.id}`, keepsOriginal: true }),
   };
@@ -183,8 +184,8 @@ export function readOwnAnswers(chapters: readonly Chapter[], context: OwnAnswerC
     const slug = toSlug(file);
     const replaced = findReplacedAnswer(slug, pages, chapters, context);
     const isReadable = dir.has(file) && dir.getSize(file) <= sizeLimits.page;
-    if (isReadable && isUnpublished(dir, file)) reader.unpublished.set(path, file);
-    else if (!/\.(?:md|markdown)$/i.test(file)) {
+    if (isReadable && reader.unpublished.leaveOut(dir, file, replaced && "answer")) continue;
+    if (!/\.(?:md|markdown)$/i.test(file)) {
       if (replaced === undefined)
         reader.notices.push(`${path}: The name doesn't end in .md, so this file isn't published.`);
       else skip("The name doesn't end in .md", "Rename it.");

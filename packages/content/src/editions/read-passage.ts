@@ -4,8 +4,11 @@ import { visit } from "unist-util-visit";
 import { ContentError, findContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { checkBlock, salvageDirective, showAsTyped } from "../pages/broken-directives.ts";
+import { removeHiddenMarkup, reportHiddenText } from "../pages/hidden-text.ts";
+import type { HiddenTextReport } from "../pages/hidden-text.ts";
 import { readPageMarkdown } from "../pages/page-markdown.ts";
 import { rewriteNodes } from "../pages/page-source.ts";
+import { isDraftSetting, isPrivateSetting, readRawFrontMatter, readSettings } from "../pages/privacy-keys.ts";
 import { expandAttachment, resolveAttachments } from "../parse/attachments.ts";
 import { resolveInline, resolveTextDirective } from "../parse/inline.ts";
 import type { Vocabulary } from "../parse/inline.ts";
@@ -17,6 +20,7 @@ interface PassageContext {
   /** The chapter that the passage was written for. Its links and files are relative to that chapter. */
   readonly chapter: string;
   readonly vocabulary: Vocabulary;
+  readonly reader: HiddenTextReport;
   /** Receives each problem that a change in the base could have caused. */
   readonly report: (problem: ContentError) => void;
 }
@@ -26,15 +30,27 @@ interface PassageContext {
  *
  * @throws ContentError for Markdown that a passage can't have
  */
-export function readPassage(text: string, context: PassageContext): readonly RootContent[] {
+export function readPassage(source: string, context: PassageContext): readonly RootContent[] {
   const { location, chapter, vocabulary } = context;
+  if (
+    readSettings(readRawFrontMatter(source) ?? "").some(
+      (setting) => isDraftSetting(setting) || isPrivateSetting(setting),
+    )
+  )
+    throw new ContentError(
+      location,
+      "This text starts with a key that keeps a page private, but a passage is always published.",
+      "Remove the key, or the whole entry.",
+    );
+  const { text, lines, spans } = removeHiddenMarkup(source);
+  reportHiddenText(spans, location, context.reader);
   const tree = readPageMarkdown(text);
   visit(tree, (node) => {
     if (node.position === undefined) return;
     const { start, end } = node.position;
     node.position = {
-      start: { ...start, line: start.line + location.line - 1 },
-      end: { ...end, line: end.line + location.line - 1 },
+      start: { ...start, line: lines[start.line - 1]! + location.line - 1 },
+      end: { ...end, line: lines[end.line - 1]! + location.line - 1 },
     };
   });
   resolveQuestions(tree, location.path, vocabulary, (node, problem) => {

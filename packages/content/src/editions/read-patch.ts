@@ -143,6 +143,9 @@ function placeLostEntry(
   return placePassage(passage, section, isAnswer).map((placement) => ({ ...placement, removedIndexes }));
 }
 
+const listCoveredBlocks = (found: FoundBlock | undefined, indexes: readonly number[] = []): readonly Block[] =>
+  found === undefined ? [] : [found.block, ...indexes.map((index) => found.chapter.blocks[index]!)];
+
 /** @throws ContentError if the target never existed or the text is invalid */
 export function readPatches(
   entry: BlockEntry,
@@ -179,7 +182,13 @@ export function readPatches(
   const pinned = answer?.pinned ?? parts?.pinned;
   const current = found && pinned && ignoreNewTitles(pinned, entry.pin, [found.block]);
   const { text } = entry;
-  const passage = { location: plan.locationOf("blocks", index, "text"), chapter: page, vocabulary, report };
+  const passage = {
+    location: plan.locationOf("blocks", index, "text"),
+    chapter: page,
+    vocabulary,
+    report,
+    reader: context.reader,
+  };
   const { notices, companies } = context.reader;
   const nodes = (text === undefined ? [] : readPassage(text, passage)).flatMap((node) =>
     removeCopiedEvidence(node, { chapter: home, vocabulary, path: location.path, notices, companies }),
@@ -195,6 +204,12 @@ export function readPatches(
     entry: ["blocks", index],
     ...(isMissing && entry.pin === undefined ? { state: "base gone" } : base.checkPin(entry.pin, current, location)),
     now: current,
+    isBasePrivate: base.isPrivate(
+      entry.pin,
+      current,
+      found?.chapter ?? home,
+      listCoveredBlocks(found, answer?.bodyIndexes ?? parts?.indexes),
+    ),
     ours: text?.trim(),
     ...(hasMoved && { movedTo: `${found.chapter.id}#${found.block.id}` }),
     ...(isMergedPage && { keepsOriginal: true }),

@@ -12,7 +12,8 @@ const toLines = (text: string): string[] => splitLines(text).map((line) => line.
 
 /** Returns an edit's diff. It has every line of the block, so that a command is never shown in part. */
 export function listDiffLines(edit: SourceEdit): readonly DiffLine[] {
-  const [before, after] = edit.kind === "override" ? ["", formatEntry(edit.entry)] : [edit.before, edit.after];
+  const { before, after } =
+    edit.kind === "override" ? { before: "", after: formatEntry(edit.entry) } : (edit.visible ?? edit);
   const lines = diffArrays(toLines(before), toLines(after)).flatMap(({ value, added, removed }) =>
     value.map((text): DiffLine => ({ kind: added ? "added" : removed ? "removed" : "same", text })),
   );

@@ -33,6 +33,7 @@ import { applyLineChange, createLineChange, normalizeFile, restoreLineEndings, s
 import type { LineChange } from "./file-lines.ts";
 import { getInnerSpan, getSpan, mapSource } from "./source-map.ts";
 import { markAllCells } from "./table-cells.ts";
+import { readVisibleLines } from "./visible-lines.ts";
 
 /** The text that a suggestion replaces. */
 export interface EditTarget {
@@ -49,6 +50,8 @@ export interface EditTarget {
 export interface Replacement extends LineChange {
   readonly kind: "replacement";
   readonly file: string;
+  /** The change to show in a diff, if the lines have hidden text. */
+  readonly visible?: Pick<LineChange, "before" | "after">;
 }
 
 /** A new entry in `edition.yaml`, and the snapshot of the handbook's text that it's pinned to. */
@@ -123,7 +126,8 @@ function trimQuote({ block, quote: { start, end } }: EditTarget): Span {
  */
 export function draftSuggestion(target: EditTarget): string {
   const { markdown, range } = readExcerpt(target, target.source.edition === undefined);
-  return markAllCells(mapSource(sliceLines(markdown, range), target.block, markdown), target.quote);
+  const { text, file } = readVisibleLines(markdown, range);
+  return markAllCells(mapSource(text, target.block, file), target.quote);
 }
 
 function createOverride({ chapter, block, source }: EditTarget, text: string): NewOverride {
@@ -173,9 +177,10 @@ export function planEdit(target: EditTarget, suggestion: string, options: PlanOp
   const { source } = target;
   const isOverride = source.edition === undefined && options.editsHandbook !== true;
   const { markdown, range } = readExcerpt(target, isOverride);
-  const before = sliceLines(markdown, range);
+  const lines = readVisibleLines(markdown, range);
+  const before = lines.text;
   const allowsMarkup = options.allowsMarkup === true && !isOverride && source.entry === undefined;
-  const map = mapSource(before, target.block, markdown);
+  const map = mapSource(before, target.block, lines.file);
   const edited = editBlock(map, trimQuote(target), suggestion, { ...options, allowsMarkup });
   const { markdown: after, quoted, tookMarkup } = edited;
   if (after === before) throw new EditError("This only changes spacing that the page doesn't show.");
@@ -184,13 +189,18 @@ export function planEdit(target: EditTarget, suggestion: string, options: PlanOp
     line: source.line + before.slice(0, quoted.start).split("\n").length - 1,
   };
   const above = sliceLines(markdown, { line: 1, nextLine: range.line });
-  const whole = above + after + markdown.slice(above.length + before.length);
+  const anchored = keepLinkedAnchor(target, after);
+  const written = lines.restore(anchored);
+  const whole = above + written + markdown.slice(above.length + sliceLines(markdown, range).length);
   if (isOverride) return { ...notes, edit: createOverride(target, whole) };
   const change =
     source.entry === undefined
-      ? createLineChange(markdown, range, keepLinkedAnchor(target, after))
+      ? createLineChange(markdown, range, written)
       : readPassage(normalizeFile(target.fileText), source.entry).replaceWith(whole);
-  return { ...notes, edit: { kind: "replacement", file: source.file, ...change } };
+  // The change to a passage covers all of its lines, including those of its other blocks.
+  const hidesText = source.entry === undefined ? lines.hasHiddenText : lines.file !== markdown;
+  const visible = hidesText && { visible: { before, after: anchored } };
+  return { ...notes, edit: { kind: "replacement", file: source.file, ...change, ...visible } };
 }
 
 /** Returns the file that an edit changes. An override also adds its snapshot. */

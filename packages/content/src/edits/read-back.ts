@@ -6,6 +6,7 @@ import type { Root } from "mdast";
 import { measureCommonEnds } from "../anchors/word-diff.ts";
 import { translateDialects } from "../pages/dialects.ts";
 import { sanitizeHtml } from "../pages/embedded-html.ts";
+import { removeHiddenText } from "../pages/hidden-text.ts";
 import { readPageMarkdown } from "../pages/page-markdown.ts";
 import { PageSource } from "../pages/page-source.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
@@ -15,7 +16,7 @@ import type { SourceMap } from "./source-map.ts";
 export function readAsPage(markdown: string): Root {
   // This discards the warnings, because the build reports them.
   const source = new PageSource("", "", []);
-  const root = readPageMarkdown(translateDialects(markdown, source).text);
+  const root = readPageMarkdown(translateDialects(removeHiddenText(markdown).text, source).text);
   sanitizeHtml(root, source);
   return root;
 }

@@ -72,20 +72,16 @@ it.each([
   ["| A | B |\n| --- |\n| c |", "looks like a table"],
   ["Press ++ctrl+c++.", "looks like formatting"],
   ["Text.\n{: .warning }", "a list of attributes"],
-  ["{% comment %}\nSecret\n{% endcomment %}", "hides text in other tools"],
-  ["Text %%secret%% ![](gone.png)", "hides text in other tools"],
-  ["{/* secret */}", "hides text in other tools"],
-  ['<div style="display: none">Secret</div>', "is hidden in other tools"],
-  ["A <span hidden>secret</span>.", "is hidden in other tools"],
-  ["---\nunlisted: true\n---\nText.", '"unlisted" hides this page'],
-  ["---\nsearch:\n  exclude: true\n---\nText.", ':3: warning: "search.exclude" hides this page'],
+  [String.raw`Open {{ site\_url }}.`, "looks like a template"],
+  ["| A |\n| - |\n| [[copy\\|clear the queue]] |", "looks like a link"],
+  ["%% a\nb %%\nOne\n%%\nc\n%%\nSee [[two]].", ':7: warning: "[[two]]"'],
 ])("warns about %j", (markdown, expected) => expect(publish(markdown).warnings).toContain(expected));
 
 it.each([
   [{ "pages/b.rst": "", "pages/c.rst": "" }, /^ours\/pages\/b.rst:1: .*isn't published.*same goes for pages\/c.rst.*$/],
   [{ "pages/new-page": "" }, /isn't Markdown/],
   [{ "pages/_partial.md": "Text." }, /underscore/],
-  [{ "pages/.pages": "hide: true" }, /order and titles are ignored.*\n.*The pages that this hides/],
+  [{ "pages/.pages": "hide: true" }, /order and titles are ignored/],
   [{ "pages/SUMMARY.md": "- [A](a.md)", "pages/b.md": "Text." }, /published here: pages\/b.md\./],
   [
     Object.fromEntries(["b", "c", "d", "e"].map((name) => [`pages/${name}.md`, "<blink>\n\n<blink>"])),
@@ -95,11 +91,10 @@ it.each([
 ])("reports the files %j", (files, expected) => expect(publish("Text.", files).warnings).toMatch(expected));
 
 it("only fails --strict on the checks that 0.5.0 lacked if the edition sets company", () => {
-  const text =
-    '---\nunlisted: true\nbanner: Do not use this\n---\n[[b]]\n\n%%c%%\n\n<p hidden>d</p>\n\n```sh Replica\n--8<-- "e"\n```';
+  const text = '---\nbanner: Do not use this\n---\n[[b]]\n\n```sh Replica\n--8<-- "e"\n```';
   const names = ["b.rst", "_c.md", "C++.md", ".pages", "SUMMARY.md"];
   const { warnings } = publish(text, Object.fromEntries(names.map((name) => [`pages/${name}`, ""]))).book;
-  expect([warnings.length, failsStrict(warnings, undefined), failsStrict(warnings, "Acme")]).toEqual([12, false, true]);
+  expect([warnings.length, failsStrict(warnings, undefined), failsStrict(warnings, "Acme")]).toEqual([9, false, true]);
   expect(failsStrict([], "Acme")).toBe(false);
 });
 

@@ -9,7 +9,8 @@ import { visit } from "unist-util-visit";
 import type { HtmlElement } from "../parse/markdown.ts";
 import { findDroppedText } from "./dropped-text.ts";
 import type { ShownText } from "./dropped-text.ts";
-import { hiddenText, markupKinds } from "./leftover-markup.ts";
+import type { VisibleText } from "./hidden-text.ts";
+import { markupKinds } from "./leftover-markup.ts";
 import type { PageSource } from "./page-source.ts";
 
 const handlers: Options["handlers"] = {
@@ -38,6 +39,13 @@ function listShownText(node: HtmlNodes, parentLine: number, isProse: boolean): r
   ];
 }
 
+/** Gives each line of a run its own number, since hidden lines may have been between them. */
+function splitAtGaps(run: ShownText, { lines, spans }: VisibleText): readonly ShownText[] {
+  if (spans.length === 0 || !run.isProse) return [run];
+  const first = lines.indexOf(run.line);
+  return run.text.split("\n").map((text, offset) => ({ ...run, text, line: lines[first + offset] ?? run.line }));
+}
+
 const quote = (text: string): string => `"${text.length > 70 ? `${text.slice(0, 70)}…` : text}"`;
 
 /** Problems of one kind share a warning, so that one problem doesn't bury the page's other warnings. */
@@ -49,6 +57,13 @@ function describeOthers(lines: readonly number[]): string {
 
 /** Liquid tags and mdBook helpers, which fail `--strict` in every edition. */
 const templateTag = /\{%-? *\w[^{}]*%\}|\{\{ *#\w[^{}]*\}\}/;
+
+/** Markup is meant to be shown if its opening characters are escaped. The `\|` of a table cell doesn't count. */
+function isUnescaped(markup: string, written: string): boolean {
+  const [first = "", second = "", ...rest] = markup;
+  const tail = rest.map((char) => String.raw`\\?${RegExp.escape(char)}`).join("");
+  return new RegExp(String.raw`(?<!\\)${RegExp.escape(first + second)}${tail}`).test(written);
+}
 
 function reportLeftovers(
   body: string,
@@ -63,14 +78,12 @@ function reportLeftovers(
       text.split("\n").map((part, offset) => ({ text: part.trim().slice(0, 2_000), line: line + offset })),
     )
     .flatMap(({ text, line }) => {
-      if (text === "") return [];
+      if (text === "" || skipped.has(line)) return [];
       const written = sourceLines[line - 1] ?? "";
       const startsLine = written.replace(/^[\s>]*(?:(?:[-*+]|\d+\.) +)?/, "").startsWith(text);
-      for (const kind of skipped.has(line) ? [hiddenText] : markupKinds) {
+      for (const kind of markupKinds) {
         const markup = kind.pattern.exec(startsLine ? text : ` ${text}`)?.[0].trim();
-        // Markup that the author escaped is meant to be shown.
-        if (markup !== undefined && written.includes(markup) && !written.includes(`\\${markup}`))
-          return [{ kind, markup, line }];
+        if (markup !== undefined && isUnescaped(markup, written)) return [{ kind, markup, line }];
       }
       return [];
     });
@@ -78,24 +91,25 @@ function reportLeftovers(
     const { line, markup } = matches[0]!;
     const problem = `${quote(markup)} ${kind.problem}.${describeOthers(matches.map((match) => match.line))}`;
     const isAdvisory = !matches.some((match) => templateTag.test(match.markup));
-    // Each page with hidden text needs a look. Other markup that opens the same way has one cause.
-    if (kind === hiddenText) source[isAdvisory ? "advise" : "warn"](line, problem, kind.hint);
-    else source.warnGrouped(line, problem, kind.hint, { key: kind.problem + markup.slice(0, 2), isAdvisory });
+    // Markup that opens the same way has one cause.
+    source.warnGrouped(line, problem, kind.hint, { key: kind.problem + markup.slice(0, 2), isAdvisory });
   }
 }
 
 /**
- * @param body The source as the author wrote it.
+ * @param visible The source as the author wrote it, without its hidden text.
  * @param lines The source's line number for each line of the Markdown that was parsed.
  */
-export function compareRendered(body: string, tree: Root, lines: readonly number[], source: PageSource): void {
+export function compareRendered(visible: VisibleText, tree: Root, lines: readonly number[], source: PageSource): void {
+  const written = new Map(visible.text.split("\n").map((text, index) => [visible.lines[index], text]));
+  const body = Array.from({ length: visible.lines.at(-1)! }, (_, index) => written.get(index + 1) ?? "").join("\n");
   const skipped = source.listWarnedLines();
   // Fieldbook's own directives are checked when they're resolved.
   visit(tree, ({ type, position }) => {
     if (!type.endsWith("Directive") || position === undefined) return;
     for (let line = position.start.line; line <= (lines[position.end.line - 1] ?? 0); line += 1) skipped.add(line);
   });
-  const shown = listShownText(renderer.runSync(tree), 1, true);
+  const shown = listShownText(renderer.runSync(tree), 1, true).flatMap((run) => splitAtGaps(run, visible));
   const dropped = [...findDroppedText(body, shown)].filter(([line]) => !skipped.has(line));
   if (dropped[0] !== undefined) {
     const problem = `${quote(dropped[0][1])} is in the source, but not on the page.${describeOthers(dropped.map(([line]) => line))}`;

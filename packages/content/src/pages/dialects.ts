@@ -53,26 +53,22 @@ class Translator {
   readonly #source: PageSource;
   #line = 0;
   #fence: string | undefined;
-  #isInComment = false;
-  /** The last line that can close a comment. */
-  readonly #lastCommentEnd: number;
   /** The open MkDocs blocks, each of which indents its content by four spaces. */
   readonly #indented: { readonly indent: number; readonly close: string }[] = [];
   /** What to write for the `:::` that closes each open container. */
   readonly #containers: (string | undefined)[] = [];
 
-  constructor(source: PageSource, lines: readonly string[]) {
-    this.#lastCommentEnd = lines.findLastIndex((line) => line.includes("-->")) + 1;
+  constructor(source: PageSource) {
     this.#source = source;
   }
 
-  read(original: string): void {
-    this.#line += 1;
+  /** @param number The line's number in the source. */
+  read(original: string, number: number): void {
+    this.#line = number;
     const expanded =
       this.#indented.length === 0 ? original : original.replace(/^\t+/, (tabs) => "    ".repeat(tabs.length));
     if (this.#fence === undefined && expanded.trim() !== "") this.closeIndented(countIndent(expanded));
     const line = expanded.slice(Math.min(countIndent(expanded), 4 * this.#indented.length));
-    if (this.#fence === undefined && this.#skipComment(line)) return;
     const [, marks, rest = ""] = fenceLine.exec(line) ?? [];
     if (this.#fence !== undefined) {
       if (marks?.startsWith(this.#fence) === true && rest.trim() === "") this.#fence = undefined;
@@ -86,20 +82,6 @@ class Translator {
       if (/^\s*<[a-z][^<>]*>\s*$/i.test(this.output.at(-1) ?? "")) this.#write("");
       this.#write(line);
     }
-  }
-
-  /** Drops the inside of a multi-line comment. After a tag, a blank line in it would publish the rest as Markdown. */
-  #skipComment(line: string): boolean {
-    if (this.#isInComment) {
-      this.#isInComment = !line.includes("-->");
-      // Repeating the margin keeps the comment in its list item, and the dot keeps its line numbers.
-      const margin = /^\s*/.exec(this.output.at(-1)!)![0];
-      this.#write(margin + (this.#isInComment ? "." : line.slice(line.indexOf("-->"))));
-      return true;
-    }
-    this.#isInComment = this.#line < this.#lastCommentEnd && /^ {0,3}(?:<[^`]*>\s*)?<!--(?!.*-->)/.test(line);
-    if (this.#isInComment) this.#write(line);
-    return this.#isInComment;
   }
 
   closeIndented(indent: number): void {
@@ -156,10 +138,10 @@ class Translator {
   }
 }
 
-export function translateDialects(text: string, source: PageSource): Translation {
-  const lines = text.split("\n");
-  const translator = new Translator(source, lines);
-  for (const line of lines) translator.read(line);
+/** @param numbers The source's line number for each line of `text`, if some lines have been removed. */
+export function translateDialects(text: string, source: PageSource, numbers?: readonly number[]): Translation {
+  const translator = new Translator(source);
+  for (const [index, line] of text.split("\n").entries()) translator.read(line, numbers?.[index] ?? index + 1);
   translator.closeIndented(-1);
   return { text: translator.output.join("\n"), lines: translator.lines };
 }

@@ -16,6 +16,7 @@ import type { ChapterDraft } from "../parse/parse-chapter.ts";
 import { readAlert } from "./callouts.ts";
 import { translateDialects } from "./dialects.ts";
 import { authorIdPrefix, sanitizeHtml, toBlocks } from "./embedded-html.ts";
+import { removeHiddenMarkup, removeHiddenText, reportHiddenText } from "./hidden-text.ts";
 import { resolveDirectives, toChapterId } from "./page-directives.ts";
 import type { DirectiveContext } from "./page-directives.ts";
 import { isAbsoluteUrl, PageFiles } from "./page-files.ts";
@@ -23,6 +24,7 @@ import { splitPage } from "./page-front-matter.ts";
 import { readPageMarkdown } from "./page-markdown.ts";
 import { htmlElement, PageSource, rewriteNodes } from "./page-source.ts";
 import { inlineReferences } from "./references.ts";
+import { UnpublishedFiles } from "./unpublished.ts";
 import { compareRendered } from "./compare-rendered.ts";
 import type { PageFacts } from "./page-front-matter.ts";
 
@@ -55,8 +57,7 @@ export class PageReader {
   readonly files = new PageFiles(this.notices);
   /** By page ID. A later edition's page replaces an earlier one. */
   readonly pages = new Map<string, PageLinks>();
-  /** The pages that are marked as drafts: files in the edition, by path for messages. */
-  readonly unpublished = new Map<string, string>();
+  readonly unpublished = new UnpublishedFiles(this.warnings);
   /** The files in `answers/`. Each has its chapter's ID. */
   readonly answers: LinkSource[] = [];
   hasDiagrams = false;
@@ -69,7 +70,12 @@ export class PageReader {
 
   /** @param fallbackTitle For a page with no title in its front matter or its first heading. */
   draft(dir: EditionDir, file: string, id: string, vocabulary: Vocabulary, fallbackTitle?: string): ChapterDraft {
-    const { tree, context, frontMatter, facts, original } = this.#parse(dir, file, toChapterId(file), vocabulary);
+    const { tree, context, frontMatter, facts, original, visible } = this.#parse(
+      dir,
+      file,
+      toChapterId(file),
+      vocabulary,
+    );
     const { source } = context;
     const anchors = new Map<string, string>();
     const name = fallbackTitle || toTitle(file.replace(/(?:\/(?:readme|_?index))?\.\w+$/i, ""));
@@ -84,7 +90,9 @@ export class PageReader {
     this.pages.set(id, { id, source, dir, facts, hash: hashContent("page", original), links, anchors });
     const title = frontMatter.title || heading || name;
     const summary = frontMatter.summary || findSummary(tree) || title;
-    const incidentAlert = containsFault(tree) ? findPlayableAlert(original, source.path) : undefined;
+    const incidentAlert = containsFault(tree)
+      ? findPlayableAlert(removeHiddenMarkup(visible).text, source.path)
+      : undefined;
     return {
       id,
       path: source.path,
@@ -134,7 +142,9 @@ export class PageReader {
     const source = new PageSource(file, dir.resolvePath(file), this.warnings);
     const original = dir.read(file);
     const { frontMatter, facts, body } = splitPage(original, source);
-    const { text, lines } = translateDialects(body, source);
+    const visible = removeHiddenText(body);
+    reportHiddenText(visible.spans, { path: source.path, line: 1 }, this);
+    const { text, lines } = translateDialects(visible.text, source, visible.lines);
     const tree = source.reuse(["body", body], () => parseBody(text, lines, source));
     const context = { source, dir, vocabulary, chapterId, text };
     tree.children = tree.children.map((node) => readFigure(node, context));
@@ -146,9 +156,9 @@ export class PageReader {
       if (node.type === "code") return [...readCodeTitle(node), node];
       return [node.type === "image" ? this.#readImage(node, context, parent.type === "link") : node];
     });
-    source.reuse(["comparison", body, tree], () => compareRendered(body, tree, lines, source));
+    source.reuse(["comparison", body, tree], () => compareRendered(visible, tree, lines, source));
     markFullSizeImages(tree);
-    return { tree, context, frontMatter, facts, original };
+    return { tree, context, frontMatter, facts, original, visible: visible.text };
   }
 
   #readImage(image: Image, { source, dir }: DirectiveContext, isInLink: boolean): RootContent {
@@ -180,7 +190,7 @@ function parseBody(text: string, lines: readonly number[], source: PageSource): 
  * Points each node at its line in the source. Only a directive needs its offsets, so the other nodes on a line share one
  * position, which saves most of a tree's memory.
  */
-function mapPositions(tree: Root, lines: readonly number[]): void {
+export function mapPositions(tree: Root, lines: readonly number[]): void {
   const shared = new Map<number, Root["position"]>();
   const map = (node: Nodes): void => {
     const { start, end } = node.position ?? {};

@@ -17,6 +17,8 @@ const extraTags = ["abbr", "caption", "center", "cite", "figcaption", "figure", 
 const allowedTags = new Set([...defaultSchema.tagNames!, ...extraTags]);
 for (const tag of ["input", "source"]) allowedTags.delete(tag);
 
+export const isAllowedTag = (name: string): boolean => allowedTags.has(name);
+
 /** GitHub's elements, with fewer attributes. An author gets no classes, styles, or data attributes. */
 const schema: Schema = {
   tagNames: [...allowedTags],
@@ -107,12 +109,6 @@ function reportDropped(tree: HtmlRoot, warn: (element: Element) => void): void {
   });
 }
 
-/** The sanitizer removes the attributes that hide an element. */
-function isHidden({ properties: { hidden, style, className } }: Element): boolean {
-  const hasHidingClass = Array.isArray(className) && className.some((name) => name === "hidden" || name === "d-none");
-  return Boolean(hidden) || hasHidingClass || /display: *none|visibility: *hidden/i.test(String(style));
-}
-
 /** Parses siblings as one fragment, because an element can open in one HTML node and close in a later one. */
 function sanitizeSiblings(siblings: readonly RootContent[], source: PageSource): RootContent[] {
   const unplaced = new Map<string, RootContent>();
@@ -127,11 +123,6 @@ function sanitizeSiblings(siblings: readonly RootContent[], source: PageSource):
   });
   const findLine = ({ position }: HtmlContent): number => lines[position?.start.offset ?? 0] ?? 1;
   const tree = fromHtml(pieces.join(""), { fragment: true });
-  visit(tree, "element", (element) => {
-    if (!isHidden(element) || element.children.length === 0 || schema.strip!.includes(element.tagName)) return;
-    const problem = `This <${element.tagName}> is hidden in other tools, but it's published here.`;
-    source.advise(findLine(element), problem, "Delete it, or put it between <!-- and -->.");
-  });
   reportDropped(tree, (element) => {
     const hint = "Put it in backticks if it's an example, or write it in Markdown.";
     source.warnGrouped(findLine(element), `The HTML element <${element.tagName}> isn't supported.`, hint);

@@ -9,16 +9,8 @@ interface MarkupKind {
 
 const shownAsText = (kind: string): string => `looks like ${kind}, but it's shown as text`;
 
-export const hiddenText: MarkupKind = {
-  pattern:
-    /(?:\{%-? *(?:comment|if|unless)\b|\{\{[<%-]? *(?:\/\*|!|comment\b)|\{\/\*|\{#(?:\s|$)|\{>>|<%#|(?<!\S)%%).*/,
-  problem: "hides text in other tools, but that text is published here",
-  hint: "Delete the text, or put it between <!-- and -->.",
-};
-
 /** For a line of rendered prose. The first match counts. */
 export const markupKinds: readonly MarkupKind[] = [
-  hiddenText,
   {
     pattern:
       /\{[{%](?!-? *end).*|<%.*|^-+8<-+.*|^[!@#]include\b.*|^(?:import .*["'];?$|import \{|export (?:const|default|function) .*)/,

@@ -14,7 +14,6 @@ import { PageSource } from "./page-source.ts";
 import { buildPageTree, flattenTree, isSummary, readSummary } from "./page-tree.ts";
 import type { PageTreeNode } from "./page-tree.ts";
 import { isPlaceholder, removeReplacedFrontPage } from "./placeholders.ts";
-import { isUnpublished } from "./unpublished.ts";
 import { PageHistory } from "./page-history.ts";
 import { PageIdentities } from "./page-identity.ts";
 import type { PageRecord } from "./page-identity.ts";
@@ -107,9 +106,8 @@ function listFiles(layers: readonly PageLayer[], reader: PageReader): Map<string
     const { pages, symlinks } = dir.listPages();
     for (const file of symlinks) skip(file, "This is a symlink", "Copy the files here.");
     for (const file of pages.filter((page) => !listed.has(page))) {
-      if (dir.getSize(file) <= sizeLimits.page && isUnpublished(dir, file))
-        unpublished.set(dir.resolvePath(file), file);
-      else if (/\.mdx$/i.test(file)) skip(file, "An MDX page is code", "Rename it to .md, and remove its components.");
+      if (dir.getSize(file) <= sizeLimits.page && unpublished.leaveOut(dir, file)) continue;
+      if (/\.mdx$/i.test(file)) skip(file, "An MDX page is code", "Rename it to .md, and remove its components.");
       else if (dir.getSize(file) <= sizeLimits.page) files.set(file, dir);
       else skip(file, `This page is larger than ${describeLimit(sizeLimits.page)}`, "Split it.");
     }
@@ -143,7 +141,7 @@ export function readOrdinaryPages(
   const pageFiles = [...files.keys()].filter((file) => !isSummary(file)).toSorted();
   const known = new Set([...pageFiles, ...layers.flatMap(({ listed }) => [...listed])]);
   const published = new Set([...pageFiles, ...chapters.map(({ id }) => `pages/${id}.md`)]);
-  const drafts = new Set([...reader.unpublished.values()].filter((file) => !published.has(file)));
+  const drafts = new Set([...reader.unpublished.files].filter((file) => !published.has(file)));
   const summaries = new Map<string, PageTreeNode[]>();
   for (const [file, dir] of files) {
     if (!isSummary(file)) continue;

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { slugify } from "../parse/block-ids.ts";
-import { isUnpublished } from "./unpublished.ts";
+import { findPrivacy, isMarkdownFile } from "./unpublished.ts";
 
 const megabyte = 1_000_000;
 
@@ -99,8 +99,16 @@ export class PageFiles {
     const limit = isInline ? sizeLimits.svg : sizeLimits.file;
     if (dir.getSize(file) > limit)
       return { problem: `is larger than ${describeLimit(limit)}`, hint: "Make it smaller." };
-    if (isUnpublished(dir, file))
-      return { problem: "leads to a draft", hint: "Publish the draft, or remove the link." };
+    const privacy = findPrivacy(dir, file);
+    if (privacy === "draft") return { problem: "leads to a draft", hint: "Publish the draft, or remove the link." };
+    if (privacy !== undefined)
+      return {
+        problem: "leads to a private file",
+        hint: `${privacy.cause} keeps it out. Change that, or remove the link.`,
+      };
+    // As an attachment, it would have its comments and front matter.
+    if (isMarkdownFile(file))
+      return { problem: "leads to a Markdown file that isn't a page", hint: "Make it a page, or remove the link." };
     const path = join(dir.path, file);
     if (isLfsPointer(path)) this.#reportPointer(dir.resolvePath(file), isImage ? "image" : "attachment");
     return { path, url: isInline ? readAsDataUrl(path) : this.#copy(path) };

@@ -4,6 +4,7 @@ import { frontMatterKeys, readFrontMatter } from "../parse/front-matter.ts";
 import type { FrontMatter } from "../parse/front-matter.ts";
 import type { PageSource } from "./page-source.ts";
 import { checkForeignKey } from "./foreign-keys.ts";
+import { removeHiddenMarkup } from "./hidden-text.ts";
 import { repairYaml } from "./repair-yaml.ts";
 
 /** The front matter that only an edition's pages have. */
@@ -71,6 +72,12 @@ function readSearchItems(document: Document, key: string, yaml: string): Readonl
   );
 }
 
+function toShownText(value: string, source: PageSource): string {
+  const { text, spans } = removeHiddenMarkup(value.trim());
+  for (const { warning } of spans) if (warning) source.warn(1, warning.problem, warning.hint);
+  return text.replaceAll(/\s+/g, " ").trim();
+}
+
 /** A page can also start with a horizontal rule. */
 export const isFrontMatter = ({ contents }: Document): boolean => contents === null || isMap(contents);
 
@@ -87,10 +94,12 @@ export function splitPage(original: string, source: PageSource): SplitPage {
   const get = (key: string): unknown => (isMap(document.contents) ? document.get(key) : undefined);
   const getText = (key: string): string => {
     const value = get(key);
-    return typeof value === "string" || typeof value === "number" ? String(value).replaceAll(/\s+/g, " ").trim() : "";
+    return typeof value === "string" || typeof value === "number" ? toShownText(String(value), source) : "";
   };
   const getList = (key: string): readonly string[] | undefined =>
-    get(key) === undefined ? undefined : [...readSearchItems(document, key, yaml).values()];
+    get(key) === undefined
+      ? undefined
+      : [...readSearchItems(document, key, yaml).values()].map((item) => toShownText(item, source)).filter(Boolean);
   // The chapter parser checks the other keys that Fieldbook uses. Blanking the rest keeps its line numbers right.
   let isKnown = false;
   const known = yaml.split("\n").map((line) => {
@@ -108,6 +117,7 @@ export function splitPage(original: string, source: PageSource): SplitPage {
     facts: { status: getText("status"), date: getText("date"), movedFrom: readMovedFrom(get("movedFrom"), source) },
     frontMatter: {
       ...(checked ?? (defaults ??= read([]))),
+      ...(checked?.owner !== undefined && { owner: getText("owner") || undefined }),
       title: getText("title"),
       subtitle: getText("subtitle") || getText("description"),
       summary,

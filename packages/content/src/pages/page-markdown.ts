@@ -46,9 +46,11 @@ function onlyKnownDirectives(this: Processor, text: string): void {
 const createParser = (text: string) =>
   unified().use(remarkParse).use(remarkGfm, { singleTilde: false }).use(remarkDirective).use(onlyKnownDirectives, text);
 
+/** Like `readPageMarkdown`, but the result is never stored with the built site, so the text can be private. */
+export const parsePageMarkdown = (text: string): Root => createParser(text).parse(text);
+
 /** Parses an edition's text: GitHub-flavored Markdown, plus Fieldbook's directives. */
-export const readPageMarkdown = (text: string): Root =>
-  parseWithStore("page", text, () => createParser(text).parse(text));
+export const readPageMarkdown = (text: string): Root => parseWithStore("page", text, () => parsePageMarkdown(text));
 
 function disableIndentedCode(this: Processor): void {
   this.data("micromarkExtensions")!.push({ disable: { null: ["codeIndented"] } });

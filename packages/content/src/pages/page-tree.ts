@@ -1,11 +1,13 @@
 /** The table of contents for an edition's ordinary pages. */
-import type { Link, List, Nodes } from "mdast";
+import type { Link, List, Nodes, Root } from "mdast";
 import { posix } from "node:path";
 import { visit } from "unist-util-visit";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { slugify } from "../parse/block-ids.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
-import { toTitle } from "./draft-page.ts";
+import { mapPositions, toTitle } from "./draft-page.ts";
+import { removeHiddenMarkup } from "./hidden-text.ts";
+import { splitPage } from "./page-front-matter.ts";
 import { isAbsoluteUrl, listCandidates } from "./page-files.ts";
 import { readPageMarkdown } from "./page-markdown.ts";
 import type { PageSource } from "./page-source.ts";
@@ -33,6 +35,14 @@ function findLinks(node: Nodes): readonly Link[] {
   return links;
 }
 
+function parseSummary(source: PageSource, dir: EditionDir): Root {
+  const { text, lines, spans } = removeHiddenMarkup(splitPage(dir.read(source.file), source).body);
+  for (const { line, warning } of spans) if (warning) source.warn(line, warning.problem, warning.hint);
+  const tree = readPageMarkdown(text);
+  mapPositions(tree, lines);
+  return tree;
+}
+
 /** Reads a GitBook or mdBook table of contents. */
 export function readSummary(source: PageSource, dir: EditionDir, files: ReadonlySet<string>): PageTreeNode[] {
   const toNode = (link: Link | undefined, label: string, children: PageTreeNode[]): PageTreeNode => {
@@ -55,7 +65,7 @@ export function readSummary(source: PageSource, dir: EditionDir, files: Readonly
   const top: PageTreeNode[] = [];
   let current = top;
   let hasTitle = false;
-  for (const node of readPageMarkdown(dir.read(source.file).replace(/^\uFEFF/, "")).children) {
+  for (const node of parseSummary(source, dir).children) {
     if (node.type === "list") current.push(...readList(node));
     if (node.type === "paragraph")
       current.push(...findLinks(node).map((link) => toNode(link, toCanonicalText(link), [])));

@@ -2,10 +2,10 @@
 import { posix } from "node:path";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { isIndexPage } from "./page-tree.ts";
-import { readRawFrontMatter } from "./unpublished.ts";
+import { readRawFrontMatter } from "./privacy-keys.ts";
 
 export const isPlaceholder = (dir: EditionDir, file: string): boolean =>
-  /^placeholder: true\b/m.test(readRawFrontMatter(dir, file) ?? "");
+  /^placeholder: true\b/m.test(readRawFrontMatter(dir.read(file)) ?? "");
 
 /** Leaves out a placeholder README.md if the team has its own index page, so that theirs keeps its URL and comes first. */
 export function removeReplacedFrontPage(files: Map<string, EditionDir>, notices: string[]): void {

@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import {
   assemble,
+  catchErrorMessage,
+  editBase,
   findChapter,
   listBlockTexts,
   paths,
@@ -11,6 +13,8 @@ import {
   write,
   writeEdition,
 } from "../editions/edition.fixture.ts";
+import { getBaseQuotes } from "../editions/override.ts";
+import { failsStrict } from "./advisory.ts";
 
 useEdition();
 
@@ -24,6 +28,9 @@ it.each([
   ["b.md", '---\n{ "draft": true }\n---\n'],
   ["b.md", '---\n{ "published": false }\n---\n'],
   ["b.md", "+++\ndraft = true\n+++\n"],
+  ["b.md", '{\n"title": "T",\n"draft": true\n}\n'],
+  ["b.md", `<!-- license -->\n${draft}`],
+  ["b.md", "---\nprivate: true\nDraft: YES\n---\n"],
   ["_drafts/b.md", ""],
 ])("leaves out %s with %j, its title, and its files", (file, matter) => {
   writeEdition("", {
@@ -84,4 +91,96 @@ it.each(["ours", "lower"])("leaves out the passages on a draft in %s until it's 
   expect(book.overrides).toMatchObject([{ ours: "Public.", entry: ["blocks", 1] }]);
   writePlan("");
   expect(listBlockTexts("operate/plan")).toEqual(["Secret", "Note."]);
+});
+
+it.each([
+  "---\nprivate: true\n---",
+  '---\r\nIs_Private: "Yes" # for now\r\n...',
+  "---\npassword: hunter2 hunter2 hunter2 hunter2\n---",
+  "---\npassword: [hunter2\ntitle: Invalid: YAML\n---",
+  "---\nhidden:true\n---",
+  "---\nconfidential: true\n",
+  "---\na: &a no\npublish: *a\n---",
+  "---\nvisibility: [Internal]\n---",
+  "---\nexpiryDate: 2020-01-01\n---",
+  '+++\n[build]\nrender = "never"\n+++',
+  '{ "title": "T", "unlisted": true }',
+  ';;;\n"private": true\n;;;',
+  "{# license #}\n\n---\ninternal: on\n---",
+  "Title: T\nPrivate: true",
+])("leaves out a page with %j and its files, until its author decides", (matter) => {
+  writeEdition("", { "pages/a.md": "Public.", "pages/b.md": `${matter}\n\n![](b.png)`, "pages/b.png": "" });
+  const { pages, files, drafts, warnings } = assemble();
+  expect([pages.map(({ id }) => id), files.size, drafts]).toEqual([["pages/a"], 0, []]);
+  expect(warnings).toMatchObject([{ hint: expect.stringMatching(/remove that key.*draft: true/) }]);
+  expect(warnings.join()).not.toContain("hunter2");
+  expect(failsStrict(warnings, undefined)).toBe(true);
+});
+
+it("publishes a page that's only left out of menus, search, or Git", () => {
+  const keys = "nav_exclude: true\nsearch: { exclude: true }\nsidebar: { hidden: true }\nhide: [toc]\nrobots: noindex";
+  writeEdition("", {
+    "pages/a.md": `---\n${keys}\nprivate: false\npassword:\nstatus: draft\nexpiryDate: 2999-01-01\n---\nText.`,
+    ".gitignore": "pages/a.md",
+  });
+  expect(assemble()).toMatchObject({ pages: [{ id: "pages/a" }], warnings: [] });
+});
+
+it.each([
+  { "mkdocs.yml": "x: !!python/name:a.b\nexclude_docs: |\n  /hr/*.md  # People\n  !open.md" },
+  { "mkdocs.yaml": "docs_dir: pages/hr\ndraft_docs: /pay.md" },
+  { "mkdocs.yml": "INHERIT: common.yml", "common.yml": "exclude_docs: pay.*" },
+  { "pages/mkdocs.yml": "exclude_docs: '**/pay.md'" },
+  { "_config.yml": "exclude: [hr/pay.md]" },
+])("leaves out a page that %j excludes", (config) => {
+  writeEdition("", { ...config, "pages/hr/pay.md": "Secret.", "pages/hr/open.md": "Public." });
+  expect(assemble()).toMatchObject({ pages: [{ id: "pages/hr/open" }], warnings: [{ path: "ours/pages/hr/pay.md" }] });
+  write("pages/hr/pay.md", `${draft}Secret.`);
+  expect(assemble().warnings).toEqual([]);
+});
+
+it("applies a directory's keys to its pages, and doesn't attach an excluded file", () => {
+  writeEdition("", {
+    "mkdocs.yml": "exclude_docs: '*.pdf'",
+    "pages/a.md": "[Pay](pay.pdf)",
+    "pages/pay.pdf": "",
+    "pages/b/.meta.yml": "draft: true",
+    "pages/b/c.md": "Secret.",
+    "pages/d/_index.md": "---\ncascade:\n  draft: true\n---",
+    "pages/d/e/f.md": "Secret.",
+  });
+  const { pages, files } = assemble();
+  expect([pages.map(({ id }) => id), files.size]).toEqual([["pages/a"], 0]);
+});
+
+it("stops if it can't read the exclusions", () => {
+  writeEdition("", { "mkdocs.yml": "nav: [\nexclude_docs: a.md", "pages/a.md": "Secret." });
+  expect(catchErrorMessage()).toContain("which pages exclude_docs keeps private");
+});
+
+it("never shows the base's text in place of a private replacement", () => {
+  const text = "---\npassword: hunter2\n---\nOurs.";
+  editBase("operate/series.md", "## Limits", '## In production\n\n::answer{id="how-many"}\n\n## Limits');
+  write("answers/how-many.md", "---\ntitle: How many?\ntopic: databases\n---\n\nThree.\n", paths.book);
+  writeEdition("", { "answers/how-many.md": text });
+  expect(catchErrorMessage()).toMatch(/how-many.md:2: .*would show the answer that it replaces/);
+  write("answers/how-many.md", `${draft}Ours.`);
+  writeEdition("pages: [{ replace: physics/reads, why: w }]", { "pages/physics/reads.md": text });
+  expect(catchErrorMessage()).toMatch(/reads.md:2: .*would show the chapter that it replaces/);
+  writeEdition(`blocks: [{ after: physics/reads#quorums, why: w, text: ${JSON.stringify(text)} }]`);
+  expect(catchErrorMessage()).toContain("a passage is always published");
+});
+
+it.each(["ours", "lower"])("never quotes the replaced text of a chapter in %s, old or current", (owner) => {
+  const pages = "pages: [{ add: operate/plan, why: w }]";
+  const blocks = "blocks: [{ replace: operate/plan#secret, why: w, text: A }, { hide: physics/reads#quorums, why: w }]";
+  write("../lower/edition.yaml", `title: Lower\nowner: Us\nbase: fieldbook\n${owner === "lower" ? pages : ""}`);
+  const base = owner === "ours" ? `fieldbook\n${pages}` : "lower";
+  write("edition.yaml", `title: Ours\nowner: Us\nbase: ${base}\n${blocks}`);
+  const listQuotes = () => assemble().overrides.flatMap((item) => Object.values(getBaseQuotes(item)).filter(Boolean));
+  write(`../${owner}/pages/operate/plan.md`, "## Secret");
+  pin();
+  expect(listQuotes()).toEqual(["Quorums"]);
+  write(`../${owner}/pages/operate/plan.md`, "## Other");
+  expect(listQuotes()).toEqual(["Quorums"]);
 });

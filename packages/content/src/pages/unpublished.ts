@@ -1,24 +1,109 @@
-import { isMap, parseDocument } from "yaml";
+/** Decides which of an edition's files aren't published. */
+import { posix } from "node:path";
+import { ContentError } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
+import { findExclusion } from "./excluded-files.ts";
+import { removeHiddenMarkup } from "./hidden-text.ts";
+import { isDraftSetting, isPrivateSetting, readRawFrontMatter, readSettings } from "./privacy-keys.ts";
+import type { Setting } from "./privacy-keys.ts";
 
-const draftLine =
-  /^(?:draft\s*[:=]\s*["']?(?:true|yes|on)|published\s*[:=]\s*["']?(?:false|no|off))["']?\s*(?:#.*)?$/im;
+/** The reason that another tool would keep a file private. It never has a key's value, which may be a password. */
+interface Privacy {
+  /** Such as `The key "private"`. */
+  readonly cause: string;
+  /** The change that publishes the file. */
+  readonly fix: string;
+  readonly line: number;
+}
 
-/** Returns the text of a file's YAML or TOML front matter, if it has any. */
-export const readRawFrontMatter = (dir: EditionDir, file: string): string | undefined =>
-  /^\s*(---|\+\+\+)[ \t]*$([^]*?)^\1[ \t]*$/my.exec(dir.read(file))?.[2];
+export const isMarkdownFile = (file: string): boolean => /\.(?:mdx?|markdown)$/i.test(file);
 
-/** Whether a file is marked as a draft, in any of the ways that Docusaurus, Hugo, and Jekyll use. */
-export function isUnpublished(dir: EditionDir, file: string): boolean {
-  if (file.split("/").includes("_drafts")) return true;
-  if (!/\.(?:mdx?|markdown)$/i.test(file) || !dir.has(file)) return false;
-  const matter = readRawFrontMatter(dir, file);
-  if (matter === undefined) return false;
-  // Matching the line covers TOML, and keeps a syntax error elsewhere in the YAML from publishing a draft.
-  if (draftLine.test(matter)) return true;
-  const { contents } = parseDocument(matter, { logLevel: "silent" });
-  const get = (key: string): unknown => (isMap(contents) ? contents.get(key) : undefined);
-  return get("draft") === true || get("published") === false;
+function readPageSettings(dir: EditionDir, file: string): readonly Setting[] {
+  if (!dir.has(file)) return [];
+  const text = dir.read(file);
+  // A license comment often comes before the front matter.
+  const matter =
+    readRawFrontMatter(text) ??
+    (/^\s*(?:<!--|%%|[{[])/.test(text) ? readRawFrontMatter(removeHiddenMarkup(text).text) : undefined);
+  return readSettings(matter ?? "");
+}
+
+const listAncestors = (file: string): readonly string[] =>
+  file.includes("/") ? [posix.dirname(file), ...listAncestors(posix.dirname(file))] : [];
+
+/** Material for MkDocs and Hugo can set a key for a whole directory. */
+function findInheritedPrivacy(dir: EditionDir, file: string): Privacy | undefined {
+  for (const parent of listAncestors(file)) {
+    const [meta, index] = [`${parent}/.meta.yml`, `${parent}/_index.md`];
+    const inMeta = dir.has(meta) ? readSettings(dir.read(meta)).find(isPrivateSetting) : undefined;
+    const setting =
+      inMeta ?? readPageSettings(dir, index).find((item) => item.keys[0] === "cascade" && isPrivateSetting(item));
+    if (setting === undefined) continue;
+    const cause = `The key "${setting.keys.join(".")}" in ${inMeta === undefined ? index : meta}`;
+    return { cause, fix: "remove that key", line: 1 };
+  }
+  return undefined;
+}
+
+/** Returns "draft" if the author has decided not to publish a file, or else why another tool would keep it private. */
+export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | undefined {
+  if (file.split("/").includes("_drafts")) return "draft";
+  const settings = isMarkdownFile(file) ? readPageSettings(dir, file) : [];
+  if (settings.some(isDraftSetting)) return "draft";
+  const keys = settings.find(isPrivateSetting)?.keys;
+  if (keys !== undefined) {
+    const index = dir
+      .read(file)
+      .split("\n")
+      .findIndex((line) => line.includes(keys.at(-1)!));
+    return { cause: `The key "${keys.join(".")}"`, fix: "remove that key", line: Math.max(1, index + 1) };
+  }
+  const exclusion = findExclusion(dir, file);
+  if (exclusion !== undefined)
+    return { cause: `${exclusion.key} in ${exclusion.config}`, fix: "change that setting", line: 1 };
+  return isMarkdownFile(file) ? findInheritedPrivacy(dir, file) : undefined;
+}
+
+export const isUnpublished = (dir: EditionDir, file: string): boolean => findPrivacy(dir, file) !== undefined;
+
+/** The pages and answers that an edition and its bases leave out. */
+export class UnpublishedFiles {
+  /** Paths in their editions. */
+  readonly files = new Set<string>();
+  /** The paths, for messages, of those that are marked as drafts. */
+  readonly drafts = new Set<string>();
+  readonly #warnings: ContentError[];
+
+  /** @param warnings The edition's list, which this adds to. */
+  constructor(warnings: ContentError[]) {
+    this.#warnings = warnings;
+  }
+
+  /**
+   * Returns whether a file is left out, and records it if so.
+   *
+   * @param replaces The kind of text that readers would get from the base instead.
+   * @throws ContentError if it's private and replaces something, because readers would get advice that the team rejected
+   */
+  leaveOut(dir: EditionDir, file: string, replaces?: "answer" | "chapter"): boolean {
+    const privacy = findPrivacy(dir, file);
+    if (privacy === undefined) return false;
+    const path = dir.resolvePath(file);
+    this.files.add(file);
+    if (privacy === "draft") {
+      this.drafts.add(path);
+      return true;
+    }
+    const { cause, fix, line } = privacy;
+    const problem = `${cause} keeps this page private in other tools`;
+    const toHint = (goal: string): string => `To publish it, ${fix}. To ${goal}, add draft: true to its front matter.`;
+    if (replaces !== undefined) {
+      const effect = `but leaving it out would show the ${replaces} that it replaces`;
+      throw new ContentError({ path, line }, `${problem}, ${effect}.`, toHint(`show the original ${replaces}`));
+    }
+    this.#warnings.push(new ContentError({ path, line }, `${problem}, so it isn't published.`, toHint("keep it out")));
+    return true;
+  }
 }
 
 /** Lists the replaced answers and the drafts, one per line. They aren't warnings, so `--strict` allows them. */

@@ -2,7 +2,7 @@
 import { join, posix } from "node:path";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import type { PageReader } from "./draft-page.ts";
-import { sizeLimits } from "./page-files.ts";
+import { hasExclusions } from "./excluded-files.ts";
 import { describeRest, PageSource } from "./page-source.ts";
 import { isUnpublished } from "./unpublished.ts";
 
@@ -10,7 +10,6 @@ import { isUnpublished } from "./unpublished.ts";
 const asset =
   /\.(?:png|jpe?g|gif|svg|webp|avif|ico|mp4|webm|woff2?|[ot]tf|eot|s?css|[cm]?[jt]sx?|map|sh|py|rb|go|rs|sql|tf|jsonl?|ya?ml|toml|lock|conf|ini|drawio|excalidraw)$|\/(?:LICENSE|CNAME|CODEOWNERS|\w+file|(?:robots|requirements)\.txt)$/i;
 const toolConfig = /\/(?:\.pages|\.order|(?:\.nav|_category_|_meta|_?toc|_config|mkdocs|sidebars?)\.\w+)$/;
-const exclusion = /^(?:exclude|exclude_docs|draft_docs):|^hide: *true/;
 
 function warnOnce(
   files: readonly string[],
@@ -36,25 +35,14 @@ export function reportUnreadFiles(dir: EditionDir, { files, pages, warnings }: P
   const dotfiles = [...new Set(listing.pages.map((file) => posix.dirname(file)))]
     .flatMap((parent) => [".pages", ".nav.yml", ".order"].map((name) => `${parent}/${name}`))
     .filter((file) => dir.has(file));
-  const configs = [...unread, ...dotfiles].filter((file) => toolConfig.test(file));
+  // Deleting a config that excludes pages would publish them.
+  const configs = [...unread, ...dotfiles].filter((file) => toolConfig.test(file) && !hasExclusions(dir, file));
   warnOnce(
     configs,
     toSource,
     "This file's page order and titles are ignored.",
     "List the pages in a SUMMARY.md, and delete it.",
   );
-  for (const file of configs.filter((name) => dir.getSize(name) <= sizeLimits.page)) {
-    const index = dir
-      .read(file)
-      .split("\n")
-      .findIndex((line) => exclusion.test(line));
-    if (index >= 0)
-      toSource(file).advise(
-        index + 1,
-        "The pages that this hides are published here.",
-        "Move them into a _drafts/ directory.",
-      );
-  }
   const partials = [...pages.values()]
     .filter((page) => page.dir === dir && /\/_(?!index\.|posts\/)/.test(page.source.file))
     .map(({ source }) => source.file);

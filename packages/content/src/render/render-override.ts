@@ -1,5 +1,5 @@
 import type { Element } from "hast";
-import { isOutdated } from "../editions/override.ts";
+import { getBaseQuotes, isOutdated } from "../editions/override.ts";
 import type { Override } from "../editions/override.ts";
 import { element, text } from "./elements.ts";
 
@@ -31,11 +31,12 @@ export function describeOverride({ edition, action, target, state, keepsOriginal
 
 /** Renders the note below a passage that explains where it came from. Works without JavaScript. */
 export function renderOverride(override: Override): Element {
-  const { why, baseThen, now: current, state, action } = override;
+  const { why, now: current, state, action } = override;
   const details: Element[] = why === "" ? [] : [element("p", {}, [text(why)])];
-  if (action !== "add" && current !== undefined) details.push(...renderQuote("The handbook says:", current.text));
-  if (isOutdated(override) && baseThen !== undefined)
-    details.push(...renderQuote("When this was written, it said:", baseThen));
+  const quotes = getBaseQuotes(override);
+  if (action !== "add" && quotes.current !== undefined)
+    details.push(...renderQuote("The handbook says:", quotes.current));
+  if (quotes.former !== undefined) details.push(...renderQuote("When this was written, it said:", quotes.former));
   if (override.file !== undefined && current !== undefined && isOutdated(override)) {
     const hint = `After reviewing it, set basedOn: "${current.hash}" in ${override.file}.`;
     details.push(element("p", {}, [text(hint)]));

@@ -1,6 +1,6 @@
 import { chapterUrl, describeOverride } from "@fieldbook/content";
 import type { Chapter, Override, OverrideTarget } from "@fieldbook/content";
-import { isOutdated } from "@fieldbook/content/internal";
+import { getBaseQuotes, isOutdated } from "@fieldbook/content/internal";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { listChangedParameters } from "../../features/claim/edition-claim.ts";
 import { readEditionDrills } from "../data/drills.ts";
@@ -18,9 +18,10 @@ const renderQuote = (label: string, text: string | undefined): string =>
 
 /** Renders an override's reason, and the base text if it's no longer on the page. */
 function renderDetails(override: Override): string {
-  const { why, now, baseThen, state, action } = override;
-  const base = action === "add" || action === "parameters" ? "" : renderQuote("The handbook says:", now?.text);
-  const before = isOutdated(override) ? renderQuote("When this was written, it said:", baseThen) : "";
+  const { why, state, action } = override;
+  const { current, former } = getBaseQuotes(override);
+  const base = action === "add" || action === "parameters" ? "" : renderQuote("The handbook says:", current);
+  const before = renderQuote("When this was written, it said:", former);
   return `<details class="edition-note" data-state="${state}"><summary>${escapeHtml(describeOverride(override))}</summary>
 ${why === "" ? "" : `<p>${escapeHtml(why)}</p>`}${base}${before}</details>`;
 }
@@ -35,7 +36,7 @@ export function renderEditionHeader(chapter: Chapter, book: SiteBook): string {
   return [...pageOverrides, ...ring].map((override) => renderDetails(withoutPage(override))).join("\n");
 }
 
-/** Drops the base text of a page override. It's too long to quote, and has its own versions page. */
+/** Drops the base text of a page override. It's too long to quote. */
 const withoutPage = (override: Override): Override => {
   if (override.target !== "page") return override;
   const { now: _, baseThen: __, ...rest } = override;

@@ -1,0 +1,46 @@
+/** Recognizes the HTML elements that a browser doesn't display. */
+import type { Element } from "hast";
+import { fromHtml } from "hast-util-from-html";
+
+const neverShownTag = /^(?:script|style|template|noscript|noembed|noframes|datalist)$/;
+
+/** Bootstrap's, Bulma's, and Tailwind's. */
+const hidingClasses = [".hidden", ".d-none", ".is-hidden", ".invisible"];
+
+/** Quotes and commas are for JSX, as in `style={{ display: "none" }}`. */
+const hidingStyle =
+  /(?<![\w-])(?:display\W+none|(?:content-)?visibility\W+(?:hidden|collapse)|(?:opacity|font-?size)[\s:"']+(?:0*\.)?0+(?:[a-z]+|%)?)\s*(?:$|[;!,}"'])/i;
+
+const hides = (css: string): boolean => hidingStyle.test(css.replaceAll(/\/\*[^]*?\*\//g, ""));
+
+/** Lists the classes and IDs that a page's own `<style>` hides, such as ".internal". */
+export function listHidingSelectors(html: string): readonly string[] {
+  const sheets = [...html.matchAll(/<style\b[^<>]*>([^<]*)<\/style>/gi)].map((match) => match[1]!);
+  return sheets
+    .flatMap((sheet) => sheet.replaceAll(/\/\*[^]*?\*\//g, "").split("}"))
+    .map((rule) => rule.split("{").slice(-2))
+    .filter(([, declarations = ""]) => hides(declarations))
+    .flatMap(([selectors = ""]) => selectors.match(/[.#][\w-]+(?=\s*(?:,|$))/g) ?? []);
+}
+
+function isHiddenElement({ tagName, properties }: Element, selectors: readonly string[]): boolean {
+  const { hidden, style = "", className, id = "", type, open } = properties;
+  const names = [`#${String(id)}`, ...(Array.isArray(className) ? className : []).map((name) => `.${name}`)];
+  return (
+    hidden !== undefined ||
+    hides(String(style)) ||
+    names.some((name) => hidingClasses.includes(name) || selectors.includes(name)) ||
+    (tagName === "input" && String(type).toLowerCase() === "hidden") ||
+    (tagName === "dialog" && open === undefined)
+  );
+}
+
+/** Whether a start tag with this name and attribute text opens a hidden element. */
+export function isHiddenTag(tagName: string, attributes: string, selectors: readonly string[]): boolean {
+  if (neverShownTag.test(tagName)) return true;
+  if (tagName !== "dialog" && !/hidden|style|class|id/i.test(attributes)) return false;
+  if (hides(/\bstyle=\{(.*)/s.exec(attributes)?.[1] ?? "")) return true;
+  // The parser would drop a tag such as <td> outside its table.
+  const [element] = fromHtml(`<span ${attributes.replace(/\bclassName=/, "class=")}>`, { fragment: true }).children;
+  return element?.type === "element" && isHiddenElement({ ...element, tagName }, selectors);
+}

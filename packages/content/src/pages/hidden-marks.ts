@@ -1,0 +1,142 @@
+/** Finds the marks that can start hidden text, and where that text ends. */
+import type { Span } from "../anchors/sentences.ts";
+import { commentSyntaxes, definitionComment, percentComment } from "./comment-syntax.ts";
+import type { CommentSyntax } from "./comment-syntax.ts";
+import { isAllowedTag } from "./embedded-html.ts";
+import { isHiddenTag, listHidingSelectors } from "./hidden-elements.ts";
+import { findLiteralMarks } from "./literal-marks.ts";
+
+/** A comment's opening characters, or an HTML tag. */
+export interface Mark extends Span {
+  readonly syntax?: CommentSyntax | undefined;
+  readonly tag?: { readonly name: string; readonly role: "hides" | "opens" | "closes" };
+  /** Whether it's in code or in a link's address. */
+  readonly isLiteral?: boolean;
+}
+
+const tagPattern =
+  /<(?<slash>\/?)(?<name>[a-z][\w:.-]*)(?<attributes>(?:[\s/](?:=\s*"[^"]*"|=\s*'[^']*'|[^<>])*?)?)>/gi;
+
+const openers = new RegExp(commentSyntaxes.map(({ open }) => `(${open.source})`).join("|"), "gi");
+
+const voidTag = /^(?:area|br|col|embed|hr|img|input|link|meta|source|track|wbr)$/;
+
+export const getLineBefore = (text: string, offset: number): string =>
+  text.slice(text.slice(0, offset).lastIndexOf("\n") + 1, offset);
+
+/** Whether only indentation, quote marks, and list markers precede this offset on its line. */
+export const startsLine = (text: string, offset: number): boolean =>
+  /^(?:[\s>]|(?:[-*+]|\d+[.)]) )*$/.test(getLineBefore(text, offset));
+
+const isEscaped = (text: string, offset: number): boolean => text[offset - 1] === "\\" && !isEscaped(text, offset - 1);
+
+function isUsedDefinition(text: string, { start }: Span): boolean {
+  const label = text.slice(start, text.indexOf("]", start) + 1);
+  return label !== "[//]" && new RegExp(`${RegExp.escape(label)}(?![:(])`, "i").test(text);
+}
+
+function listComments(text: string): readonly Mark[] {
+  return [...text.matchAll(openers)]
+    .map((match) => ({
+      start: match.index,
+      end: match.index + match[0].length,
+      syntax: commentSyntaxes[match.slice(1).findIndex((group) => group !== undefined)],
+    }))
+    .filter(
+      (mark) => mark.syntax !== definitionComment || (startsLine(text, mark.start) && !isUsedDefinition(text, mark)),
+    );
+}
+
+/** Lists the tags that hide something, and the other tags with their names, which decide where each one closes. */
+function listTags(text: string): readonly Mark[] {
+  const selectors = listHidingSelectors(text);
+  const tags = [...text.matchAll(tagPattern)].map(({ 0: written, index, groups }) => {
+    const name = groups!["name"]!.toLowerCase();
+    const opening = isHiddenTag(name, groups!["attributes"]!, selectors) ? "hides" : "opens";
+    const role = groups!["slash"] === "" ? opening : "closes";
+    return { start: index, end: index + written.length, tag: { name, role } } as const;
+  });
+  const hiding = new Set(tags.filter(({ tag }) => tag.role === "hides").map(({ tag }) => tag.name));
+  return tags.filter(({ tag }) => hiding.has(tag.name));
+}
+
+/** Lists a text's marks in order. */
+export function listMarks(text: string): readonly Mark[] {
+  const marks: Mark[] = [];
+  for (const mark of [...listComments(text), ...listTags(text)].toSorted((a, b) => a.start - b.start))
+    if (mark.start >= (marks.at(-1)?.end ?? 0) && !isEscaped(text, mark.start)) marks.push(mark);
+  if (marks.length === 0) return marks;
+  const literal = findLiteralMarks(text, marks);
+  return marks.map((mark) => ({ ...mark, isLiteral: literal.has(mark) }));
+}
+
+/** The offset after a hidden text's closing mark. With "text", the mark doesn't start hidden text after all. */
+export type Ending = number | "unclosed" | "text";
+
+function findCommentEnd(text: string, { end }: Span, { open, close, nests }: CommentSyntax): Ending {
+  const pattern = new RegExp(nests ? `${close.source}|(${open.source})` : close.source, "gi");
+  pattern.lastIndex = end;
+  let depth = 1;
+  for (const match of text.matchAll(pattern)) {
+    depth += match[1] === undefined ? -1 : 1;
+    if (depth === 0) return match.index + match[0].length;
+  }
+  return "unclosed";
+}
+
+function findDefinitionEnd(text: string, { end }: Span): Ending {
+  const rest = text.slice(end);
+  const [lead = "", opening] = /^[ \t]*(?:#|<>)?[ \t]*(?:\n[ \t>]*)?(["'(])/.exec(rest) ?? [];
+  let depth = opening === undefined ? 0 : 1;
+  for (const { 0: char, index } of rest.slice(lead.length).matchAll(/\\.|["'()\n]|$/g)) {
+    if (depth <= 0 && (char === "\n" || char === "")) return end + lead.length + index;
+    if (opening === "(") depth += Number(char === "(") - Number(char === ")");
+    else if (char === opening) depth = 0;
+  }
+  return "unclosed";
+}
+
+/** Matches the doubled percent sign of a format string, as in "50%% full". */
+const isPercentage = (text: string, { start, end }: Span): boolean =>
+  /^\d%%(?:[\s.,;:!?)"'|*_]|$)/.test(text.slice(Math.max(0, start - 1), end + 1));
+
+/** `%%` both opens and closes, so one wrong guess would show every later comment, and hide the text between them. */
+function findPercentEnd(text: string, mark: Mark, later: readonly Mark[]): Ending {
+  const all = later.filter(({ syntax }) => syntax === percentComment);
+  const prose = all.filter(({ isLiteral }) => !isLiteral);
+  const delimiters = prose.filter((other) => !isPercentage(text, other));
+  const hasSpareDelimiter = delimiters.length % 2 === 1;
+  const [first] = hasSpareDelimiter ? delimiters : prose;
+  const isInParagraph = first !== undefined && !/\n\s*\n/.test(text.slice(mark.end, first.start));
+  // In "It costs 50%% too much %%", the last mark has nothing else to pair with.
+  if (isPercentage(text, mark) && !(hasSpareDelimiter && isInParagraph)) return "text";
+  // A stray backtick in a comment makes its closing mark look like code.
+  if (first === undefined || (!hasSpareDelimiter && all[0]!.isLiteral)) return "unclosed";
+  return first.end;
+}
+
+function findElementEnd(text: string, mark: Mark, name: string, later: readonly Mark[]): Ending {
+  if (voidTag.test(name)) return mark.end;
+  let depth = 1;
+  let commentEnd = 0;
+  for (const other of later) {
+    if (other.isLiteral || other.start < commentEnd) continue;
+    // A closing tag that's commented out closes nothing.
+    const ending = other.syntax && findEnding(text, other, later.slice(later.indexOf(other) + 1));
+    if (typeof ending === "number") commentEnd = ending;
+    if (other.tag?.name === name) depth += other.tag.role === "closes" ? -1 : 1;
+    if (depth === 0) return other.end;
+  }
+  // As in "Run helm with <template>" or "<your hidden file>".
+  const isPlaceholder = /^<[\w -]+>$/.test(text.slice(mark.start, mark.end)) && !isAllowedTag(name);
+  return isPlaceholder && !startsLine(text, mark.start) ? "text" : "unclosed";
+}
+
+/** @param later The marks after this one. */
+export function findEnding(text: string, mark: Mark, later: readonly Mark[]): Ending {
+  const { syntax, tag } = mark;
+  if (syntax === percentComment) return findPercentEnd(text, mark, later);
+  if (syntax === definitionComment) return findDefinitionEnd(text, mark);
+  if (syntax !== undefined) return findCommentEnd(text, mark, syntax);
+  return tag?.role === "hides" ? findElementEnd(text, mark, tag.name, later) : "text";
+}

@@ -1,0 +1,162 @@
+import { describe, expect, it } from "vitest";
+import { assemble, listBlockTexts, paths, pin, useEdition, write, writeEdition } from "../editions/edition.fixture.ts";
+import { listDiffLines } from "../edits/diff-lines.ts";
+import { applyEdit, draftSuggestion, planEdit } from "../edits/plan-edit.ts";
+import { findTargets } from "../edits/suggest.fixture.ts";
+import { removeHiddenMarkup, removeHiddenText } from "./hidden-text.ts";
+
+const inline = [
+  "<!-- SECRET -->",
+  "%%SECRET%%",
+  "%% it`s SECRET` %%",
+  "%% 50%% SECRET %%",
+  "{# SECRET #}",
+  "{#SECRET#}",
+  "{#- SECRET {a} -#}",
+  "{/* SECRET */}",
+  "{{/* SECRET */}}",
+  "{{- /* SECRET */ -}}",
+  "{{! SECRET }}",
+  "{{!-- }} SECRET --}}",
+  "{% # SECRET %}",
+  "{%- comment -%}{% comment %}a{% endcomment %}SECRET{%- endcomment -%}",
+  "{{< comment >}}SECRET{{< /comment >}}",
+  "{::comment}SECRET{:/}",
+  "{>>SECRET<<}",
+  "<%# SECRET %>",
+  "<span hidden><span>a</span>SECRET</span>",
+  '<SPAN title="a > b" HIDDEN="false">SECRET</SPAN>',
+  '<span style="color: red; DISPLAY : /**/ none !important">SECRET</span>',
+  "<b style=visibility&#58;hidden>SECRET</b>",
+  '<i style="opacity: 0">SECRET</i>',
+  '<span class="a d-none">SECRET</span>',
+  "<Box style={{ display: 'none' }}>SECRET</Box>",
+  "<span hidden><!-- </span> -->SECRET</span>",
+  "<template>SECRET</template>",
+  "<noscript>SECRET</noscript>",
+  '<img hidden src="a.png" alt="SECRET">',
+  '<input type="hidden" value="SECRET">',
+];
+
+const blocks = [
+  "<!--\n\n```\nSECRET\n\n-->",
+  "%%\n\n```mermaid\n%% a\n```\n\nSECRET\n%%",
+  "{% comment %}\n\n# SECRET\n\n~~~\n{% endcomment %}",
+  "<div\n  hidden>\n\n<div>\n\n```\n</div>\n```\n\n</div>\n\nSECRET\n\n</div>",
+  "<table><tr hidden><td>SECRET</td></tr></table>",
+  "<pre>a <span hidden>SECRET</span></pre>",
+  "<dialog>\n\nSECRET\n\n</dialog>",
+  "Text.\n[//]: # (a (b) SECRET)",
+  "[//]: # (a (b)\n\nSECRET)",
+  '[comment]: <> "SECRET"',
+  "[note]: # a SECRET",
+  "!!! note\n\n    %%SECRET%%",
+  "- a\n\n    {# SECRET #}",
+  "It costs 50%% SECRET %%",
+  "At 50%% of disk. %%SECRET%%",
+  "https://a.example/%%SECRET%%",
+];
+
+describe("removeHiddenText", () => {
+  it.each([...inline.map((markup) => `a${markup}b`), ...blocks])("removes %j, and nothing else", (markup) => {
+    const { text, spans } = removeHiddenText(`Before.\n\n${markup}\n\nAfter %%SECRET%% \`%%code%%\`.\n`);
+    expect(text).not.toContain("SECRET");
+    expect(text).toMatch(/^Before\.\n[^]*\nAfter `%%code%%`\.\n$/);
+    expect(spans.filter(({ warning }) => warning)).toEqual([]);
+  });
+
+  it.each(["<!--", "%%", "{# ", "{/* ", "{% comment %}", "<div hidden>", "<template>", "[//]: # (", "{% if a %}"])(
+    "leaves out everything after an unclosed %j, with a warning",
+    (mark) => {
+      const { text, spans } = removeHiddenText(`Before.\n\n${mark}SECRET\n\nSECRET`);
+      expect(text.trim()).toBe("Before.");
+      expect(spans).toMatchObject([{ line: 3, warning: { problem: expect.stringContaining("never closed") } }]);
+    },
+  );
+
+  it.each([
+    "Disk at 50%% and memory at 60%%.\n\nThen 70%% ",
+    "Count ${#array[@]} and ${#name}.",
+    "## A {#a}\n\n## B {#b .wide}\n\n::claim{#c}\n\n{{#include a}}",
+    String.raw`\%\% and \{# and \<!-- a`,
+    "Pass <template> and <your hidden file>.",
+    '[Top][top]\n\n[top]: # "Back"',
+    "[a](https://a.example/?q=%%a%%)",
+    '<p aria-hidden="true" title="hidden" style="overflow: hidden; opacity: 0.5; font-size: 0.9em">a</p>',
+    "<pre>for %%i in (a) do echo %%i</pre>",
+    "!!! note\n    ```\n    %% a\n    ```",
+    "<div>\n```\n<!-- a\n```\n</div>",
+  ])("keeps %j", (text) => expect(removeHiddenText(text).text).toBe(text));
+
+  it("keeps code as typed, and removes the same markup from prose, in any order", () => {
+    let seed = 1;
+    const pick = <Item>(items: readonly Item[]): Item =>
+      items[(seed = (seed * 48_271) % 2_147_483_647) % items.length]!;
+    for (let run = 0; run < 40; run += 1) {
+      const samples = Array.from({ length: 3 }, () => pick(inline).replace("SECRET", "KEPT"));
+      const code = [`\`\`\` ${samples[0]} \`\`\``, `~~~~\n${samples[1]}\n~~~~`, `Code:\n\n    ${samples[2]}`];
+      const source = code.flatMap((item) => [pick([...inline, ...blocks]), "Text.", item]).join("\n\n");
+      const { text } = removeHiddenMarkup(source);
+      expect(text, source).not.toContain("SECRET");
+      for (const item of code) expect(text, source).toContain(item);
+    }
+  });
+});
+
+describe("an edition", () => {
+  useEdition();
+
+  it("keeps a table and a paragraph whole, and reports what it left out", () => {
+    const table = "| A |\n| - |\n%% a %%\n| b |\n";
+    writeEdition("", { "pages/a.md": `${table}\nOne %% a\nb\n\nc %% two\n{# a\nb\nc #}\nthree.\n\n## %%a%%` });
+    const { pages, warnings, notices } = assemble();
+    expect(pages[0]!.blocks.slice(0, 2).map(({ text }) => text)).toEqual(["A\nb", "One two\nthree."]);
+    expect(warnings).toMatchObject([{ line: 6, problem: expect.stringContaining("later paragraph") }]);
+    expect(notices).toEqual([expect.stringContaining("ours/pages/a.md:3,10,15: A comment")]);
+  });
+
+  it("removes hidden text from titles, contents, alerts, and passages, and doesn't attach Markdown", () => {
+    writeEdition("blocks: [{ after: physics/reads#quorums, why: w, text: 'Ours<!-- SECRET -->. {# SECRET #}' }]", {
+      "pages/a.md":
+        "---\ntitle: A <!-- SECRET -->\ndescription: B %%SECRET%%\nquestions: ['C {# SECRET #}']\n---\n[c](c.mdx)",
+      "pages/b.md": "<style>.x { display: none }</style>\n\n# B <span class=x>SECRET</span>",
+      "pages/c.mdx": "{/* SECRET */}",
+      "pages/SUMMARY.md": "- [A %%SECRET%%](a.md)\n<div hidden>\n\n- SECRET\n\n</div>\n\n- [B <!-- SECRET -->](b.md)",
+    });
+    const { pages, contents, files, warnings } = assemble();
+    expect(JSON.stringify([pages, contents, warnings.map(String)])).not.toContain("SECRET");
+    expect([contents.map(({ title }) => title), files.size]).toEqual([["A", "B"], 0]);
+    expect(listBlockTexts("physics/reads")).toContain("Ours.");
+  });
+
+  function suggest(file: string, quote: string, suggestion: string): string {
+    const target = findTargets(assemble(), paths.book, quote)[0]!;
+    const { edit } = planEdit(target, suggestion);
+    expect(JSON.stringify([draftSuggestion(target), listDiffLines(edit)])).not.toContain("SECRET");
+    return applyEdit(edit, target.fileText).get(file)!;
+  }
+
+  it.each([
+    "%%Restart it now. SECRET%% Restart it NOW.\n",
+    "Restart <span hidden>it now SECRET</span>it NOW<!-- SECRET -->.\n",
+    "Restart it NOW %%SECRET%%.\n",
+    "---\ntitle: A\n---\nFirst.\n\n{# SECRET\n\nRestart it now. #} Restart it NOW.\n%%\nSECRET\n%%\n\nLast.\n",
+  ])("patches the visible words of %j, and keeps the hidden text", (template) => {
+    writeEdition("", { "pages/a.md": template.replace("NOW", "now") });
+    expect(suggest("pages/a.md", "Restart it now", "Restart it later")).toBe(template.replace("NOW", "later"));
+  });
+
+  it("patches a passage without showing its hidden text", () => {
+    writeEdition(
+      "blocks:\n  - after: physics/reads#quorums\n    why: w\n    text: |\n      Go now.\n\n      %%SECRET%%\n",
+    );
+    pin();
+    expect(suggest("edition.yaml", "Go now.", "Go later.")).toContain("Go later.\n\n      %%SECRET%%\n");
+  });
+
+  it("shows a comment's marks if a suggestion has them", () => {
+    writeEdition("", { "pages/a.md": "Go now.\n\nLast %%SECRET%%.\n" });
+    write("pages/a.md", suggest("pages/a.md", "Go now.", "Go %% now."));
+    expect(assemble().pages[0]!.blocks.map(({ text }) => text)).toEqual(["Go %% now.", "Last ."]);
+  });
+});

@@ -1,0 +1,53 @@
+/** Works out which marks in a page, such as `%%` or `<div hidden>`, are in code, as the build will read it. */
+import type { Nodes } from "mdast";
+import { visit } from "unist-util-visit";
+import type { Span } from "../anchors/sentences.ts";
+import { toCanonicalText } from "../parse/canonical-text.ts";
+import { translateDialects } from "./dialects.ts";
+import { sanitizeHtml } from "./embedded-html.ts";
+import { parsePageMarkdown } from "./page-markdown.ts";
+import { PageSource } from "./page-source.ts";
+
+const labels = /fieldbookmark(\d+)x/g;
+
+/** A tag stays a tag, because it changes how the Markdown around it is parsed. */
+function labelMark(mark: string, index: number): string {
+  const label = `fieldbookmark${index}x`;
+  if (mark.startsWith("</")) return mark + label;
+  return /^<[a-z]/i.test(mark) ? mark.replace(/^<[\w:.-]+/, `$& ${label} `) : label;
+}
+
+function listLiteralText(node: Nodes): string {
+  if (node.type === "code") return `${node.lang} ${node.meta} ${node.value}`;
+  if (node.type === "inlineCode") return node.value;
+  // A bare URL is also its own label, so a comment that touches it would be shown.
+  const isAddress = node.type === "definition" || (node.type === "link" && !node.url.endsWith(toCanonicalText(node)));
+  return isAddress || node.type === "image" ? node.url : "";
+}
+
+/**
+ * Returns the marks that are in code or in a link's address. Each mark is replaced with a label, and the parser shows
+ * where the labels end up. That covers code in lists, quotes, and other tools' callouts without a second parser.
+ *
+ * @param marks In order, and not overlapping.
+ */
+export function findLiteralMarks<Mark extends Span>(text: string, marks: readonly Mark[]): ReadonlySet<Mark> {
+  const pieces = marks.map(
+    ({ start, end }, index) => text.slice(marks[index - 1]?.end ?? 0, start) + labelMark(text.slice(start, end), index),
+  );
+  // The build reports the warnings.
+  const source = new PageSource("", "", []);
+  const tree = parsePageMarkdown(translateDialects(pieces.join("") + text.slice(marks.at(-1)?.end), source).text);
+  const collect = (): Mark[] => {
+    const found: Mark[] = [];
+    visit(tree, (node) => {
+      for (const [, index] of listLiteralText(node).matchAll(labels)) found.push(marks[Number(index)]!);
+    });
+    return found;
+  };
+  const inMarkdown = collect();
+  sanitizeHtml(tree, source);
+  // A browser still hides a comment or an element inside <pre> or <code>.
+  const inHtml = collect().filter(({ start }) => !/^<[!/a-z]/i.test(text.slice(start, start + 2)));
+  return new Set([...inMarkdown, ...inHtml]);
+}
