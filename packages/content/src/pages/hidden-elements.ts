@@ -25,10 +25,10 @@ export function listHidingSelectors(html: string): readonly string[] {
 
 function isHiddenElement({ tagName, properties }: Element, selectors: readonly string[]): boolean {
   const { hidden, style = "", className, id = "", type, open } = properties;
-  const names = [`#${String(id)}`, ...(Array.isArray(className) ? className : []).map((name) => `.${name}`)];
+  const names = [`#${id}`, ...(Array.isArray(className) ? className : []).map((name) => `.${name}`)];
   return (
     hidden !== undefined ||
-    hides(String(style)) ||
+    hides(style) ||
     names.some((name) => hidingClasses.includes(name) || selectors.includes(name)) ||
     (tagName === "input" && String(type).toLowerCase() === "hidden") ||
     (tagName === "dialog" && open === undefined)

@@ -70,7 +70,8 @@ describe("removeHiddenText", () => {
     (mark) => {
       const { text, spans } = removeHiddenText(`Before.\n\n${mark}SECRET\n\nSECRET`);
       expect(text.trim()).toBe("Before.");
-      expect(spans).toMatchObject([{ line: 3, warning: { problem: expect.stringContaining("never closed") } }]);
+      expect(spans).toMatchObject([{ line: 3 }]);
+      expect(spans[0]!.warning?.problem).toContain("never closed");
     },
   );
 
@@ -111,7 +112,7 @@ describe("an edition", () => {
     writeEdition("", { "pages/a.md": `${table}\nOne %% a\nb\n\nc %% two\n{# a\nb\nc #}\nthree.\n\n## %%a%%` });
     const { pages, warnings, notices } = assemble();
     expect(pages[0]!.blocks.slice(0, 2).map(({ text }) => text)).toEqual(["A\nb", "One two\nthree."]);
-    expect(warnings).toMatchObject([{ line: 6, problem: expect.stringContaining("later paragraph") }]);
+    expect(warnings.map(String)).toEqual([expect.stringMatching(/a.md:6: .*later paragraph/)]);
     expect(notices).toEqual([expect.stringContaining("ours/pages/a.md:3,10,15: A comment")]);
   });
 

@@ -33,7 +33,12 @@ function flatten(value: unknown, keys: readonly string[]): readonly Setting[] {
   if (keys.length > maxDepth) return [];
   if (Array.isArray(value)) return value.flatMap((item, index) => flatten(item, [...keys, String(index)]));
   if (isRecord(value)) return Object.entries(value).flatMap(([key, item]) => flatten(item, [...keys, key]));
-  return [{ keys, value: value instanceof Date ? value.toISOString() : String((value as string | null) ?? "") }];
+  return [
+    {
+      keys,
+      value: value instanceof Date ? value.toISOString() : String((value as string | number | boolean | null) ?? ""),
+    },
+  ];
 }
 
 function parseData(matter: string): unknown {

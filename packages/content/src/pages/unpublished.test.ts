@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { stringify } from "yaml";
 import {
   assemble,
   catchErrorMessage,
@@ -112,7 +113,7 @@ it.each([
   writeEdition("", { "pages/a.md": "Public.", "pages/b.md": `${matter}\n\n![](b.png)`, "pages/b.png": "" });
   const { pages, files, drafts, warnings } = assemble();
   expect([pages.map(({ id }) => id), files.size, drafts]).toEqual([["pages/a"], 0, []]);
-  expect(warnings).toMatchObject([{ hint: expect.stringMatching(/remove that key.*draft: true/) }]);
+  expect(warnings.map(String)).toEqual([expect.stringMatching(/remove that key.*draft: true/)]);
   expect(warnings.join()).not.toContain("hunter2");
   expect(failsStrict(warnings, undefined)).toBe(true);
 });
@@ -126,7 +127,7 @@ it("publishes a page that's only left out of menus, search, or Git", () => {
   expect(assemble()).toMatchObject({ pages: [{ id: "pages/a" }], warnings: [] });
 });
 
-it.each([
+it.each<Record<string, string>>([
   { "mkdocs.yml": "x: !!python/name:a.b\nexclude_docs: |\n  /hr/*.md  # People\n  !open.md" },
   { "mkdocs.yaml": "docs_dir: pages/hr\ndraft_docs: /pay.md" },
   { "mkdocs.yml": "INHERIT: common.yml", "common.yml": "exclude_docs: pay.*" },
@@ -167,7 +168,7 @@ it("never shows the base's text in place of a private replacement", () => {
   write("answers/how-many.md", `${draft}Ours.`);
   writeEdition("pages: [{ replace: physics/reads, why: w }]", { "pages/physics/reads.md": text });
   expect(catchErrorMessage()).toMatch(/reads.md:2: .*would show the chapter that it replaces/);
-  writeEdition(`blocks: [{ after: physics/reads#quorums, why: w, text: ${JSON.stringify(text)} }]`);
+  writeEdition(stringify({ blocks: [{ after: "physics/reads#quorums", why: "w", text }] }));
   expect(catchErrorMessage()).toContain("a passage is always published");
 });
 
