@@ -21,16 +21,6 @@ export const olderCases: Readonly<Partial<Record<string, string>>> = {
   "robust/metastable-failure#after": "robust/metastable-failure#trigger-and-sustaining-effect",
   "secure/people-and-agents#single-sign-on": "secure/people-and-agents#phishing-and-passkeys",
 
-  // A question that was cut is forwarded to a heading.
-  "operate/measuring#b-a4ad038f72dd": "operate/finding-the-cause#try-it-yourself",
-
-  // A short paragraph matches a heading's words. Hiding it takes an answer's title, and so its page.
-  "physics/crdts-and-working-offline#b-593350e8305a": "physics/crdts-and-working-offline#when-deleted-data-comes-back",
-  "physics/durable-execution#b-a302f7cc2c1a": "physics/durable-execution#when-a-deployment-strands-workflows",
-  "physics/logs-and-queues#b-2b69eb4d7199": "physics/logs-and-queues#skipping-a-poison-record",
-  "physics/partitioning-and-rebalancing#b-1d1a6db771df":
-    "physics/partitioning-and-rebalancing#when-one-shard-is-overloaded",
-
   // A paragraph that was cut matches a similar one that was released beside it.
   "operate/on-call-incidents#b-23dae6260d6f":
     "operate/on-call-incidents#i-ve-been-paged-and-production-is-down-what-do-i-do-first",

@@ -62,10 +62,13 @@ export function findBlock(
 ): FoundBlock | undefined {
   // An entry that was written for the handbook's text must not replace or hide an edition's.
   const others = chapters.filter((chapter) => chapter !== home && !chapter.isEditionPage);
-  const named = findById(home, id, others);
-  if (named !== undefined || pinnedText === undefined || isCutHeading(home, id)) return named;
-  // A claim's ID, a question, or a hash identifies a block in any chapter. Another heading, such as "Limits", doesn't.
   const isHash = /^b-[0-9a-f]{12}/.test(id);
+  // A heading never stands in for a paragraph, because hiding or replacing it would take its answer's page too.
+  const canSucceed = ({ block }: FoundBlock): boolean => !isHash || block.kind !== "heading" || block.id === id;
+  const named = findById(home, id, others);
+  if (named !== undefined && canSucceed(named)) return named;
+  if (pinnedText === undefined || isCutHeading(home, id)) return undefined;
+  // A claim's ID, a question, or a hash identifies a block in any chapter. Another heading, such as "Limits", doesn't.
   const same = others.flatMap((other) =>
     listBlocks(other).filter(
       ({ block }) =>
@@ -78,7 +81,9 @@ export function findBlock(
   const moved = same.length === 1 ? same[0] : undefined;
   if (moved !== undefined && !isHash) return moved;
   const formerAnswer = findAnswerBody(home, findFormerHeading?.(), others);
-  const scores = nearby.map(({ block }, index) => {
+  const scores = nearby.map((found, index) => {
+    if (!canSucceed(found)) return 0;
+    const { block } = found;
     const next = nearby[index + (isManagedServiceLine(nearby[index + 1]?.block) ? 2 : 1)];
     const score = scoreBlock(block, isManagedServiceLine(block) ? undefined : next?.block, pinnedText);
     return formerAnswer?.includes(block) === false && score < minOverlapOutsideAnswer ? 0 : score;
