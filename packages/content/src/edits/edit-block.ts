@@ -3,7 +3,7 @@ import type { Nodes } from "mdast";
 import type { Span } from "../anchors/sentences.ts";
 import { toCanonicalText } from "../parse/canonical-text.ts";
 import { flattenNodes } from "../parse/flatten-nodes.ts";
-import { findLineStart, placeAddedText } from "./added-text.ts";
+import { findLineStart, findPosition, placeAddedText } from "./added-text.ts";
 import type { Insertion } from "./added-text.ts";
 import { createGeneratedTextError, EditError } from "./edit-error.ts";
 import { contains, isInline, listHunks, listTouchedNodes } from "./hunks.ts";
@@ -11,6 +11,7 @@ import { findMisleadingTargets, listLinkDelimiters } from "./misleading-links.ts
 import { readsBackAs } from "./read-back.ts";
 import { getInnerSpan, getSpan, isBlank, isInside } from "./source-map.ts";
 import type { Hunk, SourceMap } from "./source-map.ts";
+import { assertStaysInCell } from "./table-cells.ts";
 import { assertOnlyText } from "./typed-markup.ts";
 
 export interface BlockEdit {
@@ -188,7 +189,10 @@ function applyChange(map: SourceMap, change: Change): Omit<BlockEdit, "quoted"> 
   };
   let result = attempt([]);
   if (result.misleading.size > 0) result = attempt(listLinkDelimiters(map, result.misleading, result.changed));
-  if (result.misleading.size > 0) throw new EditError("A link would show one address and open another.");
+  if (result.misleading.size > 0)
+    throw new EditError(
+      "A link could show one address and open another. Use plain words for its label, or make this change in Git.",
+    );
   return { markdown: result.markdown, tookMarkup: result.tookMarkup };
 }
 
@@ -196,12 +200,17 @@ function applyChange(map: SourceMap, change: Change): Omit<BlockEdit, "quoted"> 
  * @param quote The part of the block's text that the suggestion replaces.
  * @throws EditError
  */
-export function editBlock(map: SourceMap, quote: Span, suggestion: string, options: EditOptions = {}): BlockEdit {
+export function editBlock(map: SourceMap, quote: Span, typed: string, options: EditOptions = {}): BlockEdit {
+  // In a table, the tabs at either end stand for empty cells.
+  const isInTable = [quote.start, quote.end - 1].some((index) => isInside(map.chars[index], "tableCell"));
+  const suggestion = isInTable ? typed : typed.trim();
   const quoted = findQuotedSource(map, quote);
   const hunks = listHunks(map, quote, suggestion);
   const { maxAddedLength = Infinity, allowsMarkup = false, rejectsMarkup = false } = options;
   if (hunks.reduce((sum, { added }) => sum + added.length, 0) > maxAddedLength)
     throw new EditError(`It adds more than ${maxAddedLength} characters. Split it into smaller suggestions.`);
+  for (const hunk of hunks)
+    if (hunk.added !== "" && map.kind !== "code") assertStaysInCell(map, hunk, findPosition(map, hunk).neighbor);
   if (rejectsMarkup) assertOnlyText(map, hunks);
   return { ...applyChange(map, { quote, suggestion, hunks, allowsMarkup }), quoted };
 }

@@ -6,7 +6,14 @@ import { diffWords } from "../anchors/word-diff.ts";
 import { EditError } from "./edit-error.ts";
 import { isBlank, isInside } from "./source-map.ts";
 import type { Hunk, SourceChar, SourceMap } from "./source-map.ts";
-import { createExtraCellError, createNewRowError, dropEmptyCells, markAllCells, markCells } from "./table-cells.ts";
+import {
+  createNewRowError,
+  createUnclearCellError,
+  hasEmptyCell,
+  listEditedCells,
+  markAllCells,
+  markCells,
+} from "./table-cells.ts";
 
 const inlineTypes = new Set([
   "emphasis",
@@ -88,16 +95,19 @@ function isClearWithoutTabs(map: SourceMap, { start, end, added }: Hunk): boolea
   return !hasGap(map, { start, end }) && removed !== "" && removed.split(" ").length === added.split(/\s/).length;
 }
 
-function diffByCell(map: SourceMap, typed: Hunk): readonly Hunk[] {
-  const line = { ...typed, added: dropEmptyCells(map, typed) };
-  if (!hasGap(map, line)) return diffByWord(map, line);
-  const [before, after] = [markCells(map, line).split("\t"), line.added.split("\t").map((cell) => cell.trim())];
-  const cells = pairPieces(line.start, before, after);
-  if (cells !== undefined) return cells.flatMap((cell) => diffByWord(map, cell));
-  if (after.length > before.length) throw createExtraCellError(map, map.chars[line.start]);
-  const hunks = diffByWord(map, { ...line, added: after.join(" ") });
-  if (hunks.every((hunk) => isClearWithoutTabs(map, hunk))) return hunks;
-  throw new EditError("It isn't clear which table cell gets the new words. Keep one tab between each pair of cells.");
+function diffByCell(map: SourceMap, line: Hunk): readonly Hunk[] {
+  const spansCells = hasGap(map, line);
+  if (!spansCells && !isInside(map.chars[line.start], "tableCell")) return diffByWord(map, line);
+  if (line.added.includes("\t")) {
+    const cells = pairPieces(line.start, markCells(map, line).split("\t"), listEditedCells(map, line));
+    if (cells === undefined) throw createUnclearCellError();
+    return cells.flatMap((cell) => diffByWord(map, cell));
+  }
+  // A server that doesn't have the page's source can't put tabs in its drafts.
+  const hunks = diffByWord(map, { ...line, added: line.added.trim() });
+  if (!spansCells || hunks.length === 0) return hunks;
+  if (hasEmptyCell(map, line) || !hunks.every((hunk) => isClearWithoutTabs(map, hunk))) throw createUnclearCellError();
+  return hunks;
 }
 
 /** Removes a span along with the space or line break on one side of it. */
@@ -172,9 +182,8 @@ function listLineGroups(start: number, before: string[], after: string[]): reado
 /** Removes the tabs from the rows that are unchanged, so that removing another row doesn't seem to reword them. */
 function unmarkSameRows(map: SourceMap, quote: Span, lines: readonly string[]): string[] {
   if (map.kind !== "table") return [...lines];
-  const drafts = [markCells(map, quote), markAllCells(map, quote)];
-  const rows = new Set(drafts.flatMap((draft) => draft.split("\n")).map((row) => row.trim()));
-  return lines.map((line) => (rows.has(line.trim()) ? line.trim().replaceAll(/\t+/g, " ") : line));
+  const rows = new Set(markAllCells(map, quote).split("\n"));
+  return lines.map((line) => (rows.has(line) ? line.trim().replaceAll(/\t+/g, " ") : line));
 }
 
 /** @throws EditError if the suggestion could mean more than one change to the source */

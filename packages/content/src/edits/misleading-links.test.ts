@@ -66,6 +66,13 @@ describe.each([
     ["dashboard", old, "see go/oncall"],
     ["runbook", "https://git.example.org/runbooks/db", "runbooks/cache"],
     ["dashboard", old, "example.de"],
+    ["grafana", old, "metrics.corp.zone"],
+    ["grafana", old, "the Metrics.NET board"],
+    ["grafana", old, "пример.рф"],
+    ["grafana", old, "metrics．zone"],
+    ["grafana", old, "localhost:3000"],
+    ["the guide", old, "the values.yaml guide"],
+    ["OPS-123", "https://jira.example.org/browse/OPS-123", "OPS-124"],
   ])("removes the link when its label %s no longer names %s", (label, url, to) => {
     writePage(`Open [${label}](${url}) now.`);
     expect(edit(label, to, options)).toEqual({ text: `Open ${to} now.`, links: [], warns: true });
@@ -73,32 +80,16 @@ describe.each([
 
   it.each([
     ["old dashboard", "new dashboard"],
-    ["dashboard", "Node.js dashboard, e.g. for CI/CD or read/write v1.2"],
+    ["dashboard", "dashboard: errors, mostly (per team). Really"],
     ["dashboard", "old.example.org"],
-    ["dashboard", "read/write"],
-    ["dashboard", "go/no-go notes from 1/2/2027"],
+    ["dashboard", "old.example.org/d/1"],
+    ["Node.js dashboard", "board for Node.js"],
     ["old.example.org", "our dashboard"],
     ["the other.example.org mirror", "our other.example.org mirror"],
   ])("keeps the link when its label %s becomes %s", (label, to) => {
     writePage(`Open [${label}](${old}) now.`);
     const { text, links, warns } = edit(label, to, options);
     expect([text, links.map(([, url]) => url), warns]).toEqual([`Open ${to} now.`, [old], false]);
-  });
-
-  it.each([
-    ["the guide", "https://git.example.org/ours", "README.md"],
-    ["the guide", "https://git.example.org/docs/setup.md", "the guide to values.yaml"],
-    ["README.md", "https://git.example.org/README.md", "the CI/CD guide for Node.js"],
-    ["docs/README.md", "https://git.example.org/docs/README.md", "README.md"],
-    ["v1.2", "https://git.example.org/tags/v1.2", "version 1.2"],
-    ["v1.2", "https://git.example.org/changelog", "v1.3"],
-    ["#123", "https://git.example.org/issues/123", "issue 123"],
-    ["max.poll.record", "https://kafka.example.org/docs#consumer", "max.poll.records"],
-    ["the setting", "https://kafka.example.org/docs", "linger.ms in ASP.NET"],
-  ])("keeps the link from %s to %s when its label becomes %s", (label, url, to) => {
-    writePage(`Open [${label}](${url}) now.`);
-    const { text, links, warns } = edit(label, to, options);
-    expect([text, links.map(([, target]) => target), warns]).toEqual([`Open ${to} now.`, [url], false]);
   });
 
   it("keeps a link that the same suggestion only rewords", () => {
@@ -120,7 +111,6 @@ describe.each([
 
   it.each([
     [`[read](${old})/[write](https://b.org)/[sync](https://c.org)`, "write", "save", 3],
-    [`[read](${old})/write`, "read", "load", 1],
     [`詳細は[old.example.org/](${old})を参照`, "参照", "確認", 1],
   ])("doesn't read %s as one address", (markdown, from, to, linkCount) => {
     writePage(`Open ${markdown} now.`);
@@ -147,10 +137,10 @@ describe("a link that's typed for propose", () => {
     expect(edit("old dashboard", typed, propose).links.map(([, url]) => url)).not.toContain(old);
   });
 
-  it("can name a file, but not another site", () => {
+  it("can't name another site", () => {
     writePage("Open it now.");
     expect(() => edit("it", "[a.org](https://b.org)", propose)).toThrow("one address and open another");
-    expect(edit("it", "[values.yaml](https://b.org)", propose).links).toEqual([["values.yaml", "https://b.org"]]);
+    expect(edit("it", "[b.org](https://b.org)", propose).links).toEqual([["b.org", "https://b.org"]]);
   });
 });
 

@@ -2,39 +2,17 @@
  * Finds the links that an edit leaves showing one address and opening another. A suggestion only changes text, so
  * typing a new URL over `[dashboard](https://old.example.org)` would change its label and keep its target.
  *
+ * A link is misleading if its label gains a word that could be an address, other than the link's own address or host.
  * This compares the parsed links before and after the edit. Whatever a link already showed is its author's choice.
  */
 import type { Nodes } from "mdast";
 import type { Span } from "../anchors/sentences.ts";
-import {
-  hasScheme,
-  isNetworkAddress,
-  isPartOfTarget,
-  isPath,
-  isSameAddress,
-  isSiblingPath,
-  isTerm,
-  namesSubject,
-} from "./addresses.ts";
+import { mayBeAddress, namesTarget } from "./addresses.ts";
 import { isInline } from "./hunks.ts";
 import { listShownLinks } from "./shown-links.ts";
 import type { ShownLink } from "./shown-links.ts";
 import { getInnerSpan, getSpan } from "./source-map.ts";
 import type { SourceMap } from "./source-map.ts";
-
-/** Whether a word has a digit or an address's punctuation, as `db1`, `#123`, and `org/repo` do. */
-const isIdentifier = (word: string): boolean => /[\d./@:]/.test(word);
-
-/** Returns the part that identifies something: "owners" in "@org/owners", "123" in "#123", and "1.2" in "v1.2". */
-const getLastPart = (word: string): string => word.split(/[/@#]|^v(?=\d)/).findLast((part) => part !== "") ?? word;
-
-/** Whether a label's word says where the link goes, as in `[#123](…/issues/123)` or `[wiki](https://wiki/)`. */
-const namesTarget = (word: string, target: string): boolean =>
-  isSameAddress(word, target) ||
-  (isIdentifier(word) && [word, getLastPart(word)].some((part) => isPartOfTarget(part, target)));
-
-/** Whether one name is only a shorter way to write another, as "123" is for "#123". */
-const isShortFor = (word: string, name: string): boolean => word === getLastPart(name);
 
 /** @param originals The links that had the same target before the edit. */
 function isMisleading({ target, words, otherTargets }: ShownLink, originals: readonly ShownLink[]): boolean {
@@ -42,17 +20,7 @@ function isMisleading({ target, words, otherTargets }: ShownLink, originals: rea
     other !== target && !originals.some((original) => original.otherTargets.includes(other));
   if (otherTargets.some(isNewTarget)) return true;
   const oldWords = originals.flatMap((original) => original.words);
-  const isKept = (name: string): boolean => words.some((word) => word === name || isShortFor(word, name));
-  const replacesName = oldWords.some((word) => namesTarget(word, target) && !isKept(word));
-  // Someone who writes both halves of `[/etc/hosts](https://man7.org/…)` is naming its subject.
-  const allowsPaths = originals.length === 0 && hasScheme(target);
-  return words.some((word) => {
-    if (oldWords.includes(word) || isSameAddress(word, target) || isTerm(word)) return false;
-    if (replacesName && isIdentifier(word)) return true;
-    const isAddress =
-      isNetworkAddress(word) || (!allowsPaths && (isPath(word) || (words.length === 1 && isSiblingPath(word, target))));
-    return isAddress && !isPartOfTarget(word, target) && !namesSubject(word, target);
-  });
+  return words.some((word) => mayBeAddress(word) && !oldWords.includes(word) && !namesTarget(word, target));
 }
 
 /** Returns the targets of the links that the edit has made misleading. */

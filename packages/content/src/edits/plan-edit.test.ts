@@ -105,7 +105,7 @@ describe("a suggestion for an edition's page", () => {
   it.each([
     [table, "Cap it Platform May 15", "Cap it Platform team May 15", "which table cell"],
     [table, "Cap it Platform May 15", "Cap it\tPlatform\tMay 15\tAsk HR", "can't add a cell"],
-    [table, "Cap it Platform May 15", "Cap it Platform May 15\nFix it", "can't add a line to a table"],
+    [table, "Cap it Platform May 15", "Cap it Platform May 15\nFix it", "can't add a row to a table"],
     [steps, "zctl stop\nWait.", "zctl stop\nCheck.\nWait.", "whether the new line is a command"],
     ["- Drain.\n- Stop.\n- Wait.", "Drain.\nStop.", "Halt.", "two separate suggestions"],
     ["~~~sh\nzctl drain\n~~~", "zctl drain", 'zctl drain\n~~~\n::claim{id="twenty"}', "as you typed it"],

@@ -3,7 +3,7 @@ import type { Nodes } from "mdast";
 import type { Span } from "../anchors/sentences.ts";
 import { flattenNodes } from "../parse/flatten-nodes.ts";
 import { lineTags } from "../parse/canonical-text.ts";
-import { hasScheme, isNetworkAddress, isPath } from "./addresses.ts";
+import { hasScheme, mayBeAddress } from "./addresses.ts";
 import { isInline } from "./hunks.ts";
 import { readAsPage } from "./read-back.ts";
 
@@ -103,7 +103,7 @@ export function listShownLinks(markdown: string): readonly ShownLink[] {
       .map(({ match: [word], start, end }) => {
         // "[read](…)/[write](…)/[sync](…)" isn't a path.
         const isShared = marked.some((other) => !overlaps(other, label) && overlaps(other, { start, end }));
-        const isAddress = hasScheme(word) || (!isShared && (isNetworkAddress(word) || isPath(word)));
+        const isAddress = hasScheme(word) || (!isShared && mayBeAddress(word));
         return isAddress ? word : text.slice(Math.max(start, label.start), Math.min(end, label.end));
       });
   const checked = labels.filter(({ isBare, mayBeCutShort }) => !isBare || mayBeCutShort);

@@ -6,10 +6,11 @@
  *     Draft        api⇥Ann⇥
  *     Applies      api⇥Ann Lee⇥
  *     Rejected     api⇥Ann⇥555-0100
+ *     Rejected     api⇥Ann Lee
  */
 import type { Span } from "../anchors/sentences.ts";
 import { EditError } from "./edit-error.ts";
-import { isBlank, isInside } from "./source-map.ts";
+import { isInside } from "./source-map.ts";
 import type { Hunk, SourceChar, SourceMap } from "./source-map.ts";
 
 /** Returns each empty cell's offset in the text, where the cell before it ends. A row can leave out its last cells. */
@@ -42,26 +43,33 @@ export function markAllCells(map: SourceMap, span: Span): string {
   return pieces.join("");
 }
 
-/** Returns a row's new text without the empty cells that are still empty. A suggestion doesn't have to include them. */
-export function dropEmptyCells(map: SourceMap, line: Hunk): string {
-  if (listEmptyCells(map, line).length === 0) return line.added;
-  const remaining = line.added.split("\t");
-  const kept: string[] = [];
-  for (const cell of markAllCells(map, line).split("\t")) {
-    if (cell !== "") kept.push(...remaining.splice(0, 1));
-    else if (isBlank(remaining[0] ?? "")) remaining.shift();
-  }
-  return [...kept, ...remaining].join("\t");
+export const hasEmptyCell = (map: SourceMap, row: Span): boolean => listEmptyCells(map, row).length > 0;
+
+export const createUnclearCellError = (): EditError =>
+  new EditError("It isn't clear which table cell gets the new words. Keep every tab, even around an empty cell.");
+
+/**
+ * Matches a row's new cells to its draft's by position, and returns the new text of those that aren't empty today.
+ *
+ * @throws EditError if the number of cells has changed, or an empty cell gets text
+ */
+export function listEditedCells(map: SourceMap, row: Hunk): readonly string[] {
+  const [before, after] = [markAllCells(map, row).split("\t"), row.added.split("\t").map((cell) => cell.trim())];
+  if (after.length > before.length) throw createExtraCellError(map, map.chars[row.start]);
+  if (after.length < before.length) throw createUnclearCellError();
+  if (after.some((cell, index) => cell !== "" && before[index] === ""))
+    throw new EditError("A suggestion can't fill in an empty cell.");
+  return after.filter((_, index) => before[index] !== "");
 }
 
 export const createNewRowError = (): EditError => new EditError("A suggestion can't add a row to a table.");
 
 /** Explains why a row can't have text in more cells than it does. */
-export function createExtraCellError(map: SourceMap, char: SourceChar | undefined): EditError {
+function createExtraCellError(map: SourceMap, char: SourceChar | undefined): EditError {
   const row = char?.ancestors.find((node) => node.type === "tableRow");
   const extent = row && map.extents.get(row);
-  const hasEmptyCell = extent !== undefined && listEmptyCells(map, extent).length > 0;
-  return new EditError(`A suggestion can't ${hasEmptyCell ? "fill in an empty cell" : "add a cell to a table"}.`);
+  const fillsCell = extent !== undefined && hasEmptyCell(map, extent);
+  return new EditError(`A suggestion can't ${fillsCell ? "fill in an empty cell" : "add a cell to a table"}.`);
 }
 
 /**

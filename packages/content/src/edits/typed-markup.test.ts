@@ -60,8 +60,6 @@ it.each([
   ["Wait here.", "- Wait here.", "list marker"],
   ["Drain it.", "Drain it.\n2. Check it.", "list marker"],
   ["Drain it.", "1. Drain it all.", "list marker"],
-  ["cache", "cache\tPlatform", "empty cell"],
-  ["db1", "db1\nPort\n5432", "add a row"],
 ])("only rejects changing %j to %j when it's asked to", (quote, suggestion, reason) => {
   expect(() => edit(quote, suggestion)).toThrow(reason);
   expect(edit(quote, suggestion, false)).not.toBe(page);
@@ -69,6 +67,14 @@ it.each([
 
 it.each([
   ["run zctl ls now.", "run `zctl ps` now.", "backticks"],
+  ["cache", "cache\tPlatform\t", "empty cell"],
+  ["db1", "db1\nPort\n5432", "add a row"],
+  ["db 555-0199", "db\tRaj, 555-0199\t", "empty cell"],
+  ["Edge 555-0111", "cdn\tEdge\t", "empty cell"],
+  ["db 555-0199", "db\tRaj", "Keep every tab"],
+  ["db 555-0199", "db Raj", "Keep every tab"],
+  ["web Storefront 555-0100", "web\t555-0101", "Keep every tab"],
+  ["api Payments\ndb 555-0199", "db\t555-0199\t", "two separate suggestions"],
   ["api Payments", "api\tPayments\t555-0101", "empty cell"],
   ["db 555-0199", "db\tData\t555-0199", "empty cell"],
   ["api Payments", "api\t\tPayments", "empty cell"],
@@ -93,18 +99,18 @@ it.each([
   ["zctl flush", "# Flush `it`.\n1. [a](b)", "# Flush `it`.\n1. [a](b)"],
   ["Wait here.", "Ask Ann <ann@example.org> for <host:port>.", "Ask Ann \\<ann@example.org> for \\<host:port>."],
   ["Wait here.", "Wait for a\n503. Then stop.", "Wait for a\n503. Then stop."],
-  ["api Payments", "api\tPayments team", "| api | Payments team | |"],
-  ["db 555-0199", "db v2\t555-0199", "| db v2 | | 555-0199 |"],
-  ["db 555-0199", "db\t+1 555-0199", "| db | | +1 555-0199 |"],
+  ["Payments", "Billing", "| api | Billing | |"],
+  ["web Storefront 555-0100", "\tStorefront\t", "|  | Storefront |  |"],
+  ["api Payments", "api\tPayments team\t", "| api | Payments team | |"],
   ["db 555-0199", "db v2\t\t+1 555-0199", "| db v2 | | +1 555-0199 |"],
-  ["jobs Ann 7", "jobs\t\tAnn", "| jobs | | Ann |"],
+  ["jobs Ann 7", "jobs\t\tAnn\t", "| jobs | | Ann |"],
   ["jobs Ann 7", "jobs\t\t\t7", "| jobs | |  | 7 |"],
   ["cache\nweb Storefront", "cache v2\t\t\nweb\tStorefront", "| cache v2 |\n| web"],
   ["555-0100\nEdge 555-0111", "555-0100\n\tEdge team\t555-0111", "| | Edge team | 555-0111 |"],
   ["api Payments\ndb 555-0199\ncache", "api\tPayments\t\ndb\t\t555-0199", "555-0199 |\n| web"],
-  ["api Payments", "api v2\tBilling", "| api v2 | Billing | |"],
+  ["api Payments", "api v2\tBilling\t", "| api v2 | Billing | |"],
   ["web Storefront 555-0100", "-\tStorefront team\t555-0100", "| - | Storefront team |"],
-  ["api Payments\ndb 555-0199", "db\t555-0199", "--- |\n| db | | 555-0199 |"],
+  ["api Payments\ndb 555-0199", "db\t\t555-0199", "--- |\n| db | | 555-0199 |"],
 ])("changes %j to the plain text %j", (quote, suggestion, expected) => {
   expect(edit(quote, suggestion)).toContain(expected);
 });

@@ -9,7 +9,6 @@ import { findPosition, isInCommand } from "./added-text.ts";
 import { EditError } from "./edit-error.ts";
 import { getSpan, isInside } from "./source-map.ts";
 import type { Hunk, SourceChar, SourceMap } from "./source-map.ts";
-import { assertStaysInCell } from "./table-cells.ts";
 
 const reasons = {
   link: "A suggestion is plain text, so the page would show this link's Markdown. Type just the URL, which links to itself.",
@@ -75,10 +74,9 @@ function applyToMaskedText(map: SourceMap, hunks: readonly Hunk[]): string {
   return pieces.join("");
 }
 
-/** @throws EditError if the hunks add a link, backticks, a list marker, a heading, or text that's meant for another cell */
+/** @throws EditError if the hunks add a link, backticks, a list marker, or a heading */
 export function assertOnlyText(map: SourceMap, hunks: readonly Hunk[]): void {
   if (map.kind === "code") return;
-  for (const hunk of hunks) if (hunk.added !== "") assertStaysInCell(map, hunk, findPosition(map, hunk).neighbor);
   const before = listMarkup(applyToMaskedText(map, []), map);
   const after = listMarkup(applyToMaskedText(map, hunks), map);
   const count = (list: readonly Markup[], markup: Markup): number => list.filter((item) => item === markup).length;

@@ -1,5 +1,5 @@
 /** Checks a suggestion that's sent from a thread's own page, whose forms don't use JavaScript. */
-import { extractSuggestion, toPlainComment } from "@fieldbook/content/discussion";
+import { extractSuggestionWithTabs, toPlainComment } from "@fieldbook/content/discussion";
 import { createHash } from "node:crypto";
 import type { Store } from "../data/store.ts";
 import { markup } from "../threads/pages/html.ts";
@@ -22,7 +22,7 @@ export async function checkPost(
   { comment, rejected }: SubmittedValues,
 ): Promise<CheckedPost> {
   if (comment !== undefined) return { body: toPlainComment(body) };
-  const suggestion = extractSuggestion(body);
+  const suggestion = extractSuggestionWithTabs(body);
   if (suggestion === undefined || resolver === undefined || planner === undefined) return { body };
   const hash = createHash("sha256").update(suggestion).digest("base64url");
   const thread = await readThread(store.db, threadId);

@@ -1,4 +1,5 @@
 import { quoteOf } from "@fieldbook/content/anchors";
+import { trimBlankLines } from "@fieldbook/content/discussion";
 import type { SuggestionCheck } from "@fieldbook/content/discussion";
 import * as v from "valibot";
 import { route } from "../api/route.ts";
@@ -50,7 +51,9 @@ export const checkSuggestionRoute = ({ resolver, planner }: Subjects): Route =>
       const { quote = "", location } = await findSubject();
       return {
         status: 200,
-        body: (await planner?.check(location, quote, suggestion?.trim())) ?? createUnknownVerdict(quote),
+        body:
+          (await planner?.check(location, quote, suggestion && trimBlankLines(suggestion))) ??
+          createUnknownVerdict(quote),
       };
     },
   });

@@ -1,5 +1,5 @@
 /** The edits that a thread's posts suggest, and accepting one. */
-import { extractSuggestion, isUnedited } from "@fieldbook/content/discussion";
+import { extractSuggestionWithTabs, isUnedited } from "@fieldbook/content/discussion";
 import type { Post, Thread } from "@fieldbook/content/discussion";
 import { createHash } from "node:crypto";
 import type { Actor } from "../accounts/actor.ts";
@@ -20,7 +20,7 @@ export const hashDiff = ({ file, diff }: ApplicableEdit): string =>
     .digest("base64url");
 
 export function findSuggestion({ anchor }: Thread, { body }: Post): string | undefined {
-  const [quote, suggestion] = [findQuote(anchor), extractSuggestion(body)];
+  const [quote, suggestion] = [findQuote(anchor), extractSuggestionWithTabs(body)];
   return quote === undefined || suggestion === undefined || isUnedited(quote, suggestion) ? undefined : suggestion;
 }
 

@@ -64,13 +64,13 @@ export function completeSuggestion(
 ): string {
   const texts = `\n  Quoted:    ${JSON.stringify(quote)}\n  Suggested: ${JSON.stringify(suggestion)}\n`;
   if (part === undefined) {
-    if (coversQuote(quote, suggestion) || (!isStrict && looksLikeRewrite(quote, suggestion))) return suggestion;
+    if (coversQuote(quote, suggestion) || (!isStrict && looksLikeRewrite(quote, suggestion.trim()))) return suggestion;
     throw new UserError(
       `The suggestion may be meant for only part of the quoted text.${texts}Pass --replace with the words that it replaces, or with the whole quote.`,
     );
   }
   const pieces = quote.split(part);
-  if (part !== "" && pieces.length === 2) return pieces.join(suggestion);
+  if (part !== "" && pieces.length === 2) return pieces.join(suggestion.trim());
   throw new UserError(
     `--replace has to match the quoted text exactly once.${texts}Copy the words from it, or edit the page by hand.`,
   );

@@ -5,6 +5,7 @@ import type { EditionBook } from "@fieldbook/content";
 import {
   applyEdit,
   editHeading,
+  findQuotes,
   findSourceDir,
   getEditedFile,
   planEdit,
@@ -12,6 +13,7 @@ import {
   setTitle,
   withLocation,
 } from "@fieldbook/content/edits";
+import type { EditTarget } from "@fieldbook/content/edits";
 import { parseAnswerFile } from "@fieldbook/content/internal/answer-file";
 import assert from "node:assert";
 import { readFileSync } from "node:fs";
@@ -27,6 +29,8 @@ import { writePatch } from "./write-patch.ts";
 export interface Proposal extends QuotedText {
   readonly chapter: string;
   readonly suggestion: string;
+  /** The words in `--replace`, and the suggestion for only those. */
+  readonly part?: { readonly quote: string; readonly suggestion: string } | undefined;
 }
 
 interface TextOptions {
@@ -60,7 +64,7 @@ const describeLostMarkup = (markup: string | undefined): string =>
 
 /** An answer's title is in its front matter, and not in its Markdown. */
 function editAnswerTitle(text: string, { source, path }: Match, { quote, suggestion }: Proposal) {
-  const title = applySuggestion(parseAnswerFile(text, source.file).title, quote, suggestion, path);
+  const title = applySuggestion(parseAnswerFile(text, source.file).title, quote, suggestion.trim(), path);
   return {
     after: setTitle(text, title.text),
     line: text.split("\n").findIndex((line) => line.startsWith("title:")) + 1,
@@ -68,10 +72,19 @@ function editAnswerTitle(text: string, { source, path }: Match, { quote, suggest
   };
 }
 
+/** A thread's quote has no tabs between a table's cells, so there the words in `--replace` say which cell changes. */
+function planProposal(target: EditTarget, { suggestion, part }: Proposal, options: Parameters<typeof planEdit>[2]) {
+  const { block, quote } = target;
+  const spans = block.kind === "table" && part !== undefined ? findQuotes(block.text, part.quote) : [];
+  const span = spans.find(({ start, end }) => quote.start <= start && end <= quote.end);
+  if (part === undefined || span === undefined) return planEdit(target, suggestion, options);
+  return planEdit({ ...target, quote: span }, part.suggestion, options);
+}
+
 function editHandbookFile(fileText: string, match: Match, proposal: Proposal) {
   if (match.block.answers !== undefined) return editAnswerTitle(fileText, match, proposal);
   const options = { allowsMarkup: true, editsHandbook: true };
-  const { edit, ...notes } = withLocation(match, () => planEdit({ ...match, fileText }, proposal.suggestion, options));
+  const { edit, ...notes } = withLocation(match, () => planProposal({ ...match, fileText }, proposal, options));
   const after = applyEdit(edit, fileText).get(match.source.file);
   assert(after !== undefined, "An edit to the handbook changes the block's own file, and is never an override.");
   return { ...notes, after };
@@ -99,10 +112,10 @@ export async function proposeText(
   const dir = source.edition === undefined ? edition.edition.dir : sourceDir;
   const { files, line, lostMarkup } = withLocation(match, () => {
     if (match.heading !== undefined) {
-      const { after, ...notes } = editHeading(fileText, match.heading, match.quote, proposal.suggestion);
+      const { after, ...notes } = editHeading(fileText, match.heading, match.quote, proposal.suggestion.trim());
       return { ...notes, files: new Map([[source.file, after]]) };
     }
-    const { edit, ...notes } = planEdit({ ...match, fileText }, proposal.suggestion, { allowsMarkup: true });
+    const { edit, ...notes } = planProposal({ ...match, fileText }, proposal, { allowsMarkup: true });
     return { ...notes, files: applyEdit(edit, readExactly(join(dir, getEditedFile(edit)))) };
   });
   const location = source.edition === undefined ? `An override of ${path}:${line}` : `${path}:${line}`;

@@ -1,4 +1,4 @@
-import { diffWords, extractSuggestion, toPlainComment } from "@fieldbook/content/discussion";
+import { diffWords, extractSuggestion, extractSuggestionWithTabs, toPlainComment } from "@fieldbook/content/discussion";
 import type { SuggestionCheck } from "@fieldbook/content/discussion";
 import { make, makeButton } from "../../shared/dom.ts";
 import { ApiError, checkSuggestion } from "./api.ts";
@@ -64,10 +64,10 @@ const unchangedMessage =
 function createConfirmation(subject: SuggestionSubject, onRejected: () => void): SuggestEdit["confirm"] {
   let lastRejected: string | undefined;
   return async (body) => {
-    const suggestion = extractSuggestion(body);
+    const suggestion = extractSuggestionWithTabs(body);
     if (suggestion === undefined || suggestion === lastRejected) return;
     const { draft, problem } = await checkSuggestion(subject, suggestion);
-    if (suggestion === draft.trim()) {
+    if (suggestion.trim() === draft.trim()) {
       lastRejected = suggestion;
       throw new ApiError(unchangedMessage);
     }
