@@ -1,5 +1,8 @@
+import type { EditionBook } from "@fieldbook/content";
 import type { Claim } from "@fieldbook/lab";
 import { placeOf } from "@fieldbook/lab/node";
+import type { Environment } from "./command-line.ts";
+import { findEdition } from "./find-edition.ts";
 import { isUserError, UserError } from "./terminal.ts";
 
 /** The exports of the book's claims module. */
@@ -21,4 +24,24 @@ export async function loadClaims(load: () => Book = () => import("@fieldbook/boo
       : "";
     throw new UserError(`Can't load the book: ${reason}${placeOf(error)}${hint}.`, { cause: error });
   }
+}
+
+/**
+ * Loads the current edition, for its claims and checklists. A `.fieldbook.yaml` that names a site only redirects
+ * queries, so that a service's repository can still run these checks offline.
+ *
+ * @throws ContentError if the edition is broken
+ */
+export async function loadLocalEdition(environment: Environment): Promise<EditionBook | undefined> {
+  const source = findEdition(environment);
+  if (source?.kind !== "edition") return undefined;
+  const { readEditionBook, useShippedResults } = await import("@fieldbook/site/static");
+  useShippedResults();
+  return readEditionBook(source.location, await loadClaims());
+}
+
+/** Loads the claims with the current edition's numbers and additions, if there is one. */
+export async function loadCurrentClaims(environment: Environment): Promise<readonly Claim[]> {
+  const edition = await loadLocalEdition(environment);
+  return edition === undefined ? loadClaims() : [...edition.claims.values()];
 }

@@ -2,7 +2,8 @@ import { describeRange, experiments, writeValue } from "@fieldbook/lab";
 import type { AnyExperiment, Claim, System } from "@fieldbook/lab";
 import { findPurpose, systems } from "@fieldbook/systems";
 import type { Command } from "commander";
-import { loadClaims } from "../load-claims.ts";
+import type { Environment, ExitStatus } from "../command-line.ts";
+import { loadCurrentClaims } from "../load-claims.ts";
 import type { Terminal } from "../terminal.ts";
 
 /** The chapters' scenarios, found through the claims that use them. */
@@ -12,12 +13,12 @@ const collectScenarios = (claims: readonly Claim[]): readonly AnyExperiment[] =>
   );
 
 /** `fieldbook list`: lists experiments and their parameters, systems, and claims. */
-export function addList(program: Command, terminal: Terminal): void {
+export function addList(program: Command, terminal: Terminal, _exitStatus: ExitStatus, environment: Environment): void {
   program
     .command("list")
     .option("--json", "print the list as JSON")
     .action(async (options: { json?: true }) => {
-      const claims = await loadClaims();
+      const claims = await loadCurrentClaims(environment);
       const scenarios = collectScenarios(claims);
       if (options.json === true) {
         const data = {

@@ -7,11 +7,11 @@ import { UserError } from "../terminal.ts";
 import { buildPages } from "./edition/build-pages.ts";
 
 /** Always rebuilds the site, because an existing build may be stale or from another edition. */
-export async function withFreshBuild<Value>(use: (site: string) => Value): Promise<Value> {
+export async function withFreshBuild<Value>(edition: string | undefined, use: (site: string) => Value): Promise<Value> {
   const scratch = mkdtempSync(join(tmpdir(), "fieldbook-pages-"));
   try {
     const site = join(scratch, "site");
-    process.stderr.write(await buildPages(process.env["FIELDBOOK_EDITION"], site));
+    process.stderr.write(await buildPages(edition, site));
     return use(site);
   } finally {
     rmSync(scratch, { recursive: true, force: true });
@@ -32,15 +32,14 @@ export function readPublicUrl(): string | undefined {
 }
 
 /** `fieldbook publish site`: builds a static site and moves it into place once it's complete. */
-export async function publishSite(output: string, force: boolean): Promise<void> {
+export async function publishSite(edition: string | undefined, output: string, force: boolean): Promise<void> {
   const url = readPublicUrl();
-  const edition = process.env["FIELDBOOK_EDITION"];
   const inputs = edition ? [edition] : [];
   assertReplaceable(output, inputs);
   assertWritable(output, force);
   const { writeStaticSite } = await import("@fieldbook/export/internal");
   const { securityHeaders } = await import("@fieldbook/server/internal");
-  await withFreshBuild((site) => {
+  await withFreshBuild(edition, (site) => {
     const copy = `${site}-static`;
     writeStaticSite(site, copy, { url, policy: securityHeaders["Content-Security-Policy"] });
     moveIntoPlace(copy, output, inputs);

@@ -1,11 +1,11 @@
 import { isLens, lenses } from "@fieldbook/content";
 import type { Lens } from "@fieldbook/content";
 import { Option } from "commander";
-import type { Command } from "commander";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import type { AddCommand } from "../command-line.ts";
 import { assertWritable, writeFile } from "../files.ts";
-import type { Terminal } from "../terminal.ts";
+import { editionDefault, findEditionDir } from "../find-edition.ts";
 import { UserError } from "../terminal.ts";
 import { installSkipped } from "./install-skipped.ts";
 import { publishSite, readPublicUrl, withFreshBuild } from "./publish-site.ts";
@@ -27,7 +27,7 @@ const kinds = {
 type Kind = keyof typeof kinds;
 
 /** `fieldbook publish KIND -o FILE`: builds the handbook in another format. The output is reproducible. */
-export function addPublish(program: Command, terminal: Terminal): void {
+export const addPublish: AddCommand = (program, terminal, _exitStatus, environment) => {
   const publish = program.command("publish");
   for (const [kind, description] of Object.entries(kinds)) {
     const isDir = kind === "site" || kind === "figures";
@@ -36,27 +36,31 @@ export function addPublish(program: Command, terminal: Terminal): void {
       .description(description)
       .requiredOption("-o, --output <path>", isDir ? "the directory to create" : "the file to write")
       .option("--force", kind === "site" ? "replace an existing site" : "overwrite an existing file")
+      .option("--edition <dir>", `the edition to publish (default: ${editionDefault})`)
       .addOption(createLensOption(kind as Kind))
       .addOption(createCoreOption(kind as Kind))
-      .action(async ({ output, force, lens, core }: PublishOptions) => {
+      .action(async ({ output, force, lens, core, edition: dir }: PublishOptions) => {
         if (lens !== undefined && !isLens(lens)) {
           throw new UserError(`Unknown lens "${lens}". Lenses: ${lenses.join(", ")}.`);
         }
-        await write(kind as Kind, output, force === true, { lens, isCore: core === true });
+        const edition = findEditionDir(dir, environment);
+        await write(kind as Kind, output, force === true, { edition, lens, isCore: core === true });
         terminal.out(`Wrote ${output}.\n`);
       });
   }
-}
+};
 
 interface PublishOptions {
   readonly output: string;
   readonly force?: true;
+  readonly edition?: string;
   readonly lens?: string;
   readonly core?: true;
 }
 
 /** The part of the book to include. */
 interface Selection {
+  readonly edition: string | undefined;
   readonly lens: Lens | undefined;
   readonly isCore: boolean;
 }
@@ -82,9 +86,9 @@ function assertSelection(kind: Kind, { lens, isCore }: Selection): void {
 
 async function write(kind: Kind, output: string, force: boolean, selection: Selection): Promise<void> {
   assertSelection(kind, selection);
-  const { lens, isCore } = selection;
+  const { edition, lens, isCore } = selection;
   const siteUrl = isCore ? readPublicUrl() : undefined;
-  if (kind === "site") return publishSite(output, force);
+  if (kind === "site") return publishSite(edition, output, force);
   assertWritable(output, force);
   if (kind === "pdf" || kind === "summary") installSkipped("pdfjs-dist", "the browser that prints PDFs");
   const {
@@ -100,10 +104,10 @@ async function write(kind: Kind, output: string, force: boolean, selection: Sele
     whyNoChromium,
   } = await loadExport();
   if (kind === "zip") {
-    return writeFile(output, await withFreshBuild(offlineZip), force);
+    return writeFile(output, await withFreshBuild(edition, offlineZip), force);
   }
   if ((kind === "pdf" || kind === "summary") && whyNoChromium !== undefined) throw new UserError(`${whyNoChromium}.`);
-  const book = await readBook();
+  const book = await readBook(edition);
   switch (kind) {
     case "pdf":
       return writeFile(output, await (isCore ? shortBookPdf(book, siteUrl) : bookPdf(book, lens)), force);
@@ -119,7 +123,7 @@ async function write(kind: Kind, output: string, force: boolean, selection: Sele
   }
 }
 
-async function readBook() {
+async function readBook(edition: string | undefined) {
   (await import("@fieldbook/site/static")).useShippedResults();
-  return (await loadExport()).readSiteBook();
+  return (await loadExport()).readSiteBook(edition ?? "");
 }

@@ -14,7 +14,7 @@ import {
 import type { StoredEvidence } from "@fieldbook/lab/node";
 import { withFigure } from "@fieldbook/site/static";
 import type { Command } from "commander";
-import { loadClaims } from "../load-claims.ts";
+import { loadClaims, loadCurrentClaims } from "../load-claims.ts";
 import type { Environment, ExitCode, ExitStatus } from "../command-line.ts";
 import { assertClone } from "../requirements.ts";
 import type { Terminal } from "../terminal.ts";
@@ -73,7 +73,7 @@ export function addVerify(
   program
     .command("verify")
     .argument("[claim...]", "claim IDs (default: all)")
-    .option("--write", "update the evidence shown on the pages")
+    .option("--write", "update the evidence shown on the stock handbook's pages")
     .option(
       "--changed",
       "only verify claims whose evidence is out of date because the claim, experiment, or engine changed",
@@ -84,7 +84,7 @@ export function addVerify(
     .action(async (requestedIds: readonly string[], options: VerifyOptions) => {
       if (options.write === true) assertClone("verify --write", "run `fieldbook edition verify DIR`");
       // Loaded here so that an invalid claim can't break other commands.
-      const claims = await loadClaims();
+      const claims = await (options.write === true ? loadClaims() : loadCurrentClaims(environment));
       const selected = chooseClaims(claims, requestedIds);
       const pending = options.changed === true ? selectOutdated(selected) : selected;
       if (options.write === true) for (const claim of selected) if (!pending.includes(claim)) regenerateFigure(claim);

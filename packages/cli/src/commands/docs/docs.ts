@@ -2,9 +2,12 @@ import { Option } from "commander";
 import type { AddCommand } from "../../command-line.ts";
 import { UserError } from "../../terminal.ts";
 import { readSource } from "./answer-source.ts";
-import { findSource, parseSiteUrl } from "./find-source.ts";
-import { describeStaleness, loadForQuery } from "./load-docs.ts";
+import { parseSiteUrl } from "../../find-edition.ts";
+import { findSource } from "./find-source.ts";
+import { describeStaleness, loadDocs } from "./load-docs.ts";
+import type { LoadedDocs } from "./load-docs.ts";
 import { findCompany, listPages, parseId, readSection } from "./look-up.ts";
+import { readOwnDocs } from "./own-docs.ts";
 import type { Docs } from "./read-docs.ts";
 import { addLabel, searchDocs } from "./search-docs.ts";
 import { createSkill } from "./skill.ts";
@@ -86,15 +89,14 @@ export const addDocs: AddCommand = (program, terminal, exitStatus, environment) 
       if (options.skill === true) return terminal.out(await createSkill(options.from, environment, terminal));
       if (options.source === true) return terminal.out(await readSource(words.join(" ").trim()));
       const found = findSource(options.from, environment, process.cwd());
-      const { docs, source, stale, editionError } = await loadForQuery(found, environment, terminal);
+      const { docs, source, stale }: LoadedDocs =
+        found === undefined ? { docs: await readOwnDocs() } : await loadDocs(found, environment, terminal);
       // An assistant may only read stdout, so the warning goes there unless it would corrupt the JSON.
       const warn = options.json === true ? terminal.err : terminal.out;
       if (stale !== undefined) warn(`${describeStaleness(stale)}\n\n`);
-      if (editionError !== undefined)
-        warn(`Warning: this is the stock handbook, without your edition's advice. ${editionError}\n\n`);
       const { json, text, isEmpty } = respond(docs, words.join(" ").trim());
       if (options.json === true)
-        terminal.out(`${JSON.stringify({ handbook: docs.title, source, stale, editionError, ...json }, null, 2)}\n`);
+        terminal.out(`${JSON.stringify({ handbook: docs.title, source, stale, ...json }, null, 2)}\n`);
       else terminal.out(source === undefined ? `${text}\n` : `${text}\n\nEdition: ${docs.title} (${source})\n`);
       if (isEmpty === true) exitStatus.code = 1;
     });

@@ -143,15 +143,13 @@ it("fails if it can't read an edition's directory, even with a saved copy", asyn
 });
 
 it.each([
-  [{ FIELDBOOK_EDITION: "no-edition" }, "fieldbook docs --from no-edition "],
-  [{ FIELDBOOK_DOCS: "no-site" }, "fieldbook docs --from no-site "],
-  [{ FIELDBOOK_DOCS: "http://me:secret@127.0.0.1" }, 'fieldbook docs "'],
-])("prints the skill with a warning if it can't read %j", async (settings, command) => {
+  { FIELDBOOK_EDITION: "no-edition" },
+  { FIELDBOOK_DOCS: "no-site" },
+  { FIELDBOOK_DOCS: "http://me:secret@127.0.0.1" },
+])("prints no skill if it can't read %j", async (settings) => {
   const { code, out, err } = await runFieldbookWith(createUser(dir, settings).environment, "docs", "--skill");
-  expect(code).toBe(0);
-  expect(out).toContain(command);
-  expect(err).toContain("can't read the edition");
-  expect(out + err).not.toContain("me:secret");
+  expect([code, out]).toEqual([2, ""]);
+  expect(err).not.toContain("me:secret");
 });
 
 it("doesn't ignore a .fieldbook.yml", () => {

@@ -1,12 +1,11 @@
-/** Loads an edition, or its last copy. The stock advice may be overridden, so it's never substituted silently. */
+/** Loads an edition, or its last copy. The stock advice may be overridden, so it's never substituted. */
 import { rmSync } from "node:fs";
 import type { Environment } from "../../command-line.ts";
-import { isUserError, UserError } from "../../terminal.ts";
+import { UserError } from "../../terminal.ts";
 import type { Terminal } from "../../terminal.ts";
 import { readEditionDocs } from "./edition-docs.ts";
 import { AccessDeniedError, fetchDocs, UnreachableError } from "./fetch-docs.ts";
-import type { Source } from "./find-source.ts";
-import { readOwnDocs } from "./own-docs.ts";
+import type { Source } from "../../find-edition.ts";
 import { locatePrivateFile } from "./private-files.ts";
 import { readDocs } from "./read-docs.ts";
 import type { Docs } from "./read-docs.ts";
@@ -22,13 +21,11 @@ interface Staleness {
   readonly reason: string;
 }
 
-interface LoadedDocs {
+export interface LoadedDocs {
   readonly docs: Docs;
   /** The edition's directory or URL. */
   readonly source?: string;
   readonly stale?: Staleness;
-  /** Set if `docs` is the stock handbook, because the edition couldn't be read. */
-  readonly editionError?: string;
 }
 
 const unitSeconds = { day: 86_400, hour: 3_600, minute: 60 };
@@ -74,22 +71,4 @@ export async function loadDocs(source: Source, environment: Environment, termina
   }
   updateCopy(() => (current === saved ? markChecked(file) : writeCopy(file, current)));
   return { docs: { ...current.docs, indexFile }, source: location };
-}
-
-/**
- * Loads the docs for a query. A broken implicit edition is only a warning, because its `edition.yaml` may be
- * another tool's, or its author may need the manual to fix it.
- */
-export async function loadForQuery(
-  source: Source | undefined,
-  environment: Environment,
-  terminal: Terminal,
-): Promise<LoadedDocs> {
-  if (source === undefined) return { docs: await readOwnDocs() };
-  try {
-    return await loadDocs(source, environment, terminal);
-  } catch (error) {
-    if (source.isImplicit !== true || !isUserError(error)) throw error;
-    return { docs: await readOwnDocs(), editionError: error.message };
-  }
 }

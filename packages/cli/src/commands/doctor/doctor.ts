@@ -24,7 +24,8 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { loadClaims } from "../../load-claims.ts";
 import { readTextFile } from "../../files.ts";
-import type { ExitStatus } from "../../command-line.ts";
+import { editionDefault, findEditionDir } from "../../find-edition.ts";
+import type { Environment, ExitStatus } from "../../command-line.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { readDisputes } from "./doctor-disputes.ts";
@@ -44,11 +45,16 @@ interface DoctorOptions {
 }
 
 /** `fieldbook doctor`: checks each chapter against its ring's requirements. */
-export function addDoctor(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
+export function addDoctor(
+  program: Command,
+  terminal: Terminal,
+  exitStatus: ExitStatus,
+  environment: Environment,
+): void {
   program
     .command("doctor")
     .argument("[chapter...]", "chapter IDs, such as operate/queues (default: all)")
-    .option("--edition <dir>", "check an edition instead of the handbook (default: FIELDBOOK_EDITION)")
+    .option("--edition <dir>", `the edition to check (default: ${editionDefault})`)
     .option("--ring <ring>", "check the chapters against this ring's requirements instead of their own")
     .option("--disputes <source>", "the server's URL, or a file with its response to /api/v1/disputes")
     .option("--due", "only list the reviews and source checks that are due within 30 days")
@@ -62,8 +68,7 @@ export function addDoctor(program: Command, terminal: Terminal, exitStatus: Exit
       const disputed = options.disputes === undefined ? new Set<string>() : await readDisputes(options.disputes);
       useShippedResults();
       const claims = await loadClaims();
-      const edition = options.edition ?? process.env["FIELDBOOK_EDITION"];
-      const { book, ...evidence } = readBookOrEdition(edition === "" ? undefined : edition, claims);
+      const { book, ...evidence } = readBookOrEdition(findEditionDir(options.edition, environment), claims);
       const context: CriteriaContext = { today, disputed, ...evidence };
       const chapters = chooseChapters(book, names);
       if (options.due === true) {

@@ -17,9 +17,9 @@ import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { storeEvidence, proveAll } from "../verify.ts";
 
-export async function printBlocks(page: string, options: { readonly of?: string }, terminal: Terminal): Promise<void> {
+export async function printBlocks(page: string, dir: string | undefined, terminal: Terminal): Promise<void> {
   const claims = await loadClaims();
-  const { parts } = options.of === undefined ? assembleBook(bookDir, claims) : readEditionBook(options.of, claims);
+  const { parts } = dir === undefined ? assembleBook(bookDir, claims) : readEditionBook(dir, claims);
   terminal.out(listBlocks(parts, page));
 }
 

@@ -1,8 +1,10 @@
 import type { Command } from "commander";
 import { join } from "node:path";
-import type { ExitStatus } from "../../command-line.ts";
+import type { Environment, ExitStatus } from "../../command-line.ts";
 import { addLines } from "../../files.ts";
+import { editionDefault, findEditionDir } from "../../find-edition.ts";
 import type { Terminal } from "../../terminal.ts";
+import { UserError } from "../../terminal.ts";
 import { buildPages, getDefaultOutput } from "./build-pages.ts";
 import type { VerifyOptions } from "./edition-actions.ts";
 import { addEditionNew } from "./edition-new.ts";
@@ -13,64 +15,81 @@ async function loadActions() {
   return import("./edition-actions.ts");
 }
 
+const dirHelp = `the edition's directory (default: ${editionDefault})`;
+
+function requireDir(argument: string | undefined, environment: Environment): string {
+  const dir = findEditionDir(argument, environment);
+  if (dir !== undefined) return dir;
+  throw new UserError("There's no edition.yaml in this directory or above it. Pass the edition's directory.");
+}
+
 /** `fieldbook edition …`: manages an organization's edition, a directory of overrides to the handbook. */
-export function addEdition(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
+export function addEdition(
+  program: Command,
+  terminal: Terminal,
+  exitStatus: ExitStatus,
+  environment: Environment,
+): void {
   const edition = program.command("edition");
   addEditionNew(edition, terminal);
   edition
     .command("pin")
-    .argument("<dir>", "the edition's directory")
-    .argument("[id...]", "override IDs from `edition status` (default: all)")
+    .argument("[dir]", dirHelp)
+    .argument("[id...]", "override IDs from `edition status`, after the directory (default: all)")
     .description("Mark overrides as up to date with the current handbook")
-    .action(async (dir: string, ids: readonly string[]) => {
-      await (await loadActions()).pin(dir, ids, terminal);
+    .action(async (dir: string | undefined, ids: readonly string[]) => {
+      await (await loadActions()).pin(requireDir(dir, environment), ids, terminal);
     });
   edition
     .command("blocks")
     .argument("<page>", "a page ID, such as operate/queues")
     .description("List a page's passage IDs, for use in replace:, before:, after:, and hide:")
-    .option("--of <dir>", "an edition (default: the handbook)")
+    .option("--of <dir>", `an edition (default: ${editionDefault})`)
     .action(async (page: string, options: { readonly of?: string }) => {
-      await (await loadActions()).printBlocks(page, options, terminal);
+      await (await loadActions()).printBlocks(page, findEditionDir(options.of, environment), terminal);
     });
   edition
     .command("status")
-    .argument("<dir>", "the edition's directory")
+    .argument("[dir]", dirHelp)
     .description("List overrides whose original text in the handbook has changed")
     .option("--json", "print all overrides as JSON")
-    .action(async (dir: string, options: { readonly json?: true }) => {
-      await (await loadActions()).printStatus(dir, options, terminal, exitStatus);
+    .action(async (dir: string | undefined, options: { readonly json?: true }) => {
+      await (await loadActions()).printStatus(requireDir(dir, environment), options, terminal, exitStatus);
     });
   edition
     .command("verify")
-    .argument("<dir>", "the edition's directory")
+    .argument("[dir]", dirHelp)
     .description("Verify the claims with the edition's own numbers and store the results in its directory")
     .option("--threads <number>", "number of worker threads (default: one per core)")
     .option("--json", "print the evidence as a JSON array")
-    .action(async (dir: string, options: VerifyOptions) => {
-      await (await loadActions()).verify(dir, options, terminal);
+    .action(async (dir: string | undefined, options: VerifyOptions) => {
+      await (await loadActions()).verify(requireDir(dir, environment), options, terminal);
     });
-  addPublishing(edition, terminal, exitStatus);
+  addPublishing(edition, terminal, exitStatus, environment);
 }
 
-function addPublishing(edition: Command, terminal: Terminal, exitStatus: ExitStatus): void {
+function addPublishing(edition: Command, terminal: Terminal, exitStatus: ExitStatus, environment: Environment): void {
   edition
     .command("check")
-    .argument("<dir>", "the edition's directory")
+    .argument("[dir]", dirHelp)
     .description("List the problems on an edition's pages, such as broken links, without building it")
     .option("--strict", "exit with 1 if there's a warning")
-    .action(async (dir: string, options: { readonly strict?: true }) => {
-      await (await loadActions()).check(dir, options, terminal, exitStatus);
+    .action(async (dir: string | undefined, options: { readonly strict?: true }) => {
+      await (await loadActions()).check(requireDir(dir, environment), options, terminal, exitStatus);
     });
   edition
     .command("build")
-    .argument("<dir>", "the edition's directory")
+    .argument("[dir]", dirHelp)
     .description("Build an edition's site. Writes nothing if there's an error")
     .option("-o, --output <dir>", "the directory to write (default: dist in the edition, replacing an earlier build)")
     .option("--force", "replace an existing directory")
     .option("--strict", "treat warnings as errors")
     .action(
-      async (dir: string, options: { readonly output?: string; readonly force?: true; readonly strict?: true }) => {
+      async (
+        argument: string | undefined,
+        options: { readonly output?: string; readonly force?: true; readonly strict?: true },
+      ) => {
+        const dir = requireDir(argument, environment);
         const { output = getDefaultOutput(dir), force = options.output === undefined, strict } = options;
         terminal.err(await buildPages(dir, output, { force, strict }));
         // An edition from an earlier release has no .gitignore.

@@ -15,6 +15,7 @@ import { join, resolve } from "node:path";
 import type { Environment } from "../../command-line.ts";
 import { listEditionDirs } from "../../edition-dirs.ts";
 import type { Terminal } from "../../terminal.ts";
+import { UserError } from "../../terminal.ts";
 import { untilAborted } from "../serve/lifetime.ts";
 
 interface Context {
@@ -70,7 +71,9 @@ function startBuilder(dir: string, edition: string | undefined, env: Environment
 async function reportProgress(site: PendingSite, { terminal, signal }: Context): Promise<void> {
   terminal.err("Reading the pages. A large edition can take a minute...\n");
   const result = await site.buildFile("index.html");
-  if (!signal.aborted) terminal.err("error" in result ? `${result.error}\n` : "The pages are ready.\n");
+  if (signal.aborted) return;
+  if ("error" in result) throw new UserError(result.error);
+  terminal.err("The pages are ready.\n");
 }
 
 /** Builds pages as they're requested: an edition's preview, or the handbook with the user's build-time settings. */

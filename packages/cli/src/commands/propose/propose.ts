@@ -1,12 +1,12 @@
 import { bookDir } from "@fieldbook/book/folder";
 import type { EditionBook } from "@fieldbook/content";
-import { extractSuggestion, isUnedited, withoutCellMarks } from "@fieldbook/content/discussion";
+import { extractSuggestionWithTabs, isUnedited, withoutCellMarks } from "@fieldbook/content/discussion";
 import { useShippedResults } from "@fieldbook/site/static";
-import type { Command } from "commander";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import type { AddCommand } from "../../command-line.ts";
 import { readTextFile } from "../../files.ts";
-import type { Terminal } from "../../terminal.ts";
+import { editionDefault, findEditionDir } from "../../find-edition.ts";
 import { UserError } from "../../terminal.ts";
 import { completeSuggestion, describeAssumption, describeRemovals } from "./complete-suggestion.ts";
 import { findPage, loadEdition } from "./propose-edition.ts";
@@ -25,7 +25,7 @@ interface ProposeOptions {
 }
 
 /** `fieldbook propose THREAD -o FILE.patch`: turns a thread's suggestion or signed reviews into a patch. */
-export function addPropose(program: Command, terminal: Terminal): void {
+export const addPropose: AddCommand = (program, terminal, _exitStatus, environment) => {
   program
     .command("propose")
     .argument("<thread>", "a thread URL, a server's /api/v1/reviews URL, or a file with the response")
@@ -33,7 +33,7 @@ export function addPropose(program: Command, terminal: Terminal): void {
     .option("--post <number>", "the post number (default: the latest post with a suggestion)")
     .option("--replace <words>", "the part of the quoted text that the suggestion replaces")
     .option("--strict", "require --replace instead of assuming that a rewrite is for the whole quote")
-    .option("--edition <dir>", "patch this edition's ledger and pages (default: FIELDBOOK_EDITION)")
+    .option("--edition <dir>", `patch this edition's ledger and pages (default: ${editionDefault})`)
     .option("--override", "change the handbook's text in your edition, instead of in the handbook")
     .option("--force", "overwrite an existing file")
     .action(async (source: string, options: ProposeOptions) => {
@@ -46,19 +46,19 @@ export function addPropose(program: Command, terminal: Terminal): void {
         terminal.out(saveServiceReviews(response, options));
         return;
       }
-      const dir = options.edition ?? process.env["FIELDBOOK_EDITION"] ?? "";
-      const edition = dir === "" ? undefined : await loadEdition(dir);
+      const dir = findEditionDir(options.edition, environment);
+      const edition = dir === undefined ? undefined : await loadEdition(dir);
       if (isReviews(response)) {
         terminal.out(await proposeReviews(response, options, edition));
         return;
       }
       if (options.override === true && edition === undefined)
-        throw new UserError("--override needs an edition. Pass --edition, or set FIELDBOOK_EDITION.");
+        throw new UserError("--override needs an edition. Run this in the edition's directory, or pass --edition.");
       const proposal = readProposal(response, source, options, edition);
       await proposeText(proposal, edition, options, terminal);
       terminal.out(describeChange(proposal, options));
     });
-}
+};
 
 function describeChange({ quote, suggestion }: Proposal, { replace }: ProposeOptions): string {
   const after = withoutCellMarks(quote, suggestion);
@@ -95,7 +95,9 @@ function readProposal(
   }
   const chosen = post === undefined ? posts : posts.slice(Number(post) - 1, Number(post));
   const suggestion = chosen
-    .map((item) => (isRecord(item) && typeof item["body"] === "string" ? extractSuggestion(item["body"]) : undefined))
+    .map((item) =>
+      isRecord(item) && typeof item["body"] === "string" ? extractSuggestionWithTabs(item["body"]) : undefined,
+    )
     // A prefilled block that nobody edited suggests nothing.
     .findLast((candidate) => candidate !== undefined && !isUnedited(quote, candidate));
   if (suggestion === undefined && post !== undefined) {
@@ -116,6 +118,7 @@ function readProposal(
     block: typeof value === "string" ? value : undefined,
     offset: typeof start === "number" ? start : undefined,
     suggestion: completeSuggestion(quote, suggestion, replace, strict),
+    part: replace === undefined ? undefined : { quote: replace, suggestion },
   };
 }
 

@@ -2,8 +2,9 @@ import { formatAccount } from "@fieldbook/schema/internal";
 import type { Command } from "commander";
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
-import type { ExitStatus } from "../../command-line.ts";
+import type { Environment, ExitStatus } from "../../command-line.ts";
 import { writeFile } from "../../files.ts";
+import { loadLocalEdition } from "../../load-claims.ts";
 import { parseInteger } from "../../numbers.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
@@ -22,7 +23,7 @@ interface ReadyOptions {
 const defaultDir = "fieldbook";
 
 /** Registers `fieldbook ready`, which checks services against the handbook's checklists. */
-export function addReady(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
+export function addReady(program: Command, terminal: Terminal, exitStatus: ExitStatus, environment: Environment): void {
   const ready = program
     .command("ready")
     .argument("[service...]", "service names (default: all)")
@@ -35,7 +36,7 @@ export function addReady(program: Command, terminal: Terminal, exitStatus: ExitS
     .option("--today <date>", "use this date, such as 2026-12-03 (default: today)")
     .option("--soon <days>", "also show items that expire within this many days", "30")
     .action(async (services: readonly string[], options: ReadyOptions) => {
-      await report(services, options, terminal, exitStatus);
+      await report(services, options, terminal, exitStatus, environment);
     });
   ready
     .command("init")
@@ -63,6 +64,7 @@ async function report(
   options: ReadyOptions,
   terminal: Terminal,
   exitStatus: ExitStatus,
+  environment: Environment,
 ): Promise<void> {
   const operate = await import("@fieldbook/operate");
   if ([options.explain, options.json, options.markdown, options.oscal].filter(Boolean).length > 1) {
@@ -73,7 +75,7 @@ async function report(
   if (now === undefined) throw new UserError(`--today takes a date such as 2026-12-03; got "${options.today ?? ""}".`);
   const dir = await findDir(options.folder);
   const { readHandbook } = await import("./read-handbook.ts");
-  const { items, handbook } = await readHandbook();
+  const { items, handbook } = await readHandbook(await loadLocalEdition(environment));
   const today = options.today === undefined ? now : undefined;
   const { declaration, evidence, unlisted, skipped, input } = operate.readReadinessDir(dir, items, handbook, today);
   const all = operate.checkServices(declaration, evidence, now, { isStrict: options.strict === true });

@@ -1,13 +1,16 @@
-/** `--runbook` without a file always runs the stock steps, so its verdict mustn't be taken for an edition's. */
+/** Chooses the steps for `--runbook` without a file. A verdict on the stock steps mustn't be taken for an edition's. */
 import type { AnswerPage, Block, EditionBook } from "@fieldbook/content";
 import { computeStepsDigest, parseRunbookSteps } from "@fieldbook/content/internal/runbook-steps";
 import { quote } from "@fieldbook/rehearse";
 import type { Incident } from "@fieldbook/rehearse";
 import { dirname, join, relative } from "node:path";
 import type { Environment } from "../../command-line.ts";
+import { findEdition } from "../../find-edition.ts";
 import { loadClaims } from "../../load-claims.ts";
-import { isUserError } from "../../terminal.ts";
+import { UserError } from "../../terminal.ts";
 import { findSource } from "../docs/find-source.ts";
+import { readMarkdownFile } from "./markdown-file.ts";
+import type { RunbookSource } from "./runbook-source.ts";
 
 interface IncidentRunbook extends Pick<Incident, "name" | "runbook"> {
   /** Replaces `fieldbook rehearse` in the suggested command. */
@@ -23,24 +26,38 @@ const digestSteps = ({ body }: AnswerPage): string =>
     parseRunbookSteps(body.flatMap((block) => (block.kind === "code" || block.kind === "list" ? block.content : []))),
   );
 
-/** Whether a rehearsal of a page runs the edition's commands. Our steps reappear when an override's target is gone. */
-const hasOwnCommands = (page: AnswerPage, stock: AnswerPage): boolean =>
-  digestSteps(page) !== digestSteps(stock) &&
-  page.body.every(({ override }) => override?.state !== "base gone" && override?.keepsOriginal !== true);
+/** Whether a page has our steps beside the edition's, as it does when an override's target is gone. */
+const hasLostOverride = ({ body }: AnswerPage): boolean =>
+  body.some(({ override }) => override?.state === "base gone" || override?.keepsOriginal === true);
 
 /** Returns a command that tests the page as an edition's readers see it, wherever its text comes from. */
 const formatPipedCommand = (incident: IncidentRunbook, source: string): string =>
   `fieldbook docs --from ${quote(source)} ${quote(incident.runbook)} | ${formatRehearse(incident)} --runbook /dev/stdin`;
 
 /** Returns the path of the file in `answers/` that holds a whole page, if there is one. */
-function findAnswerFile({ body }: AnswerPage, { edition }: EditionBook, cwd: string): string | undefined {
+function findAnswerFile({ body }: AnswerPage, { edition }: EditionBook): string | undefined {
   const override = body[0]?.override;
   if (override?.file === undefined || body.some((block) => block.override !== override)) return undefined;
   // The path starts with the name of its edition, which may be a base edition in a sibling directory.
-  return relative(cwd, join(dirname(edition.dir), override.place.path));
+  return join(dirname(edition.dir), override.place.path);
 }
 
-async function compareRunbook(incident: IncidentRunbook, editionDir: string, cwd: string): Promise<string | undefined> {
+const getStockRunbook = ({ runbook }: IncidentRunbook): RunbookSource => ({
+  isStock: true,
+  name: `Fieldbook's stock runbook, ${runbook}`,
+});
+
+/** Returns a page's Markdown as `fieldbook docs` prints it. */
+async function renderPage(editionDir: string, { id }: AnswerPage): Promise<string> {
+  const [{ renderDocs }, { parseId, readSection }] = await Promise.all([
+    import("../docs/own-docs.ts"),
+    import("../docs/look-up.ts"),
+  ]);
+  const docs = await renderDocs(editionDir);
+  return readSection(docs, parseId(docs, id)!);
+}
+
+async function readEditionRunbook(incident: IncidentRunbook, editionDir: string, cwd: string): Promise<RunbookSource> {
   const { bookDir } = await import("@fieldbook/book/folder");
   const { assembleBook, listAnswerPages } = await import("@fieldbook/content");
   const { readEditionBook, useShippedResults } = await import("@fieldbook/site/static");
@@ -52,39 +69,38 @@ async function compareRunbook(incident: IncidentRunbook, editionDir: string, cwd
   )!;
   const page = listAnswerPages(book).find(({ id }) => id === stock.id);
   const title = `"${book.edition.title}"`;
-  if (page === undefined) {
-    return `${title} leaves out this runbook, and yours wasn't tested. To test it:
-  ${formatRehearse(incident)} --runbook FILE`;
+  const command = `${formatRehearse(incident)} --runbook FILE`;
+  if (page === undefined) throw new UserError(`${title} leaves out this runbook. To test yours, run:\n  ${command}`);
+  if (listHashes(page.body) === listHashes(stock.body)) return getStockRunbook(incident);
+  const file = findAnswerFile(page, book);
+  if (file !== undefined) return { name: relative(cwd, file), markdown: readMarkdownFile(file, "Pass one runbook.") };
+  const fix = `write your steps as sh blocks in a file, and run:\n  ${command}`;
+  if (hasLostOverride(page)) {
+    throw new UserError(
+      `${title} changes this runbook, but that change no longer fits, so its page also has the stock steps. To see why, run \`fieldbook edition status\`. Or ${fix}`,
+    );
   }
-  if (listHashes(page.body) === listHashes(stock.body)) return undefined;
-  const warning = `${title} has its own version of this runbook, which wasn't tested.`;
-  const file = findAnswerFile(page, book, cwd);
-  if (file !== undefined) return `${warning} To test it:\n  ${formatRehearse(incident)} --runbook ${quote(file)}`;
-  if (hasOwnCommands(page, stock))
-    return `${warning} To test it:\n  ${formatPipedCommand(incident, relative(cwd, editionDir) || ".")}`;
-  return `${warning} Its page still has our commands, so write your steps as sh blocks in a file, and run:
-  ${formatRehearse(incident)} --runbook FILE`;
+  if (digestSteps(page) !== digestSteps(stock))
+    return { name: `${page.id} in ${title}`, markdown: await renderPage(editionDir, page) };
+  const warning = `${title} changes this runbook's text, but its page still has our commands. To test other steps, ${fix}`;
+  return { ...getStockRunbook(incident), warning };
 }
 
 /**
- * Returns a warning if the edition that `fieldbook docs` would read has changed an incident's runbook, or may have.
- * It never contacts a server, and a broken edition doesn't stop the rehearsal.
+ * Returns the runbook that the current edition's readers see for an incident. It never contacts a server.
+ *
+ * @throws UserError or ContentError if there's an edition, but its runbook can't be read
  */
-export async function findUntestedRunbookWarning(
+export async function findCurrentRunbook(
   incident: IncidentRunbook,
   environment: Environment,
   cwd: string,
-): Promise<string | undefined> {
-  try {
-    const source = findSource(undefined, environment, cwd);
-    if (source === undefined) return undefined;
-    if (source.kind === "edition") return await compareRunbook(incident, source.location, cwd);
-    return `If ${source.location} has its own version of this runbook, that wasn't tested. To test the commands on its page:
-  ${formatPipedCommand(incident, source.location)}`;
-  } catch (error) {
-    if (!isUserError(error)) throw error;
-    return `Your edition can't be read: ${error.message}
-If it has its own version of this runbook, that wasn't tested. To test it:
-  ${formatRehearse(incident)} --runbook FILE`;
-  }
+): Promise<RunbookSource> {
+  const source = findEdition(environment, cwd) ?? findSource(undefined, environment, cwd);
+  if (source === undefined) return getStockRunbook(incident);
+  if (source.kind === "edition") return readEditionRunbook(incident, source.location, cwd);
+  throw new UserError(
+    `${source.namedBy} selects ${source.location}, which may have its own version of this runbook. To test the commands on its page, run:
+  ${formatPipedCommand(incident, source.location)}`,
+  );
 }

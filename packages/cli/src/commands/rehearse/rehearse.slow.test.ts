@@ -138,9 +138,8 @@ describe.skipIf(!canRun)(
       });
     });
 
-    it("exits with 0 for the stock runbook, and ends by saying that an edition's own wasn't tested", async () => {
+    it("exits with 0 for the stock runbook in an edition that keeps it", async () => {
       writeTempFile("ours/edition.yaml", "title: Ours\nowner: Platform\nbase: fieldbook\n");
-      writeTempFile("ours/answers/a-manual-failover.md", "Skip the fence.\n\n~~~sh\necho fenced\n~~~\n");
       const environment = { FIELDBOOK_EDITION: join(dir, "ours"), XDG_STATE_HOME: join(dir, "unused") };
       const page = join(dir, "runbook.html");
       const { code, out } = await runFieldbookWith(
@@ -160,7 +159,6 @@ describe.skipIf(!canRun)(
         expect.stringContaining("Passed: of 1 complication, the runbook restored service in 1."),
       ]);
       expect(out).toContain("Tested: Fieldbook's stock runbook, physics/replication#a-manual-failover\n");
-      expect(out).toMatch(/wasn't tested\. To test it:\n.* --runbook '.*ours\/answers\/a-manual-failover\.md'\n$/u);
     });
 
     it("fails a runbook that stops where it should recover, and lists the steps that never ran", async () => {

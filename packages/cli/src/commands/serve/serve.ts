@@ -52,7 +52,10 @@ The data is in FIELDBOOK_DATA (default: ~/.local/share/fieldbook). See docs/host
 export const addServe: AddCommand = (program, terminal, _exitStatus, environment) => {
   program
     .command("serve")
-    .argument("[dir]", "an edition, or its built site (default: FIELDBOOK_EDITION, or the handbook)")
+    .argument(
+      "[dir]",
+      "an edition, or its built site (default: FIELDBOOK_EDITION, the edition that you're in, or the handbook)",
+    )
     .option("--port <number>", "the port to listen on (default: PORT, or 4321)")
     .option("--host <address>", "the address to listen on; any but loopback needs FIELDBOOK_URL", "127.0.0.1")
     .addHelpText("after", help)

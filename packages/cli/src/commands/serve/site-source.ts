@@ -2,6 +2,7 @@ import { shippedSite } from "@fieldbook/lab/installation";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Environment } from "../../command-line.ts";
+import { findEditionDir } from "../../find-edition.ts";
 import { parseInteger } from "../../numbers.ts";
 import { UserError } from "../../terminal.ts";
 
@@ -16,7 +17,7 @@ export const buildSettings = ["FIELDBOOK_LANGUAGE", "FIELDBOOK_EDIT_URL", "FIELD
 
 /** @throws UserError if the directory is neither an edition nor a built site. */
 export function findSiteSource(argument: string | undefined, environment: Environment): SiteSource {
-  const dir = argument ?? (environment["FIELDBOOK_EDITION"] || undefined);
+  const dir = argument ?? findEditionDir(undefined, environment);
   if (dir === undefined) return buildSettings.some((name) => environment[name]?.trim()) ? {} : { built: shippedSite };
   // This comes first, because a stray index.html must not make all of an edition's files public.
   if (existsSync(join(dir, "edition.yaml"))) return { edition: dir };
