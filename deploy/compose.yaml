@@ -51,10 +51,27 @@ services:
       OTEL_SERVICE_NAME: ${OTEL_SERVICE_NAME:-}
       OTEL_METRIC_EXPORT_INTERVAL: ${OTEL_METRIC_EXPORT_INTERVAL:-}
       FIELDBOOK_DATABASE_CONNECTIONS: ${FIELDBOOK_DATABASE_CONNECTIONS:-}
-      FIELDBOOK_DATABASE_URL: postgres://fieldbook:${POSTGRES_PASSWORD}@database:5432/fieldbook
+      # The database is only reachable on this project's private network, so the connection is plaintext.
+      FIELDBOOK_DATABASE_URL: postgres://fieldbook:${POSTGRES_PASSWORD}@database:5432/fieldbook?sslmode=disable
       # A path inside the container. Mount the file read-only under volumes.
       NODE_EXTRA_CA_CERTS: ${NODE_EXTRA_CA_CERTS:-}
+      # These old names configure nothing. They're passed on so that the server stops if one hasn't been renamed.
+      DATABASE_CONNECTIONS: ${DATABASE_CONNECTIONS:-}
+      SMTP_URL: ${SMTP_URL:-}
+      MAIL_FROM: ${MAIL_FROM:-}
+      OIDC_DISCOVERY_URL: ${OIDC_DISCOVERY_URL:-}
+      OIDC_CLIENT_ID: ${OIDC_CLIENT_ID:-}
+      OIDC_CLIENT_SECRET: ${OIDC_CLIENT_SECRET:-}
+      OIDC_DEFAULT_ROLE: ${OIDC_DEFAULT_ROLE:-}
+      OIDC_ROLES: ${OIDC_ROLES:-}
+      OIDC_ROLE_CLAIM: ${OIDC_ROLE_CLAIM:-}
+      OIDC_SCOPES: ${OIDC_SCOPES:-}
+      OIDC_ISSUER: ${OIDC_ISSUER:-}
+      OIDC_DOMAINS: ${OIDC_DOMAINS:-}
+      OIDC_SESSION_HOURS: ${OIDC_SESSION_HOURS:-}
     volumes:
+      # This records which database is the team's, so the server won't start on an empty one.
+      - data:/var/lib/fieldbook
       - backups:/var/backups/fieldbook
     ports:
       - "127.0.0.1:4321:4321"
@@ -86,5 +103,6 @@ services:
       interval: 5s
       retries: 12
 volumes:
+  data:
   database:
   backups:

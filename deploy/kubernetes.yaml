@@ -1,8 +1,9 @@
 # Runs the server with SQLite on a volume, so there must never be more than one replica. Build your edition, push
 # the image to your registry, and set its name below. Put the settings in a Secret:
 #   kubectl create secret generic fieldbook --from-env-file="$HOME/.config/fieldbook.env"
-# With FIELDBOOK_DATABASE_URL in the Secret, data goes in PostgreSQL. You can then make the volume an emptyDir, and add
-# replicas if the Secret also has FIELDBOOK_SECRET. docs/hosting/install.md#the-image explains the build.
+# With FIELDBOOK_DATABASE_URL in the Secret, data goes in PostgreSQL, and the volume records which database is the team's.
+# To add replicas, put FIELDBOOK_SECRET in the Secret too, and use a StatefulSet that gives each one its own volume.
+# docs/hosting/install.md#the-image explains the build.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

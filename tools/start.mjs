@@ -1,7 +1,7 @@
 // npm start: installs missing dependencies and serves the site on loopback, rebuilding it if it changed.
 import { prepare } from "./install/install.mjs";
 import { checkPort, choosePort } from "./serving/port.mjs";
-import { builtSiteProgram, onRequestProgram, runServerProgram } from "./serving/server.mjs";
+import { onRequestProgram, runServerProgram, serverProgram } from "./serving/server.mjs";
 import { buildSiteIfStale, hasEarlierEdition, isSiteBuilt, siteDir } from "./serving/site.mjs";
 import { runCommand, UserError } from "./shared/user-error.mjs";
 
@@ -19,5 +19,5 @@ await runCommand(async () => {
   // A team server only serves a complete build.
   else if (process.env["FIELDBOOK_ACCOUNTS"]?.trim() === "on") await buildSiteIfStale();
   else if (!isSiteBuilt()) return runServerProgram([onRequestProgram, "build", String(port)]);
-  return runServerProgram([builtSiteProgram, "--folder", siteDir, "--port", String(port)]);
+  return runServerProgram([serverProgram, "--folder", siteDir, "--port", String(port)]);
 });

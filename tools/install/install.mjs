@@ -18,9 +18,6 @@ const servingWorkspaces = ["packages/site", "packages/cli"];
 /** The workspace that depends on the pinned Node's binaries. */
 const nodeWorkspace = "tools/node";
 
-/** These settings need packages that a serving-only install skips: OpenTelemetry's SDK, and `sharp` for link previews. */
-const fullInstallSettings = ["OTEL_EXPORTER_OTLP_ENDPOINT", "FIELDBOOK_URL"];
-
 /** A copy of the lock file that a serving-only install came from. */
 const servingLock = repoPath("node_modules", ".serving-lock.json");
 
@@ -34,7 +31,8 @@ const servingLock = repoPath("node_modules", ".serving-lock.json");
  * @throws {UserError} with a hint on how to fix it
  */
 export async function prepare(options = {}) {
-  const servingOnly = options.servingOnly === true && !fullInstallSettings.some((name) => process.env[name]?.trim());
+  // A public URL needs `sharp` for link previews. A team's server always has one, and may need OpenTelemetry's SDK too.
+  const servingOnly = options.servingOnly === true && !process.env["FIELDBOOK_URL"]?.trim();
   checkPlatform(thisMachine());
   const locked = readLock(repoPath("package-lock.json"));
   if (locked === undefined) throw new UserError("package-lock.json is missing or corrupt. Restore it with Git.");

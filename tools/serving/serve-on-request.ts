@@ -21,10 +21,6 @@ process.on("exit", () => rmSync(workDir, { recursive: true, force: true, maxRetr
 const env = { ...process.env, MALLOC_ARENA_MAX: undefined, ...buildEnvironment() };
 
 function previewClone(): PendingSite {
-  // Comments would otherwise be moved to match drafts.
-  process.env["FIELDBOOK_DATA"] = join(workDir, "data");
-  delete process.env["FIELDBOOK_DATABASE_URL"];
-  delete process.env["FIELDBOOK_DATABASE_URL_FILE"];
   const sources = ["book", "docs", "packages"].map((name) => repoPath(name));
   const editions = listEditionDirs(process.env["FIELDBOOK_EDITION"]);
   return startPreview({ dir, env, reloadScript: reloadScriptUrl }, [...sources, ...editions]);
@@ -50,5 +46,7 @@ function startBuild(): PendingSite {
 
 const site = mode === "preview" ? previewClone() : startBuild();
 // The builder is already running while the server loads.
-const { runServer } = await import("../../packages/server/src/run-server.ts");
-await runServer(["--folder", dir, "--port", port], site, { isNpmStart: mode === "build" });
+const { runServer, useSqliteIn } = await import("../../packages/server/src/run-server.ts");
+// A preview's comments are temporary, because real ones would be moved to match drafts.
+const previewEnvironment = mode === "preview" ? useSqliteIn(join(workDir, "data"), process.env) : undefined;
+await runServer(["--folder", dir, "--port", port], site, previewEnvironment);

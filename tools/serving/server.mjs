@@ -5,9 +5,6 @@ import { pinnedNode, repoPath, root } from "../shared/paths.mjs";
 /** The program that serves the handbook. */
 export const serverProgram = repoPath("packages", "server", "src", "main.ts");
 
-/** The same server, as `npm start` runs it. */
-export const builtSiteProgram = repoPath("tools", "serving", "serve-built.ts");
-
 /** The same server, for a site that's still being built. */
 export const onRequestProgram = repoPath("tools", "serving", "serve-on-request.ts");
 

@@ -2,6 +2,7 @@
 import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { oldNames } from "../../packages/server/src/old-settings.ts";
 import { buildTarball, installTarball } from "../package/install-package.mjs";
 import { compileCache } from "../serving/server.mjs";
 import { binPath, pinnedNode, repoPath } from "../shared/paths.mjs";
@@ -33,6 +34,8 @@ const env = {
   // The commands that tests start would inherit these, and migrate or restore over the developer's own database.
   FIELDBOOK_DATABASE_URL: undefined,
   FIELDBOOK_DATABASE_URL_FILE: undefined,
+  // A server with a public URL would stop at these, and any other would connect to the database.
+  ...Object.fromEntries(oldNames.map((name) => [name, undefined])),
   TEST_TIERS: tiers.join(","),
   TEST_UNFILTERED: String(vitestArgs.length === 0),
   NODE_COMPILE_CACHE: compileCache,

@@ -1,5 +1,4 @@
 import { isPackaged } from "@fieldbook/lab/installation";
-import type { Environment } from "./command-line.ts";
 import { UserError } from "./terminal.ts";
 
 /**
@@ -25,15 +24,13 @@ const isOlder = (version: string, minimum: string): boolean =>
   version.localeCompare(minimum, "en", { numeric: true }) < 0;
 
 /**
- * Returns a warning if SQLite can corrupt a database that two processes have open: https://sqlite.org/wal.html#the_wal_reset_bug
+ * Returns an explanation if SQLite can corrupt a database that two processes have open: https://sqlite.org/wal.html#the_wal_reset_bug
  * A distribution's Node can use an older SQLite than the official build, so this checks both versions.
  */
-export function findSqliteWarning(
-  environment: Environment,
+export function findSqliteBug(
   { node, sqlite = "" }: { readonly node: string; readonly sqlite?: string | undefined } = process.versions,
 ): string | undefined {
-  const usesPostgres = Boolean(environment["FIELDBOOK_DATABASE_URL"] || environment["FIELDBOOK_DATABASE_URL_FILE"]);
   // `assertServerNode` reports a Node that's too old to open the data at all.
-  if (usesPostgres || isOlder(node, "24") || !(isOlder(node, "24.15.0") || isOlder(sqlite, "3.51.3"))) return undefined;
-  return `Warning: Node ${node} has SQLite ${sqlite}. In rare cases, SQLite before 3.51.3 corrupts the data when a backup or another data command runs while the server is writing. Upgrade to an official build of Node 24.15 or later.\n`;
+  if (isOlder(node, "24") || !(isOlder(node, "24.15.0") || isOlder(sqlite, "3.51.3"))) return undefined;
+  return `Node ${node} has SQLite ${sqlite}, which can corrupt data that two processes have open. Upgrade to an official build of Node 24.15 or later.`;
 }

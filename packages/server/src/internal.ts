@@ -1,5 +1,8 @@
 /** Exports for other Fieldbook packages. These names can change in any release. */
 export { readBlocks, reapplyBlocks, writeBlocks } from "./accounts/saved-blocks.ts";
 export { securityHeaders } from "./security-headers.ts";
-export { inspectDatabase, withoutPassword } from "./data/store.ts";
-export { withoutAccountSettings } from "./shell-settings.ts";
+export { checkStore } from "./check-store.ts";
+export { isInUse } from "./data/dialects.ts";
+export { assertNoDataLeftBehind, assertRenamed } from "./old-settings.ts";
+export { assertDatabaseUrl } from "./settings.ts";
+export { describeStore, findStore, hasSqliteFile, writeStoreRecord } from "./team-store.ts";

@@ -8,7 +8,7 @@ import { describeEachStore } from "./data/each-store.fixture.ts";
 import { openStore } from "./data/store.ts";
 import type { StoreSettings } from "./data/store.ts";
 import { allMigrations, openFieldbookStore } from "./open-fieldbook-store.ts";
-import { avoidTeamData, startServer } from "./run-server.ts";
+import { chooseData, startServer } from "./run-server.ts";
 import { startThread } from "./threads/write-threads.ts";
 
 const firstMigrations = allMigrations.filter(({ name }) => /^0[123]00-/.test(name));
@@ -38,7 +38,7 @@ const locatePersonal = ({ dataDir }: StoreSettings): StoreSettings => ({ dataDir
 async function openLocally({ dataDir, databaseUrl }: StoreSettings, accounts?: string) {
   const given = { FIELDBOOK_DATA: dataDir, FIELDBOOK_DATABASE_URL: databaseUrl, FIELDBOOK_ACCOUNTS: accounts };
   const notices: string[] = [];
-  const environment = await avoidTeamData(given, (line) => notices.push(line));
+  const environment = await chooseData(given, (line) => notices.push(line));
   writeFileSync(join(dataDir, "index.html"), "");
   const started = await startServer({ folder: dataDir, port: 0 }, environment);
   onTestFinished(() => started.stop());
@@ -68,6 +68,7 @@ describeEachStore(({ kind, newSettings }) => {
 
   it.each([undefined, "off"])("opens serve's empty database until a team joins (accounts: %s)", async (accounts) => {
     const location = await newSettings();
+    await addThreads(location);
     markUsedByServe(location);
     const { request, notices } = await openLocally(location, accounts);
     expect(notices).toEqual([]);

@@ -1,8 +1,8 @@
 /** Keeps a server without accounts away from a team's data, where every local user would be an owner. */
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createSettingReader, readSettings, SettingsError } from "./settings.ts";
 import type { Environment, Settings } from "./settings.ts";
+import { findStore, hasSqliteFile, isUnrecordedTeam, isUsedByServe } from "./team-store.ts";
 
 export const useSqliteIn = (dir: string, environment: Environment): Environment => ({
   ...environment,
@@ -10,15 +10,6 @@ export const useSqliteIn = (dir: string, environment: Environment): Environment 
   FIELDBOOK_DATABASE_URL: undefined,
   FIELDBOOK_DATABASE_URL_FILE: undefined,
 });
-
-/** The database code is slow to load, so a first start skips it. Opening a missing SQLite file would also create it. */
-async function hasStoredRows(location: Pick<Settings, "dataDir" | "databaseUrl">, table: string): Promise<boolean> {
-  if (location.databaseUrl === undefined && !existsSync(join(location.dataDir, "fieldbook.sqlite"))) return false;
-  return (await import("./data/store.ts")).hasRows(location, table);
-}
-
-/** `fieldbook serve` writes this file before it opens the database. */
-const isUsedByServe = (dataDir: string): boolean => existsSync(join(dataDir, "serve", "url"));
 
 /** Explains why a server without accounts won't show this database, and the ways to continue. */
 export function describeTeamData({ dataDir, databaseUrl }: Settings): string {
@@ -51,18 +42,20 @@ export async function chooseLocalData(environment: Environment, write: (line: st
   const settings = readSettings(environment);
   const { dataDir, databaseUrl } = settings;
   const personalDir = join(dataDir, "personal");
-  // Every post, review, and subscription adds its author to this table.
-  const hasPersonalContent = await hasStoredRows({ dataDir: personalDir }, "person");
+  const hasPersonalContent = (await findStore({ dataDir: personalDir }))?.hasContent === true;
   const usePersonal = (): Environment => {
     write(`Using your own comments in ${personalDir}. The team's comments only appear under fieldbook serve.\n`);
     return useSqliteIn(personalDir, environment);
   };
   const isDefaultDir = readSetting("FIELDBOOK_DATA") === undefined;
+  // After an upgrade, a team without a SQLite file may have lost its setting, which the caller's check reports.
+  const isTeamFound = !isUnrecordedTeam(dataDir) || hasSqliteFile(dataDir);
+  const prefersPersonal = (isDefaultDir && isTeamFound) || hasPersonalContent;
   // This comes first, so that the database of a running team server isn't even opened.
-  if (databaseUrl === undefined && isUsedByServe(dataDir) && (isDefaultDir || hasPersonalContent)) return usePersonal();
+  if (databaseUrl === undefined && isUsedByServe(dataDir) && prefersPersonal) return usePersonal();
   // `off` is also the default, so it doesn't show that a team gave up the accounts that `serve` turns on.
   const hasDroppedAccounts = accounts === "off" && !isUsedByServe(dataDir);
-  const hasTeam = !hasDroppedAccounts && (await hasStoredRows(settings, "user"));
+  const hasTeam = !hasDroppedAccounts && (await findStore(settings))?.hasAccounts === true;
   if (databaseUrl === undefined && hasTeam && hasPersonalContent) return usePersonal();
   const notice = `Comments that you made earlier are in ${personalDir}. To open them, set FIELDBOOK_DATA to that directory, without FIELDBOOK_DATABASE_URL.`;
   if (hasTeam) throw new SettingsError(describeTeamData(settings) + (hasPersonalContent ? `\n${notice}` : ""));

@@ -2,6 +2,7 @@ import { UserError } from "@fieldbook/kernel";
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { isAbsolute, join } from "node:path";
+import { findDatabaseUrlProblem } from "./data/database-url.ts";
 
 /** An invalid setting. The message names it and gives the fix. */
 export class SettingsError extends UserError {
@@ -45,20 +46,26 @@ const secretSettings = [
   "FIELDBOOK_OIDC_CLIENT_SECRET",
 ] as const;
 
+/** Reads one variable, without following its `_FILE` form. Empty values count as unset. */
+export function readRawSetting(environment: Environment, name: string): string | undefined {
+  const value = environment[name]?.trim();
+  // Unlike systemd and Compose, `--env-file` keeps quotes. Removing them from the cookie secret would sign everyone out.
+  return (name === "FIELDBOOK_SECRET" ? value : value?.replace(/^"([^"]*)"$|^'([^']*)'$/, "$1$2")) || undefined;
+}
+
 /**
  * Returns a function that reads a setting by name. Empty values count as unset.
  *
+ * @param secrets The settings that have a `_FILE` form.
  * @throws SettingsError from that function if a secret file is unreadable, or both forms are set.
  */
-export function createSettingReader(environment: Environment): (name: string) => string | undefined {
-  const readRaw = (name: string): string | undefined => {
-    const value = environment[name]?.trim();
-    // Unlike systemd and Compose, `--env-file` keeps quotes. Removing them from the cookie secret would sign everyone out.
-    return (name === "FIELDBOOK_SECRET" ? value : value?.replace(/^"([^"]*)"$|^'([^']*)'$/, "$1$2")) || undefined;
-  };
+export function createSettingReader(
+  environment: Environment,
+  secrets: readonly string[] = secretSettings,
+): (name: string) => string | undefined {
+  const readRaw = (name: string): string | undefined => readRawSetting(environment, name);
   return (name) => {
-    const isSecret = secretSettings.some((secretSetting) => secretSetting === name);
-    const file = isSecret ? readRaw(`${name}_FILE`) : undefined;
+    const file = secrets.includes(name) ? readRaw(`${name}_FILE`) : undefined;
     if (file === undefined) return readRaw(name);
     if (readRaw(name) !== undefined) throw new SettingsError(`Set ${name} or ${name}_FILE, not both.`);
     try {
@@ -81,12 +88,12 @@ export interface SettingDescription {
 export const settingDescriptions: readonly SettingDescription[] = [
   {
     name: "FIELDBOOK_DATA",
-    meaning: "Absolute path of the SQLite directory. Created if it's missing.",
+    meaning: "Absolute path of the data directory. Created if it's missing.",
     fallback: "`~/.local/share/fieldbook`",
   },
   {
     name: "FIELDBOOK_DATABASE_URL",
-    meaning: "PostgreSQL instead of SQLite: `postgres://user:password@host:5432/name`.",
+    meaning: "PostgreSQL instead of SQLite: `postgres://user:password@host:5432/name?sslmode=verify-full`.",
     fallback: "SQLite",
   },
   {
@@ -135,7 +142,8 @@ export const settingDescriptions: readonly SettingDescription[] = [
 export function readSettings(environment: Environment): Settings {
   const get = createSettingReader(environment);
   const dataDir = readDataDir(get("FIELDBOOK_DATA"), get("XDG_DATA_HOME"));
-  const databaseUrl = parseUrl(get("FIELDBOOK_DATABASE_URL"), "FIELDBOOK_DATABASE_URL", postgresProtocols);
+  const databaseUrl = get("FIELDBOOK_DATABASE_URL");
+  if (databaseUrl !== undefined) assertDatabaseUrl("FIELDBOOK_DATABASE_URL", databaseUrl);
   const publicUrl = parseUrl(get("FIELDBOOK_URL"), "FIELDBOOK_URL", ["http:", "https:"])?.replace(/\/+$/, "");
   if (publicUrl !== undefined && new URL(publicUrl).pathname !== "/") {
     reject("FIELDBOOK_URL", "a URL without a path, such as https://handbook.example.org", publicUrl);
@@ -176,19 +184,16 @@ function readDataDir(chosen: string | undefined, xdgDataHome: string | undefined
   return join(parent, xdgDataHome === undefined ? ".local/share/fieldbook" : "fieldbook");
 }
 
-const postgresProtocols = ["postgres:", "postgresql:"];
-
-function isUrlWithHost(text: string, protocols: readonly string[]): boolean {
-  const url = URL.parse(text);
-  return url !== null && protocols.includes(url.protocol) && url.hostname !== "";
+/** @throws SettingsError that names the setting or option. */
+export function assertDatabaseUrl(name: string, url: string): void {
+  const expected = findDatabaseUrlProblem(url);
+  if (expected !== undefined) reject(name, expected);
 }
-
-/** Whether `readSettings` accepts this as `FIELDBOOK_DATABASE_URL`. */
-export const isPostgresUrl = (text: string): boolean => isUrlWithHost(text, postgresProtocols);
 
 function parseUrl(text: string | undefined, name: string, protocols: readonly string[]): string | undefined {
   if (text === undefined) return undefined;
-  if (!isUrlWithHost(text, protocols)) {
+  const url = URL.parse(text);
+  if (url === null || !protocols.includes(url.protocol) || url.hostname === "") {
     reject(name, `a URL that starts with ${protocols.map((protocol) => `${protocol}//`).join(" or ")} and has a host`);
   }
   return text;
@@ -210,16 +215,9 @@ function parseConnections(text: string | undefined): number {
 function readMail(smtp: string | undefined, from: string | undefined): MailSettings | undefined {
   const url = parseUrl(smtp, "FIELDBOOK_SMTP_URL", ["smtp:", "smtps:"]);
   if (url === undefined && from !== undefined)
-    return reject(
-      "FIELDBOOK_SMTP_URL",
-      "a mail server, because FIELDBOOK_MAIL_FROM is set. If that's another application's, unset it",
-    );
+    return reject("FIELDBOOK_SMTP_URL", "a mail server, because FIELDBOOK_MAIL_FROM is set");
   if (url === undefined) return undefined;
-  if (from === undefined)
-    return reject(
-      "FIELDBOOK_MAIL_FROM",
-      "a sender address, because FIELDBOOK_SMTP_URL is set. If that's another application's, unset it",
-    );
+  if (from === undefined) return reject("FIELDBOOK_MAIL_FROM", "a sender address, because FIELDBOOK_SMTP_URL is set");
   if (!/^[^\r\n]*[^\s@<>]+@[^\s@<>]+>?$/.test(from)) {
     return reject("FIELDBOOK_MAIL_FROM", 'an address such as "Fieldbook <fieldbook@example.org>"', from);
   }

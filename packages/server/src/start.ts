@@ -14,6 +14,7 @@ import { BackgroundJob, startJob } from "./background-job.ts";
 import { Counterexamples } from "./counterexamples/counterexamples.ts";
 import { createDisputeMarkLoader, withLastMarks } from "./counterexamples/dispute-marks.ts";
 import { Replayer } from "./counterexamples/replayer.ts";
+import { ensureStoreId } from "./data/store-id.ts";
 import { tableHasRows, toOpenError } from "./data/store.ts";
 import type { Store } from "./data/store.ts";
 import { createDiscussion } from "./discussion.ts";
@@ -34,11 +35,13 @@ import { isLoopback, serve } from "./serve.ts";
 import type { RunningServer, ServeOptions } from "./serve.ts";
 import { withServicesLink } from "./services/link-to-services.ts";
 import type { Settings } from "./settings.ts";
+import { warnIfUnwritable } from "./state-files.ts";
 import { AcceptQueue } from "./suggestions/accept-queue.ts";
 import type { AcceptSettings } from "./suggestions/accept-settings.ts";
 import { closePublishedSuggestions } from "./suggestions/close-published.ts";
 import { EditPlanner } from "./suggestions/edit-planner.ts";
 import { readCheckout } from "./suggestions/served-checkout.ts";
+import { readStoreRecord, writeStoreRecord } from "./team-store.ts";
 import { readSiteTheme } from "./threads/pages/site-theme.ts";
 import { createPageRedirects } from "./edition/moved-pages.ts";
 import { startReminders } from "./edition/review-reminders.ts";
@@ -66,6 +69,8 @@ export interface StartedServer {
 interface StartSettings extends Settings {
   /** Whether a server without accounts may show a database that has them. Default: false. */
   readonly showsTeamData?: boolean;
+  /** Whether to record the store in the data directory as the team's. Default: false. */
+  readonly recordsStore?: boolean;
   /** The edition that the site was built from. */
   readonly editionDir?: string | undefined;
   readonly accept?: AcceptSettings | undefined;
@@ -139,8 +144,9 @@ export async function start(
     const server = await listen({ ...options, discussion: createHealthRoutes() });
     return { server, stop: () => server.close() };
   }
-  const store = await openFieldbookStore({ ...settings, onWarning: log.print });
+  const store = await openFieldbookStore(settings);
   try {
+    const storeId = await ensureStoreId(store, readStoreRecord(settings.dataDir)?.id);
     const builds = new BuildStatus(store);
     const people =
       teamSettings === undefined
@@ -153,6 +159,8 @@ export async function start(
     let site = await openSite(options, context);
     await people.lastKnown.refresh();
     const server = await listen(site.options);
+    // This comes last, so that a failed first start doesn't tie the directory to a store.
+    if (settings.recordsStore === true) warnIfUnwritable(() => writeStoreRecord(settings, storeId), log.print);
     void monitor.check();
     let jobs = Promise.resolve(site.startJobs());
     void acceptQueue?.run();

@@ -44,13 +44,13 @@ export async function replayDisputes(
   environment: Environment,
 ): Promise<readonly Dispute[] | undefined> {
   const { hasData, readSettings, replayDisputed } = await import("@fieldbook/server");
-  const { inspectDatabase, withoutAccountSettings } = await import("@fieldbook/server/internal");
-  const storeEnvironment = withoutAccountSettings(environment);
-  const settings = readSettings(storeEnvironment);
-  if (!hasData(settings)) return undefined;
-  // Opening an empty database would create our tables in it.
-  if (settings.databaseUrl !== undefined && (await inspectDatabase(settings.databaseUrl)).owner === "nobody") return [];
-  return withStore(storeEnvironment, async (store) => replayDisputed(store, engineIdentity(), claims));
+  const { checkStore } = await import("@fieldbook/server/internal");
+  if (hasData(readSettings(environment))) {
+    return withStore(environment, async (store) => replayDisputed(store, engineIdentity(), claims));
+  }
+  // A team's data may be missing because of a setting, which has to be reported.
+  await checkStore(environment);
+  return undefined;
 }
 
 /** Formats the current result of each disputed run. */

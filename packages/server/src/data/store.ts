@@ -1,10 +1,9 @@
 import { Kysely, sql } from "kysely";
 import type { QueryExecutorProvider } from "kysely";
 import { join } from "node:path";
-import { readDatabaseContents } from "./database-contents.ts";
-import type { DatabaseContents } from "./database-contents.ts";
+import { withoutPassword } from "./database-url.ts";
 import { IdGenerator } from "./id-generator.ts";
-import { databaseFile, hasTable, openPostgres, openSqlite } from "./dialects.ts";
+import { databaseFile, openPostgres, openSqlite } from "./dialects.ts";
 import { IntegrityCheck } from "./integrity-check.ts";
 import type { Handle, StoreKind } from "./dialects.ts";
 import { migrate, threadMigrations } from "./migrations.ts";
@@ -33,8 +32,6 @@ export interface StoreSettings {
   readonly mail?: object;
   /** Called after every query with the SQL (without values), the duration, and whether it failed. */
   readonly onQuery?: (statement: string, ms: number, failed: boolean) => void;
-  /** Receives a warning before tables are added to a PostgreSQL database that has someone else's. */
-  readonly onWarning?: (text: string) => void;
 }
 
 /** The database of accounts and discussions. */
@@ -75,7 +72,6 @@ export async function openStore(
   });
   let last: string | undefined;
   try {
-    await warnIfShared(db, settings);
     await migrate(db, handle.kind, [...threadMigrations, ...migrations], settings.upgrades, now);
     last = await findLastId(db);
     if (handle.kind === "postgres") handle.timeout.query_timeout = settings.queryTimeoutMs;
@@ -100,16 +96,6 @@ export async function openStore(
     },
     close: () => db.destroy(),
   };
-}
-
-async function warnIfShared(db: QueryExecutorProvider, { databaseUrl, onWarning }: StoreSettings): Promise<void> {
-  if (databaseUrl === undefined || onWarning === undefined) return;
-  const { lacksOurTables, otherTables } = await readDatabaseContents(db);
-  const [otherTable] = otherTables;
-  if (!lacksOurTables || otherTable === undefined) return;
-  onWarning(
-    `Warning: adding Fieldbook's tables to ${withoutPassword(databaseUrl)}, which already has others, such as ${otherTable}. If that's the wrong database, see docs/reference/settings.md#tables-in-a-shared-database.`,
-  );
 }
 
 const connect = async ({ dataDir, databaseUrl, connections }: StoreSettings): Promise<Handle> =>
@@ -138,43 +124,6 @@ export function adviseOnTls(reason: string): string {
 export const tableHasRows = async (db: QueryExecutorProvider, table: string): Promise<boolean> =>
   (await sql`select 1 from ${sql.table(table)} limit 1`.execute(db)).rows.length > 0;
 
-/**
- * Whether a table exists and has rows. This doesn't migrate the data, which another version's server may be using.
- *
- * @throws StoreError if the data can't be opened.
- */
-export async function hasRows(settings: StoreSettings, table: string): Promise<boolean> {
-  const { kind, dialect } = await connect(settings);
-  const db = new Kysely<unknown>({ dialect });
-  try {
-    return (await hasTable(db, kind, table)) && (await tableHasRows(db, table));
-  } catch (error) {
-    throw toOpenError(error, settings);
-  } finally {
-    await db.destroy();
-  }
-}
-
-const inspectTimeoutMs = 10_000;
-
-/**
- * Reports whose tables a PostgreSQL database has. This only reads.
- *
- * @throws StoreError if the database can't be reached.
- */
-export async function inspectDatabase(databaseUrl: string): Promise<DatabaseContents> {
-  const handle = await openPostgres(databaseUrl, 1);
-  if (handle.kind === "postgres") handle.timeout.query_timeout = inspectTimeoutMs;
-  const db = new Kysely<unknown>({ dialect: handle.dialect });
-  try {
-    return await readDatabaseContents(db);
-  } catch (error) {
-    throw toOpenError(error, { dataDir: "", databaseUrl });
-  } finally {
-    await db.destroy();
-  }
-}
-
 /** Returns the highest ID among tables that are ordered by ID. */
 async function findLastId(db: Kysely<Tables>): Promise<string | undefined> {
   const tables = ["post", "thread_event", "notification"] as const;
@@ -190,15 +139,3 @@ async function findLastId(db: Kysely<Tables>): Promise<string | undefined> {
 /** @param reason SQLite's message. */
 export const corruptDataMessage = (reason: string): string =>
   `The data is corrupt (${reason}). Stop the server and restore the latest good backup into an empty directory, as described in docs/hosting/backup.md.`;
-
-/** Returns the parts of a database URL that are safe to show. */
-export function withoutPassword(url: string): string {
-  try {
-    const { host, pathname, search, hash, password } = new URL(url);
-    // With an unescaped "/", "?", or "#" in the password, its start is parsed as the port, and the rest as what follows.
-    const isMisparsed = pathname.includes("@") || (password === "" && `${search}${hash}`.includes("@"));
-    return isMisparsed ? "FIELDBOOK_DATABASE_URL" : `${host}${pathname}`;
-  } catch {
-    return "FIELDBOOK_DATABASE_URL";
-  }
-}

@@ -2,6 +2,7 @@
 import { Hono } from "hono";
 import { sql } from "kysely";
 import type { Transaction } from "kysely";
+import { isDeepStrictEqual } from "node:util";
 import type { PublishedText } from "../anchors/published-text.ts";
 import type { Store } from "../data/store.ts";
 import { matchPages } from "./match-pages.ts";
@@ -61,6 +62,11 @@ async function moveDiscussion(tx: Transaction<PageTables>, from: string, to: str
     await tx.updateTable(table).set({ chapter: to }).where("chapter", "=", from).execute();
 }
 
+function haveSameRows(stored: readonly PageRow[], rows: readonly PageRow[]): boolean {
+  const indexRows = (list: readonly PageRow[]) => new Map(list.map((row) => [row.id, { ...row }]));
+  return isDeepStrictEqual(indexRows(stored), indexRows(rows));
+}
+
 /** Compares the edition's pages with the last ones published, and moves what belongs to them. Running it again changes nothing. */
 export async function followMovedPages(store: Store, text: PublishedText): Promise<void> {
   if (text.pages === undefined) return;
@@ -69,7 +75,7 @@ export async function followMovedPages(store: Store, text: PublishedText): Promi
     .execute(async (tx) => {
       // Two processes that start together must not both apply a move. SQLite has only one writer anyway.
       if (store.kind === "postgres") await sql`lock table published_page in exclusive mode`.execute(tx);
-      const stored = await tx.deleteFrom("published_page").returningAll().execute();
+      const stored = await tx.selectFrom("published_page").selectAll().execute();
       const { moves, rows } = planMoves(stored, text, () => store.newId());
       // Two steps, because pages can swap IDs.
       for (const from of moves.keys()) {
@@ -82,6 +88,9 @@ export async function followMovedPages(store: Store, text: PublishedText): Promi
         await moveDiscussion(tx, from, `moving:${from}`);
       }
       for (const [from, to] of moves) await moveDiscussion(tx, `moving:${from}`, to);
+      // Writing nothing for the same pages lets the server restart on a full disk.
+      if (haveSameRows(stored, rows)) return;
+      await tx.deleteFrom("published_page").execute();
       for (const row of rows) await tx.insertInto("published_page").values(row).execute();
     });
 }

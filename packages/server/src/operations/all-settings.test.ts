@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { oldNames } from "../old-settings.ts";
 import { allSettings, assertKnownSettings } from "./all-settings.ts";
 
 const resolveRepoPath = (path: string): URL => new URL(`../../../../${path}`, import.meta.url);
@@ -22,7 +23,9 @@ describe("the settings", () => {
     const matches = readdirSync(resolveRepoPath("deploy")).flatMap((file) => [
       ...read(`deploy/${file}`).matchAll(/\b(?:FIELDBOOK|OTEL|OIDC|DATABASE|POSTGRES|NODE|SMTP|MAIL)_[A-Z_]+\b/g),
     ]);
-    const unknown = matches.map(([name]) => name).filter((name) => !names.includes(name) && !thirdParty.has(name));
+    const unknown = matches
+      .map(([name]) => name)
+      .filter((name) => ![...names, ...oldNames].includes(name) && !thirdParty.has(name));
     expect(unknown).toEqual([]);
     expect(matches.length).toBeGreaterThan(8);
   });
@@ -34,6 +37,20 @@ describe("the settings", () => {
       "FIELDBOOK_DATA",
       "FIELDBOOK_ACCEPT_BRANCH",
     ]);
+  });
+
+  it("keep their old names in Compose, so that the server can stop at one that wasn't renamed", () => {
+    const missing = oldNames.filter((name) => !read("deploy/compose.yaml").includes(`      ${name}: \${${name}:-}\n`));
+    // The Compose file has always set the database's URL itself.
+    expect(missing.filter((name) => !name.endsWith("_FILE"))).toEqual(["DATABASE_URL"]);
+  });
+
+  it("allow every name that a manual shows", () => {
+    const cwd = resolveRepoPath("");
+    const manuals = globSync(["README.md", "CONTRIBUTING.md", "{bench,packages/*}/README.md", "docs/**/*.md"], { cwd });
+    const shown = new Set(manuals.flatMap((path) => read(path).match(/\bFIELDBOOK_[A-Z_]*[A-Z]\b/g) ?? []));
+    expect(shown).toContain("FIELDBOOK_TEST_DATABASE_URL");
+    for (const name of shown) assertKnownSettings({ [name]: "1" });
   });
 
   it("allow ten minutes for startup on Kubernetes", () => {

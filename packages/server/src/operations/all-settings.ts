@@ -49,8 +49,22 @@ export const allSettings: readonly SettingDescription[] = [
   ...buildDescriptions,
 ];
 
-/** Names used by tests and the CLI, or set by Kubernetes for a Service called "fieldbook". */
-const ignoredNames = /^FIELDBOOK_(?:BASE_IMAGE|CHROMIUM|DOCS|KILLS|TOKEN|(?:PORT|SERVICE)(?:_.*)?)$/;
+/** The names that other commands and the tests read. A test checks this against the manuals. */
+const otherNames = [
+  "BASE_IMAGE",
+  "CASES",
+  "CHROMIUM",
+  "DOCS",
+  "ELLE",
+  "KILLS",
+  "SIM_PORTABLE",
+  "SIM_WORKER",
+  "TEST_DATABASE_URL",
+  "TOKEN",
+].map((name) => `FIELDBOOK_${name}`);
+
+/** Kubernetes sets these for a Service called "fieldbook". */
+const serviceNames = /^FIELDBOOK_(?:PORT|SERVICE)(?:_.*)?$/;
 
 /**
  * Rejects misspelled settings. A typo in FIELDBOOK_ACCOUNTS would otherwise make a private handbook public.
@@ -60,7 +74,8 @@ const ignoredNames = /^FIELDBOOK_(?:BASE_IMAGE|CHROMIUM|DOCS|KILLS|TOKEN|(?:PORT
 export function assertKnownSettings(environment: Readonly<Record<string, string | undefined>>): void {
   const settingNames = allSettings.map(({ name }) => name).filter((name) => name.startsWith("FIELDBOOK_"));
   const unknown = Object.keys(environment).find(
-    (name) => name.startsWith("FIELDBOOK_") && !settingNames.includes(name) && !ignoredNames.test(name),
+    (name) =>
+      name.startsWith("FIELDBOOK_") && ![...settingNames, ...otherNames].includes(name) && !serviceNames.test(name),
   );
   if (unknown !== undefined) {
     throw new SettingsError(`${unknown}: unknown setting. Settings: ${settingNames.join(", ")}.`);

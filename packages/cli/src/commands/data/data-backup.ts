@@ -4,7 +4,7 @@ import { pluralize } from "@fieldbook/kernel/internal";
 import type { Environment } from "../../command-line.ts";
 import { assertWritable } from "../../files.ts";
 import type { Terminal } from "../../terminal.ts";
-import { formatCounts, loadServer, loadTargetSettings, withUserErrors, withStore } from "./data-store.ts";
+import { formatCounts, loadServer, loadTargetSettings, withUserErrors, withStore, withStoreAt } from "./data-store.ts";
 
 export function addBackup(data: Command, terminal: Terminal, environment: Environment): void {
   data
@@ -44,11 +44,10 @@ export function addRestore(data: Command, terminal: Terminal, environment: Envir
       const { readBlocks, reapplyBlocks } = await import("@fieldbook/server/internal");
       const blocks = await withUserErrors(async () => readBlocks(dirname(file)));
       const erasures = await withUserErrors(async () => readErasures(dirname(file)));
-      const counts = await withUserErrors(async () =>
-        restore(file, await loadTargetSettings(environment, terminal), openFieldbookStore),
-      );
+      const target = await withUserErrors(() => loadTargetSettings(environment));
+      const counts = await withUserErrors(async () => restore(file, target, openFieldbookStore));
       terminal.out(formatCounts(counts));
-      const { reapplied, blocked, restoredAccess } = await withStore(environment, async (store) => {
+      const { reapplied, blocked, restoredAccess } = await withStoreAt(target, async (store) => {
         await recordRestore(store);
         return {
           reapplied: await reapplyErasures(store, erasures),

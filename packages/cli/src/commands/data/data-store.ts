@@ -1,8 +1,7 @@
 import type { Store, StoreSettings } from "@fieldbook/server";
 import type { Environment } from "../../command-line.ts";
-import { assertServerNode } from "../../requirements.ts";
+import { assertServerNode, findSqliteBug } from "../../requirements.ts";
 import { formatTable } from "../../table.ts";
-import type { Terminal } from "../../terminal.ts";
 import { isUserError, UserError } from "../../terminal.ts";
 
 /* Helpers shared by the `fieldbook data` commands. */
@@ -35,26 +34,36 @@ export async function withUserErrors<Value>(work: () => Promise<Value>): Promise
   }
 }
 
-/** Reads the server's settings, with migrations disabled because an older server may be running. */
-export async function loadStoreSettings(environment: Environment): Promise<StoreSettings> {
+/**
+ * Reads the server's settings, with migrations disabled because an older server may be running.
+ *
+ * @throws UserError if a setting has its old name, or a server has the data open and this Node could corrupt it.
+ */
+async function readStoreSettings(environment: Environment) {
   const { readSettings } = await loadServer();
-  return { ...readSettings(environment), upgrades: false };
+  const { assertRenamed, hasSqliteFile, isInUse } = await import("@fieldbook/server/internal");
+  assertRenamed(environment);
+  const settings = { ...readSettings(environment), upgrades: false };
+  const { dataDir, databaseUrl } = settings;
+  const sqliteBug = findSqliteBug();
+  if (sqliteBug !== undefined && databaseUrl === undefined && hasSqliteFile(dataDir) && isInUse(dataDir)) {
+    throw new UserError(`A server is using the data in ${dataDir}. ${sqliteBug} Until then, stop the server first.`);
+  }
+  return settings;
 }
 
-/** The same, for a command that sets up a database. It can share one with other tables, after a warning. */
-export const loadTargetSettings = async (environment: Environment, terminal: Terminal): Promise<StoreSettings> => ({
-  ...(await loadStoreSettings(environment)),
-  onWarning: (text) => terminal.err(`${text}\n`),
-});
+/** Returns the settings for a store that has to be the team's, if the data directory has a team. */
+export async function loadStoreSettings(environment: Environment) {
+  const settings = await readStoreSettings(environment);
+  await (await import("@fieldbook/server/internal")).checkStore(environment);
+  return settings;
+}
 
-/** Opening a store creates its tables, which a command that only needs existing data must not do to someone else's. */
-async function rejectOtherDatabase({ databaseUrl }: StoreSettings): Promise<void> {
-  if (databaseUrl === undefined) return;
-  const { inspectDatabase, withoutPassword } = await import("@fieldbook/server/internal");
-  if ((await inspectDatabase(databaseUrl)).owner !== "another application") return;
-  throw new UserError(
-    `The database in FIELDBOOK_DATABASE_URL (${withoutPassword(databaseUrl)}) has another application's tables, and no Fieldbook data. Set it to Fieldbook's database, or unset it to use SQLite.`,
-  );
+/** Returns the settings for the store that a restore fills. It may be missing, or not the team's. */
+export async function loadTargetSettings(environment: Environment): Promise<StoreSettings> {
+  const settings = await readStoreSettings(environment);
+  await (await import("@fieldbook/server/internal")).assertNoDataLeftBehind(environment);
+  return settings;
 }
 
 /**
@@ -66,8 +75,7 @@ export async function withStoreAt<Value>(
   use: (store: Store) => Promise<Value>,
 ): Promise<Value> {
   return withUserErrors(async () => {
-    const { openFieldbookStore, refuseWithoutData } = await loadServer();
-    refuseWithoutData(settings);
+    const { openFieldbookStore } = await loadServer();
     const store = await openFieldbookStore(settings);
     try {
       return await use(store);
@@ -77,16 +85,28 @@ export async function withStoreAt<Value>(
   });
 }
 
+/** Returns the settings for the configured store, which has to exist, because opening a store creates it. */
+export async function loadExistingStore(environment: Environment) {
+  const settings = await loadStoreSettings(environment);
+  const { describeStore, findStore } = await import("@fieldbook/server/internal");
+  const contents = await findStore(settings);
+  if (contents !== undefined) return { settings, id: contents.id };
+  throw new UserError(
+    settings.databaseUrl === undefined
+      ? `There's no data in ${settings.dataDir}. Set FIELDBOOK_DATA to the right directory, or FIELDBOOK_DATABASE_URL for PostgreSQL.`
+      : `There's no data in ${describeStore(settings)}. Set it to the server's database, or start the server once.`,
+  );
+}
+
 /**
- * Opens the configured store for the duration of `use`, unless the database is another application's.
+ * Opens the configured store for the duration of `use`. This never creates a store.
  * @throws UserError
  */
 export async function withStore<Value>(
   environment: Environment,
   use: (store: Store) => Promise<Value>,
 ): Promise<Value> {
-  const settings = await loadStoreSettings(environment);
-  await rejectOtherDatabase(settings);
+  const { settings } = await withUserErrors(() => loadExistingStore(environment));
   return withStoreAt(settings, use);
 }
 

@@ -3,17 +3,7 @@ import type { Command } from "commander";
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { assertWritable, writeFile } from "../../files.ts";
-import { findSqliteWarning } from "../../requirements.ts";
-import {
-  formatCounts,
-  ownerOnly,
-  loadServer,
-  loadStoreSettings,
-  loadTargetSettings,
-  withUserErrors,
-  withStore,
-  withStoreAt,
-} from "./data-store.ts";
+import { formatCounts, ownerOnly, loadServer, loadExistingStore, withUserErrors, withStore } from "./data-store.ts";
 import { addBackup, addRestore } from "./data-backup.ts";
 import { addPerson } from "./data-person.ts";
 import type { Terminal } from "../../terminal.ts";
@@ -32,10 +22,6 @@ export function addData(
   environment: Environment = process.env,
 ): void {
   const data = program.command("data").addHelpText("after", locationHelp);
-  data.hook("preAction", () => {
-    const warning = findSqliteWarning(environment);
-    if (warning !== undefined) terminal.err(warning);
-  });
   addBackup(data, terminal, environment);
   addRestore(data, terminal, environment);
   addThreadExport(data, terminal, environment);
@@ -80,23 +66,29 @@ function addThreadExport(data: Command, terminal: Terminal, environment: Environ
     });
 }
 
+/** The source of a move is SQLite, whichever database the settings already name. */
+const withoutDatabase = (environment: Environment): Environment =>
+  Object.fromEntries(
+    Object.entries(environment).filter(([name]) => !/^(?:FIELDBOOK_)?DATABASE_URL(?:_FILE)?$/.test(name)),
+  );
+
 function addMove(data: Command, terminal: Terminal, environment: Environment): void {
   data
     .command("move")
     .description("Copy all data from SQLite in FIELDBOOK_DATA to an empty PostgreSQL database; stop the server first")
-    .requiredOption("--to <url>", "postgres://user:password@host:5432/name")
+    .requiredOption("--to <url>", "postgres://user:password@host:5432/name?sslmode=verify-full")
     .action(async ({ to }: { readonly to: string }) => {
-      if (!/^postgres(?:ql)?:\/\//.test(to)) {
-        throw new UserError(`--to takes a URL such as postgres://user:password@host:5432/name; got "${to}".`);
-      }
       const { move, openFieldbookStore } = await loadServer();
+      const { assertDatabaseUrl, assertRenamed, writeStoreRecord } = await import("@fieldbook/server/internal");
+      assertDatabaseUrl("--to", to);
+      assertRenamed(environment);
       const counts = await withUserErrors(async () => {
-        const from = await loadStoreSettings({ ...environment, FIELDBOOK_DATABASE_URL: undefined });
-        return move(
-          from,
-          await loadTargetSettings({ ...environment, FIELDBOOK_DATABASE_URL: to }, terminal),
-          openFieldbookStore,
-        );
+        const { settings: from, id } = await loadExistingStore(withoutDatabase(environment));
+        const target = { ...from, databaseUrl: to };
+        const moved = await move(from, target, openFieldbookStore);
+        // From now on, the SQLite file is out of date, so a server must not start on it.
+        if (id !== undefined) writeStoreRecord(target, id);
+        return moved;
       });
       terminal.out(formatCounts(counts));
       terminal.out(
@@ -157,8 +149,7 @@ function addOwnerLink(data: Command, terminal: Terminal, environment: Environmen
           "FIELDBOOK_URL isn't set. Set it to the handbook's public URL, the same one the server uses.",
         );
       }
-      const settings = await loadTargetSettings(environment, terminal);
-      const ownerLink = await withStoreAt(settings, async (store) => createOwnerLink(store, publicUrl, email));
+      const ownerLink = await withStore(environment, async (store) => createOwnerLink(store, publicUrl, email));
       const intro =
         ownerLink.email === undefined
           ? "This link expires in an hour. The person who opens it joins as an owner"

@@ -1,11 +1,4 @@
-import {
-  avoidTeamData,
-  ignoreOtherApplications,
-  reloadScriptUrl,
-  startPendingServer,
-  startServer,
-  useSqliteIn,
-} from "@fieldbook/server/run";
+import { chooseData, reloadScriptUrl, startPendingServer, startServer, useSqliteIn } from "@fieldbook/server/run";
 import type { PendingSite } from "@fieldbook/server/run";
 import { serve } from "@fieldbook/server/serve";
 import { BuilderProcess, startPreview } from "@fieldbook/site/builder";
@@ -43,16 +36,12 @@ export async function openFiles(folder: string, context: Context): Promise<void>
   await server.close();
 }
 
-async function getOwnEnvironment({ environment, terminal }: Context): Promise<Environment> {
-  const write = (line: string): void => terminal.err(line);
-  return avoidTeamData(await ignoreOtherApplications(environment, "fieldbook open", write), write);
-}
+const getOwnEnvironment = ({ environment, terminal }: Context): Promise<Environment> =>
+  chooseData(environment, (line) => terminal.err(line));
 
 /** A preview's comments are temporary, because real ones would be moved to match drafts. */
-function getPreviewEnvironment(edition: string, dataDir: string, context: Context): Promise<Environment> {
-  const environment = useSqliteIn(dataDir, { ...context.environment, FIELDBOOK_EDITION: resolve(edition) });
-  return ignoreOtherApplications(environment, "fieldbook open", (line) => context.terminal.err(line));
-}
+const getPreviewEnvironment = (edition: string, dataDir: string, { environment }: Context): Environment =>
+  useSqliteIn(dataDir, { ...environment, FIELDBOOK_EDITION: resolve(edition) });
 
 /** Serves the built handbook, with the user's own comments. */
 export async function openBuilt(folder: string, context: Context): Promise<void> {
@@ -86,7 +75,7 @@ export async function openUnbuilt(edition: string | undefined, context: Context)
     const environment =
       edition === undefined
         ? await getOwnEnvironment(context)
-        : await getPreviewEnvironment(edition, join(workDir, "data"), context);
+        : getPreviewEnvironment(edition, join(workDir, "data"), context);
     site = startBuilder(folder, edition, environment);
     const failure = Promise.withResolvers<never>();
     const started = await startPendingServer({ folder, port: context.port }, environment, site, failure.reject);

@@ -1,7 +1,9 @@
 import { connect, freePort, startPostgres } from "@fieldbook/trials";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
+import { createServer } from "node:net";
+import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { fieldbookScript, runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
@@ -10,21 +12,38 @@ const { dir, writeTempFile } = useTempDir();
 const site = dirname(writeTempFile("site/index.html", "<h1>Ours</h1>"));
 const edition = dirname(writeTempFile("edition/edition.yaml", "title: Ours\nowner: Platform group\nbase: fieldbook\n"));
 const repoFile = (path: string): string => join(import.meta.dirname, "../../../../..", path);
+const oldBackup = repoFile("packages/server/src/data/released.dump");
 const postgres = await startPostgres();
 afterAll(() => postgres.stop());
 
-/** Creates another application's database, and returns the settings of a shell that's set up for it. */
+/** Creates another application's database and servers, and returns the settings of a shell that's set up for it. */
 async function createShop() {
   const url = await postgres.newDatabase();
   const client = await connect(url);
   onTestFinished(() => client.end());
   await client.query("create table orders as select 7 as id");
-  const listTables = async () => (await client.query<object>("select relname from pg_stat_user_tables")).rows;
-  const expectUnchanged = async (): Promise<void> => expect(await listTables()).toEqual([{ relname: "orders" }]);
-  return {
-    settings: { FIELDBOOK_DATABASE_URL: url, FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) },
-    expectUnchanged,
+  let connections = 0;
+  const server = createServer((socket) => void (connections++, socket.destroy())).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const expectUnchanged = async (): Promise<void> => {
+    expect((await client.query("select relname from pg_stat_user_tables")).rows).toEqual([{ relname: "orders" }]);
+    expect(connections).toBe(0);
   };
+  const settings = {
+    FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")),
+    DATABASE_URL: url,
+    SMTP_URL: `smtp://${address}`,
+    MAIL_FROM: "shop@example.org",
+    OIDC_DISCOVERY_URL: `http://${address}/.well-known/openid-configuration`,
+    OIDC_CLIENT_ID: "shop",
+    BETTER_AUTH_SECRETS: "not in better-auth's format",
+    BETTER_AUTH_TELEMETRY: "1",
+    BETTER_AUTH_TELEMETRY_ENDPOINT: `http://${address}`,
+  };
+  const telemetry = { OTEL_EXPORTER_OTLP_ENDPOINT: `http://${address}`, OTEL_METRIC_EXPORT_INTERVAL: "100" };
+  return { settings, telemetry, expectUnchanged };
 }
 
 /** Starts a server, and waits until it's open or has exited. */
@@ -34,100 +53,92 @@ async function start(args: readonly string[], settings: NodeJS.ProcessEnv) {
   let output = "";
   let isClosed = false;
   const closed = once(child, "close").then(() => void (isClosed = true));
-  onTestFinished(() => (child.kill(), closed));
+  const stop = () => (child.kill(), closed);
+  onTestFinished(stop);
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output += String(chunk)));
   await vi.waitUntil(() => isClosed || output.includes("Fieldbook is open"), 80_000);
-  return { output, exitCode: child.exitCode, threadsUrl: `http://127.0.0.1:${port}/api/v1/threads` };
+  return { output, stop, exitCode: child.exitCode, threadsUrl: `http://127.0.0.1:${port}/api/v1/threads` };
 }
 
-const accountSettings = { FIELDBOOK_SMTP_URL: "smtp://127.0.0.1", FIELDBOOK_OIDC_CLIENT_ID: "shop" };
+const cloneServer = [repoFile("packages/server/src/main.ts"), "--folder", site];
+const serve = [fieldbookScript, "serve", site];
 
 it.each([
   ["fieldbook open", [fieldbookScript, "open"]],
+  ["an edition's preview", [fieldbookScript, "open", edition]],
   ["npm start", [repoFile("tools/start.mjs")]],
-  ["npm start with a built site", [repoFile("tools/serving/serve-built.ts"), "--folder", site]],
-])("%s keeps comments in SQLite, and leaves the other database alone", async (_name, args) => {
-  const { settings, expectUnchanged } = await createShop();
-  const { output, threadsUrl } = await start(args, { ...settings, ...accountSettings });
-  expect(output).toMatch(/^Using SQLite, .* another application's tables\.$/m);
+  ["a clone's server", cloneServer],
+])("%s leaves the other application alone, and sends no telemetry", async (_name, args) => {
+  const { settings, telemetry, expectUnchanged } = await createShop();
+  const { threadsUrl, stop } = await start(args, { ...settings, ...telemetry });
   expect((await fetch(threadsUrl)).status).toBe(200);
-  expect(existsSync(join(settings.FIELDBOOK_DATA, "fieldbook.sqlite"))).toBe(true);
+  await stop();
   await expectUnchanged();
 });
 
-it("previews an edition with another application's settings", async () => {
+it("serves a team and backs it up, and leaves the other application alone", async () => {
   const { settings, expectUnchanged } = await createShop();
-  const { threadsUrl } = await start([fieldbookScript, "open", edition], { ...settings, ...accountSettings });
-  expect((await fetch(threadsUrl)).status).toBe(200);
+  const { output, threadsUrl, stop } = await start(serve, settings);
+  expect(output).toContain(`The data is in ${settings.FIELDBOOK_DATA}.`);
+  expect((await fetch(threadsUrl)).status).toBe(401);
+  expect((await runFieldbookWith(settings, "data", "backup", "-o", join(dir, "team.backup"))).code).toBe(0);
+  await stop();
   await expectUnchanged();
+});
+
+it("stops a configured team at an old name", async () => {
+  const settings = { ...(await createShop()).settings, FIELDBOOK_URL: "https://handbook.example.org" };
+  const rename = "SMTP_URL is now FIELDBOOK_SMTP_URL";
+  for (const args of [serve, cloneServer]) expect((await start(args, settings)).output).toContain(rename);
+  for (const args of [["audit"], ["restore", oldBackup], ["move", "--to", settings.DATABASE_URL]]) {
+    expect((await runFieldbookWith(settings, "data", ...args)).err).toContain(rename);
+  }
+  expect(readdirSync(settings.FIELDBOOK_DATA)).toEqual([]);
 });
 
 it("names HOME if there's no directory for the data", async () => {
   const settings = { HOME: "", XDG_DATA_HOME: "", FIELDBOOK_DATA: "" };
-  const { output } = await start([repoFile("tools/serving/serve-built.ts"), "--folder", site], settings);
+  const { output } = await start(cloneServer, settings);
   expect(output).toMatch(/^HOME: expected an absolute path.* set FIELDBOOK_DATA/);
 });
 
-it.each([
-  ["fieldbook serve", [fieldbookScript, "serve", site]],
-  ["a clone's server", [repoFile("packages/server/src/main.ts"), "--folder", site]],
-])("%s stops on a bad setting, and shares a database after a warning", async (_name, args) => {
-  const settings = { ...(await createShop()).settings, FIELDBOOK_ACCOUNTS: "off" };
-  for (const bad of [{ FIELDBOOK_DATABASE_URL: "mysql://127.0.0.1/shop" }, accountSettings]) {
-    expect((await start(args, { ...settings, ...bad })).exitCode).toBeGreaterThan(0);
-  }
-  const { output, threadsUrl } = await start(args, settings);
-  expect(output).toContain("Warning: adding Fieldbook's tables");
-  expect((await fetch(threadsUrl)).status).toBe(200);
-  expect(existsSync(join(settings.FIELDBOOK_DATA, "fieldbook.sqlite"))).toBe(false);
-});
-
 it("only marks the data as a team's once fieldbook serve has started", async () => {
-  const { settings } = await createShop();
-  const missingDatabase = { ...settings, FIELDBOOK_DATABASE_URL: `${settings.FIELDBOOK_DATABASE_URL}_missing` };
-  const serve = (given: NodeJS.ProcessEnv) => start([fieldbookScript, "serve", site], given);
-  const marker = join(settings.FIELDBOOK_DATA, "serve", "url");
-  expect((await serve(missingDatabase)).exitCode).toBe(2);
-  expect(existsSync(marker)).toBe(false);
-  writeFileSync(marker, "http://127.0.0.1:4321\n");
-  expect((await serve(missingDatabase)).exitCode).toBe(2);
-  expect(existsSync(marker)).toBe(true);
+  const settings = { FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) };
+  const missingDatabase = { ...settings, FIELDBOOK_DATABASE_URL: `${await postgres.newDatabase()}_missing` };
+  expect((await start(serve, missingDatabase)).exitCode).toBe(2);
+  expect(existsSync(join(settings.FIELDBOOK_DATA, "serve", "url"))).toBe(false);
+  expect((await start(serve, settings)).exitCode).toBeNull();
 });
 
-it("verifies a claim without adding tables to any database", async () => {
-  const { settings, expectUnchanged } = await createShop();
-  const args = ["verify", "a-freeze-bounds-the-overrun", "--json", "--threads", "1"];
-  const withShop = await runFieldbookWith({ ...settings, ...accountSettings }, ...args);
-  expect(withShop).toMatchObject({
-    code: 0,
-    err: expect.stringMatching(/weren't replayed.*another application's/) as string,
-  });
-  await expectUnchanged();
-
-  const emptyUrl = await postgres.newDatabase();
-  const { out } = await runFieldbookWith({ FIELDBOOK_DATABASE_URL: emptyUrl }, ...args);
-  expect(JSON.parse(out)).toMatchObject([{ disputes: [] }]);
-  const client = await connect(emptyUrl);
-  onTestFinished(() => client.end());
-  expect((await client.query("select from pg_stat_user_tables")).rows).toEqual([]);
-});
-
-it("stops a data command that has nothing to read, and warns in one that sets up a database", async () => {
-  const { settings, expectUnchanged } = await createShop();
-  for (const args of [["audit"], ["backup", "-o", join(dir, "shop.backup")]]) {
+it("adds no tables in a command that needs existing data, and keeps a good backup", async () => {
+  const { settings: shop, expectUnchanged } = await createShop();
+  const settings = { FIELDBOOK_DATABASE_URL: shop.DATABASE_URL, FIELDBOOK_URL: "http://127.0.0.1:4321" };
+  const backup = writeTempFile("good.backup", readFileSync(oldBackup));
+  const backUp = ["backup", "--force", "-o", backup];
+  const exportAll = ["export", "-f", "json", "-o", join(dir, "threads.json")];
+  for (const args of [backUp, exportAll, ["audit"], ["person", "ada@example.org"], ["owner-link"]]) {
     const result = await runFieldbookWith(settings, "data", ...args);
-    expect(result).toMatchObject({ code: 2, err: expect.stringContaining("another application's tables") as string });
+    expect(result).toMatchObject({ code: 2, err: expect.stringContaining("There's no data in") as string });
   }
+  const verified = await runFieldbookWith(settings, "verify", "a-freeze-bounds-the-overrun", "--threads", "1");
+  expect(verified).toMatchObject({ code: 0, err: expect.stringContaining("weren't replayed") as string });
   await expectUnchanged();
 
-  const warned = { code: 0, err: expect.stringContaining("Warning: adding Fieldbook's tables") as string };
-  const backup = repoFile("packages/server/src/data/released.dump");
-  expect(await runFieldbookWith(settings, "data", "restore", backup)).toMatchObject(warned);
-  const newServer = { ...(await createShop()).settings, FIELDBOOK_URL: "http://127.0.0.1:4321" };
-  expect(await runFieldbookWith(newServer, "data", "owner-link")).toMatchObject(warned);
+  const emptyServer = { FIELDBOOK_DATA: shop.FIELDBOOK_DATA };
+  await (await start(cloneServer, emptyServer)).stop();
+  expect((await runFieldbookWith(emptyServer, "data", ...backUp)).err).toContain("wasn't replaced");
+  expect(readFileSync(backup)).toEqual(readFileSync(oldBackup));
+});
 
-  const sqlite = { FIELDBOOK_DATA: join(dir, "to-move") };
+it("follows a team to PostgreSQL with move, and back with a restore", async () => {
+  const sqlite = { FIELDBOOK_DATA: mkdtempSync(join(dir, "data-")) };
+  const moved = { ...sqlite, FIELDBOOK_DATABASE_URL: await postgres.newDatabase() };
+  const backup = join(mkdtempSync(join(dir, "backups-")), "moved.backup");
+  await (await start(serve, sqlite)).stop();
+  expect((await runFieldbookWith(sqlite, "data", "move", "--to", moved.FIELDBOOK_DATABASE_URL)).code).toBe(0);
+  expect((await start(serve, sqlite)).output).toContain("Set FIELDBOOK_DATABASE_URL");
+  expect((await runFieldbookWith(sqlite, "data", "backup", "-o", backup)).code).toBe(2);
+  expect((await runFieldbookWith(moved, "data", "backup", "-o", backup)).code).toBe(0);
   expect((await runFieldbookWith(sqlite, "data", "restore", backup)).code).toBe(0);
-  const target = (await createShop()).settings.FIELDBOOK_DATABASE_URL;
-  expect(await runFieldbookWith(sqlite, "data", "move", "--to", target)).toMatchObject(warned);
+  expect((await start(serve, sqlite)).exitCode).toBeNull();
 });

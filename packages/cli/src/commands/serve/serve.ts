@@ -1,12 +1,20 @@
 import { shippedSite } from "@fieldbook/lab/installation";
-import { readAllSettings, readSettings, startServer } from "@fieldbook/server/run";
+import {
+  checkStore,
+  createSettingReader,
+  findUnrenamed,
+  isUnrecordedTeam,
+  readAllSettings,
+  readSettings,
+  startServer,
+  warnIfUnwritable,
+} from "@fieldbook/server/run";
 import type { ReloadableServer } from "@fieldbook/server/run";
 import { listenWith } from "@fieldbook/server/serve";
-import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import type { AddCommand, Environment } from "../../command-line.ts";
 import { listEditionDirs } from "../../edition-dirs.ts";
-import { assertServerNode, findSqliteWarning } from "../../requirements.ts";
+import { assertServerNode, findSqliteBug } from "../../requirements.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { withUserErrors } from "../data/data-store.ts";
@@ -22,7 +30,6 @@ import {
   createStateDir,
   locateState,
   lockState,
-  readState,
   writeState,
 } from "./server-state.ts";
 import { choosePort, findSiteSource } from "./site-source.ts";
@@ -61,9 +68,8 @@ export const addServe: AddCommand = (program, terminal, _exitStatus, environment
     .addHelpText("after", help)
     .action(async (dir: string | undefined, options: ServeOptions) => {
       assertServerNode("The team server");
-      const warning = findSqliteWarning(environment);
-      if (warning !== undefined) terminal.err(warning);
       const plan = await withUserErrors(() => planServer(dir, options, environment));
+      for (const warning of listWarnings(environment)) terminal.err(`Warning: ${warning}\n`);
       const unlock = lockState(plan.environment);
       // It starts before the first build, so that an edit during that build isn't missed.
       const watcher = new EditionWatcher(plan.edition);
@@ -73,6 +79,18 @@ export const addServe: AddCommand = (program, terminal, _exitStatus, environment
       });
     });
 };
+
+function listWarnings(environment: Environment): readonly string[] {
+  const { dataDir, databaseUrl } = readSettings(environment);
+  const warnings: string[] = [];
+  const sqliteBug = databaseUrl === undefined ? findSqliteBug() : undefined;
+  if (sqliteBug !== undefined) warnings.push(`backups won't run while this server does. ${sqliteBug}`);
+  // A team on loopback isn't stopped by an old name, so it's told on its first start after the upgrade.
+  const ignored = isUnrecordedTeam(dataDir) ? findUnrenamed(environment).join(", ") : "";
+  if (ignored !== "")
+    warnings.push(`ignoring ${ignored}. If a setting is this team's, put FIELDBOOK_ before its name.`);
+  return warnings;
+}
 
 /** Finds every problem that it can before the build, which takes a while and replaces the site. */
 async function planServer(
@@ -87,6 +105,7 @@ async function planServer(
   }
   await (await listenWith(() => new Response(null, { status: 503 }), { host, port })).close();
   assertSameEdition(given, edition ?? (built === shippedSite ? undefined : built));
+  await checkStore(given, createSettingReader(given)("FIELDBOOK_ACCOUNTS") !== "off");
   createStateDir(given, built === undefined ? listEditionDirs(edition) : [built]);
   const defaults = addTeamDefaults(given, `http://${loopbackHosts.get(host)}:${port}`);
   const environment = { ...defaults, FIELDBOOK_EDITION: edition };
@@ -103,18 +122,17 @@ async function listen(
   { built, edition, address, environment }: Plan,
   terminal: Terminal,
 ): Promise<ReloadableServer & { url: string }> {
-  if (built === undefined) writeState(environment, "edition", edition === undefined ? "" : resolve(edition));
-  else if (built !== shippedSite) writeState(environment, "edition", resolve(built));
   const { dataDir, databaseUrl, publicUrl } = readSettings(environment);
-  const isFirstStart = readState(environment, "url") === undefined;
-  writeState(environment, "url", publicUrl!);
   const buildEdition = edition === undefined ? undefined : createCopyBuilder(edition, resolve(address.folder));
-  const buildOptions = { rebuildsSite: built === undefined, buildEdition };
-  const started = await startServer(address, environment, buildOptions).catch((error: unknown) => {
+  const buildOptions = { rebuildsSite: built === undefined, buildEdition, isTeamServer: true };
+  const started = await startServer(address, environment, buildOptions);
+  const source = built ?? edition;
+  const saveState = (): void => {
     // This file marks the data as a team's, which hides the user's own comments from `fieldbook open`.
-    if (isFirstStart) rmSync(locateState(environment, "url"));
-    throw error;
-  });
+    writeState(environment, "url", publicUrl!);
+    if (built !== shippedSite) writeState(environment, "edition", source === undefined ? "" : resolve(source));
+  };
+  warnIfUnwritable(saveState, (text) => terminal.err(`${text}\n`));
   terminal.out(`The data is in ${databaseUrl === undefined ? dataDir : "PostgreSQL"}.\n`);
   return { ...started, url: started.server.url };
 }

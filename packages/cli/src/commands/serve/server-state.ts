@@ -1,24 +1,27 @@
 /** The files that `fieldbook serve` keeps in the `serve` directory next to the database. */
-import { createSettingReader, readSettings } from "@fieldbook/server/run";
+import {
+  createSettingReader,
+  locateStateFile,
+  readSettings,
+  readStateFile,
+  writeStateFile,
+} from "@fieldbook/server/run";
+import type { StateEntry } from "@fieldbook/server/run";
 import { randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, realpathSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import type { Environment } from "../../command-line.ts";
-import { addLines, writeFile } from "../../files.ts";
+import { addLines } from "../../files.ts";
 import { UserError } from "../../terminal.ts";
 
-type Entry = "edition" | "lock" | "secret" | "site" | "url";
+export const locateState = (environment: Environment, entry: StateEntry): string =>
+  locateStateFile(readSettings(environment).dataDir, entry);
 
-export const locateState = (environment: Environment, entry: Entry): string =>
-  join(readSettings(environment).dataDir, "serve", entry);
+export const readState = (environment: Environment, entry: StateEntry): string | undefined =>
+  readStateFile(readSettings(environment).dataDir, entry);
 
-export function readState(environment: Environment, entry: Entry): string | undefined {
-  const file = locateState(environment, entry);
-  return existsSync(file) ? readFileSync(file, "utf8").trim() || undefined : undefined;
-}
-
-export const writeState = (environment: Environment, entry: Entry, value: string): void =>
-  writeFile(locateState(environment, entry), `${value}\n`, true, 0o600);
+export const writeState = (environment: Environment, entry: StateEntry, value: string): void =>
+  writeStateFile(readSettings(environment).dataDir, entry, value);
 
 /** Follows symlinks in the part of a path that exists. */
 const toRealPath = (path: string): string =>

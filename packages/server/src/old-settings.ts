@@ -1,0 +1,114 @@
+/**
+ * Up to 0.10.0, the database, mail, and SSO settings had no prefix. Those names are usually another application's, so
+ * they configure nothing. They only stop a command that would otherwise go on without a team's data or settings.
+ */
+import { isUserError } from "@fieldbook/kernel";
+import { isPostgresUrl, withoutPassword } from "./data/database-url.ts";
+import { createSettingReader, readRawSetting, readSettings, SettingsError } from "./settings.ts";
+import type { Environment } from "./settings.ts";
+import { findStore, hasStoreRecord, isUnrecordedTeam } from "./team-store.ts";
+
+const databaseNames = ["DATABASE_URL", "DATABASE_URL_FILE"];
+
+const ssoNames = [
+  "OIDC_DISCOVERY_URL",
+  "OIDC_CLIENT_ID",
+  "OIDC_CLIENT_SECRET",
+  "OIDC_CLIENT_SECRET_FILE",
+  "OIDC_ISSUER",
+  "OIDC_DOMAINS",
+  "OIDC_DEFAULT_ROLE",
+  "OIDC_ROLES",
+  "OIDC_ROLE_CLAIM",
+  "OIDC_SCOPES",
+  "OIDC_SESSION_HOURS",
+];
+
+export const oldNames: readonly string[] = [
+  ...databaseNames,
+  "DATABASE_CONNECTIONS",
+  "SMTP_URL",
+  "SMTP_URL_FILE",
+  "MAIL_FROM",
+  ...ssoNames,
+];
+
+/** Lists the old names that are set without their new name. A secret's two forms stand in for each other. */
+export function findUnrenamed(environment: Environment, names = oldNames): readonly string[] {
+  const isSet = (name: string): boolean => readRawSetting(environment, name) !== undefined;
+  return names.filter((name) => {
+    const newName = `FIELDBOOK_${name.replace(/_FILE$/, "")}`;
+    return isSet(name) && !isSet(newName) && !isSet(`${newName}_FILE`);
+  });
+}
+
+const listRenames = (names: readonly string[]): string =>
+  names.map((name) => `\n  ${name} is now FIELDBOOK_${name}`).join("");
+
+const describeClearing = (names: readonly string[]): string =>
+  `put this before the command: ${names.map((name) => `${name}=`).join(" ")}`;
+
+/**
+ * A public URL shows that the environment was written for Fieldbook. So does single sign-on, for its own settings, where
+ * a forgotten limit would let the wrong people in.
+ *
+ * @throws SettingsError that lists the renames. This connects to nothing.
+ */
+export function assertRenamed(environment: Environment): void {
+  const isSet = (name: string): boolean => readRawSetting(environment, name) !== undefined;
+  if (!isSet("FIELDBOOK_URL") && !isSet("FIELDBOOK_OIDC_DISCOVERY_URL")) return;
+  const names = findUnrenamed(environment, isSet("FIELDBOOK_URL") ? oldNames : ssoNames);
+  if (names.length === 0) return;
+  throw new SettingsError(
+    [
+      `These settings have new names, and the old ones no longer work:${listRenames(names)}`,
+      "Rename them. With Compose, also replace your compose.yaml with this release's.",
+      `If they're another application's, remove them from Fieldbook's environment, or ${describeClearing(names)}`,
+    ].join("\n"),
+  );
+}
+
+/** Returns the PostgreSQL database that 0.10.0 would have used. */
+function readOldDatabaseUrl(environment: Environment): string | undefined {
+  const url = createSettingReader(environment, ["DATABASE_URL"])("DATABASE_URL");
+  return url !== undefined && isPostgresUrl(url) ? url : undefined;
+}
+
+/** Returns the reason not to leave the database in `DATABASE_URL` behind, if there is one. This only reads it. */
+async function findReasonToStop(environment: Environment): Promise<string | undefined> {
+  let url: string | undefined;
+  try {
+    url = readOldDatabaseUrl(environment);
+    if (url === undefined) return undefined;
+    const store = await (await import("./data/inspect-store.ts")).inspectOldDatabase(url);
+    // Up to 0.9.0, several commands left empty tables in other applications' databases.
+    if (store === undefined || !(store.hasAccounts || store.hasContent)) return undefined;
+    return `The database in DATABASE_URL (${withoutPassword(url)}) has Fieldbook's threads or accounts.`;
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    const { message, code } = (error.cause ?? error) as NodeJS.ErrnoException;
+    const name = url === undefined ? "" : ` (${withoutPassword(url)})`;
+    return `The database in DATABASE_URL${name} may have Fieldbook's data from an earlier release, but it can't be read (${message || (code ?? "unknown")}).`;
+  }
+}
+
+/**
+ * Looks at the database in `DATABASE_URL` until this release has started on the data directory's SQLite file. An older
+ * file proves nothing, because `open` and `data move` leave one next to a team that uses PostgreSQL.
+ *
+ * @throws SettingsError if that database has Fieldbook's data, or can't be read.
+ */
+export async function assertNoDataLeftBehind(environment: Environment): Promise<void> {
+  const names = findUnrenamed(environment, databaseNames);
+  const { dataDir } = readSettings(environment);
+  if (names.length === 0 || hasStoreRecord(dataDir)) return;
+  if (!isUnrecordedTeam(dataDir) && (await findStore({ dataDir }))?.supportsId === true) return;
+  const reason = await findReasonToStop(environment);
+  if (reason === undefined) return;
+  throw new SettingsError(
+    [
+      `${reason} To keep using it, rename the setting:${listRenames(names)}`,
+      `If it's another application's, or to use SQLite instead, ${describeClearing(names)}`,
+    ].join("\n"),
+  );
+}
