@@ -15,7 +15,7 @@ describe("settings", () => {
     expect(
       readSettings({
         FIELDBOOK_DATA: "/var/lib/fieldbook",
-        FIELDBOOK_DATABASE_URL: "postgres://a:b@db/fieldbook",
+        FIELDBOOK_DATABASE_URL: "postgres://a:b@db/fieldbook?sslmode=disable",
         FIELDBOOK_DATABASE_CONNECTIONS: "20",
         FIELDBOOK_URL: "https://handbook.example.org/",
         FIELDBOOK_FRAMED_BY: "https://Wiki.example.org:443/; http://localhost:8080,",
@@ -24,7 +24,7 @@ describe("settings", () => {
       }),
     ).toEqual({
       dataDir: "/var/lib/fieldbook",
-      databaseUrl: "postgres://a:b@db/fieldbook",
+      databaseUrl: "postgres://a:b@db/fieldbook?sslmode=disable",
       connections: 20,
       publicUrl: "https://handbook.example.org",
       framedBy: ["https://wiki.example.org", "http://localhost:8080"],
@@ -36,8 +36,10 @@ describe("settings", () => {
     const dir = mkdtempSync(join(tmpdir(), "fieldbook-settings-"));
     onTestFinished(() => rmSync(dir, { recursive: true }));
     const file = join(dir, "database");
-    writeFileSync(file, "postgres://a:b@db/fieldbook\n");
-    expect(readSettings({ FIELDBOOK_DATABASE_URL_FILE: file }).databaseUrl).toBe("postgres://a:b@db/fieldbook");
+    writeFileSync(file, "postgres://a:b@db/fieldbook?sslmode=disable\n");
+    expect(readSettings({ FIELDBOOK_DATABASE_URL_FILE: file }).databaseUrl).toBe(
+      "postgres://a:b@db/fieldbook?sslmode=disable",
+    );
     expect(() => readSettings({ FIELDBOOK_DATABASE_URL_FILE: file, FIELDBOOK_DATABASE_URL: "x" })).toThrow("not both");
     expect(() => readSettings({ FIELDBOOK_DATABASE_URL_FILE: `${file}2` })).toThrow(
       /^FIELDBOOK_DATABASE_URL_FILE: .* can't be read/,

@@ -191,9 +191,7 @@ export function readTeamSettings(environment: Environment, publicUrl: string | u
       (name) => get(name) !== undefined,
     );
     if (dependent === undefined) return settings;
-    throw new SettingsError(
-      `FIELDBOOK_OIDC_DISCOVERY_URL is not set, but ${dependent} requires it. If that's another application's, unset it.`,
-    );
+    throw new SettingsError(`FIELDBOOK_OIDC_DISCOVERY_URL is not set, but ${dependent} requires it.`);
   }
   if (!/^https?:$/.test(URL.parse(discoveryUrl)?.protocol ?? "")) {
     throw new SettingsError("FIELDBOOK_OIDC_DISCOVERY_URL: expected a URL that starts with https://.");
