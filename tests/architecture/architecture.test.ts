@@ -131,9 +131,10 @@ describe("a violation is detected", () => {
       { path: "packages/kernel/src/index.ts", text: 'import { a } from "undeclared/inside";\n' },
       { path: "packages/kernel/src/internal.ts", text: "" },
       { path: "packages/kernel/src/printable.ts", text: "" },
+      { path: "packages/kernel/src/verdict.ts", text: "" },
     ]).filter(({ path }) => path.startsWith("packages/kernel/"));
     expect(problems.map(({ says }) => says)).toEqual([
-      'exports should be {".":"./src/index.ts","./internal":"./src/internal.ts","./printable":"./src/printable.ts"}',
+      'exports should be {".":"./src/index.ts","./internal":"./src/internal.ts","./printable":"./src/printable.ts","./verdict":"./src/verdict.ts"}',
       '"undeclared" is imported but not declared in packages/kernel/package.json',
       '"idle" is declared but never imported',
     ]);

@@ -26,8 +26,8 @@ export const workspaces: readonly Workspace[] = [
   library("harness", [], { ...internal, "./traffic": "./src/traffic/index.ts" }),
   // For tests only: runs the real programs that snippets are written for.
   library("trials", ["harness"]),
-  // Simulations import `internal`, so keeping `printable` out of it lets that file change without invalidating evidence.
-  library("kernel", [], { ...internal, "./printable": "./src/printable.ts" }),
+  // Simulations import `internal`, so keeping the other two out of it lets them change without invalidating evidence.
+  library("kernel", [], { ...internal, "./printable": "./src/printable.ts", "./verdict": "./src/verdict.ts" }),
   library("schema", ["kernel"], internal),
   library("check", ["kernel"]),
   library("engine", ["kernel", "check"]),

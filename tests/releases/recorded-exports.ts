@@ -16,7 +16,7 @@ export const recordsExports = (release: string): boolean => compareReleases(rele
 
 /** These can change in any release, as CONTRIBUTING.md says. */
 const isUnstable = (entryPoint: string): boolean =>
-  entryPoint.split("/").includes("internal") || entryPoint === "@fieldbook/kernel/printable";
+  entryPoint.split("/").includes("internal") || entryPoint.startsWith("@fieldbook/kernel/");
 
 function listEntryPoints(checkout: string): readonly string[] {
   const workspaces = ["book", ...readdirSync(join(checkout, "packages")).map((name) => join("packages", name))];

@@ -74,7 +74,7 @@ export function createApp(
       : context.text("NUL characters aren't allowed in a URL.\n", 400);
   });
 
-  const sendFile = async (context: Context): Promise<Response> => {
+  const sendFile = async (context: Context<Env, string>): Promise<Response> => {
     const { pathname, search } = new URL(context.req.url);
     // The site can be replaced during any `await`, so there's none between finding a file and opening it.
     const pageAdditions = await additions?.();
