@@ -34,11 +34,10 @@ test("agrees with a brute-force search, wherever the chunks are split", { timeou
         const at = cut % (text.length + 1);
         const { verdict } = await checkRegisterStream([text.slice(0, at), text.slice(at)]);
         counts[verdict] += 1;
-        const hasResults = history.some(
-          ({ f, outcome, output }) => f === "read" && outcome === "ok" && output !== undefined,
-        );
-        const expected = hasOrder(history, models.register, precedesInRealTime) ? "holds" : "violated";
-        expect(verdict).toBe(hasResults ? expected : "unknown");
+        const reads = history.filter(({ f, outcome }) => f === "read" && outcome === "ok");
+        const hasResults = reads.length > 0 && reads.every(({ output }) => output !== undefined);
+        const withoutViolation = hasResults ? "holds" : "unknown";
+        expect(verdict).toBe(hasOrder(history, models.register, precedesInRealTime) ? withoutViolation : "violated");
       },
     ),
     { numRuns: runs, seed: 21 },

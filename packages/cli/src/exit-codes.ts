@@ -23,10 +23,20 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
   },
   campaign: verdict,
   "campaign merge": verdict,
-  shrink: { ...defaultCodes, 0: "no run failed, so there was nothing to shrink", 1: "found a counterexample" },
+  shrink: {
+    ...defaultCodes,
+    0: "no run failed, so there was nothing to shrink",
+    1: "found a counterexample",
+    2: unknown,
+  },
   replay: verdict,
   docs: { ...defaultCodes, 1: "no section matches the question" },
-  mutants: { ...defaultCodes, 0: "every mutant was caught", 1: "a mutant wasn't caught" },
+  mutants: {
+    ...defaultCodes,
+    0: "every mutant was caught",
+    1: "a mutant wasn't caught",
+    2: "a system without mutants, invalid input, or an internal error",
+  },
   probe: {
     0: "every case ran, and any findings are accepted or only for review",
     1: "a new finding",
@@ -47,7 +57,7 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
   simulate: {
     0: "success",
     1: "with --weak-spots, found a weak spot or an overload",
-    2: `${badInput}; with --weak-spots, also an incomplete search that found nothing, or a graph with no capacities`,
+    2: `${badInput}; with --weak-spots, also an incomplete search that found nothing, or a guessed load or capacity`,
   },
   whatif: {
     0: "the service meets its objective",

@@ -4,6 +4,7 @@ import type { Value } from "../history.ts";
 import { register } from "../models/register.ts";
 import { RegisterStream } from "../register-stream.ts";
 import type { StreamedEvent } from "../register-stream.ts";
+import { recordResultsHint } from "../verdicts/coverage.ts";
 import { grouped } from "../verdict.ts";
 import type { SearchOptions } from "../verdict.ts";
 import type { HistoryEvent } from "./event.ts";
@@ -67,6 +68,9 @@ export async function checkRegisterStream(
   if (says === undefined && !hasResults) {
     return { verdict: "unknown", says: "Nothing to check: no read returned a result.", operations };
   }
+  if (says === undefined && reader.lacksResults) {
+    return { verdict: "unknown", says: `Not every successful read has a result. ${recordResultsHint}`, operations };
+  }
   return says === undefined ? { verdict: "holds", operations } : { verdict: "violated", says, operations };
 }
 
@@ -78,6 +82,7 @@ class LineReader {
   #lines = 0;
   says: string | undefined;
   hasResults = false;
+  lacksResults = false;
 
   constructor({ initial = null, keyed = false }: StreamOptions) {
     this.#registers = new RegisterStream(initial);
@@ -131,6 +136,7 @@ class LineReader {
       ? splitKey(this.#model, "write", explicitKey, rawValue, location)
       : { key: explicitKey, value: undefined };
     if (kind === "ok" && !isWrite && value !== undefined) this.hasResults = true;
+    if (kind === "ok" && !isWrite && value === undefined) this.lacksResults = true;
     this.says = this.#registers.add({
       type: kind as StreamedEvent["type"],
       process,

@@ -22,6 +22,12 @@ const unknownCases: readonly (readonly [name: string, text: string, says: string
   ],
   ["every transaction failed", operation("txn", "[[:append 1 1]]", "", "fail"), "no operation succeeded"],
   ["the results are in another field", write + operation("read", "nil", ":result 2"), "No read has a result"],
+  [
+    "one result is in another field",
+    write + read("1") + operation("read", "nil", ":result 2"),
+    "Not every successful read",
+  ],
+  ["one read has no result", write + read("1") + operation("read", "nil", ""), "Not every successful read"],
   ["no ID has a value", operation("generate", "nil", ":id 1"), "no ID was generated"],
   [
     "a session has a cas",
@@ -53,7 +59,6 @@ const warningCases: readonly (readonly [text: string, warning: string, question?
     '{"ClientId": 0, "Input": {"op": "put", "key": "a", "value": "1", "version": 3}, "Call": 1, "Return": 2}',
     "Ignored fields: input.version.",
   ],
-  [write + read("1") + operation("read", "nil", ""), "Not checked: 1 successful read operation with no result."],
   [operation("add", "1", ":value 7") + read("1"), "Skipped results of add, which the model doesn't check: 1."],
   [operation("acquire", "nil", ":value false"), "Skipped results of acquire, which the model doesn't check: 1."],
   [write + operation("read", "nil", ':value 1, :time "noon"'), "Not every event has a valid index or time"],
@@ -93,6 +98,9 @@ it.each([
 
 it("doesn't pass a stream that has no reads or has unmatched events", async () => {
   expect(await checkRegisterStream([write])).toMatchObject({ verdict: "unknown" });
+  expect(await checkRegisterStream([write, read("1")])).toMatchObject({ verdict: "holds" });
+  const misplaced = operation("read", "nil", ":result 2");
+  expect(await checkRegisterStream([write, read("1"), misplaced])).toMatchObject({ verdict: "unknown" });
   const unmatched = "{:process 1, :type :ok, :f :read, :value 9}";
   await expect(checkRegisterStream([write, unmatched])).rejects.toThrow(
     "Line 3: process 1 completes an operation it never invoked",

@@ -6,7 +6,7 @@ import { grouped } from "../verdict.ts";
 /** The parts of a history that couldn't affect its verdict. */
 export interface Coverage {
   readonly warnings: readonly string[];
-  /** Set if a pass would mean nothing. It explains why. */
+  /** Set if a pass wouldn't cover the whole history. It explains why. */
   readonly vacuousReason?: string;
 }
 
@@ -25,6 +25,9 @@ const blindWrites = new Set([
   "enqueue",
   "push",
 ]);
+
+export const recordResultsHint =
+  'Put the result in "value", or in "output" if each record is a whole operation. Record null if there was no value, and "info" if the result is unknown.';
 
 const noReads = "No read succeeded, so there are no results to compare with the writes.";
 
@@ -50,7 +53,9 @@ export function computeCoverage(history: History): Coverage {
   const warnings = [
     `Not checked: ${grouped(missingResults.length)} successful ${names} ${missingResults.length === 1 ? "operation" : "operations"} with no result.`,
   ];
-  if (missingResults.length < successfulQueries.length) return { warnings };
-  const fix = 'Put the result in "value", or in "output" if each record is a whole operation.';
-  return { warnings, vacuousReason: `No ${names} has a result, so there's nothing to compare with the model. ${fix}` };
+  const problem =
+    missingResults.length < successfulQueries.length
+      ? `Not every successful ${names} has a result to compare with the model.`
+      : `No ${names} has a result, so there's nothing to compare with the model.`;
+  return { warnings, vacuousReason: `${problem} ${recordResultsHint}` };
 }

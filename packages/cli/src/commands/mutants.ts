@@ -7,7 +7,7 @@ import type { Command } from "commander";
 import { parseInteger } from "../numbers.ts";
 import type { ExitStatus } from "../command-line.ts";
 import type { Terminal } from "../terminal.ts";
-import { createProgressLine } from "../terminal.ts";
+import { createProgressLine, UserError } from "../terminal.ts";
 import { checkSystemName } from "./system-options.ts";
 
 interface MutantsOptions {
@@ -53,6 +53,12 @@ export function addMutants(program: Command, terminal: Terminal, exitStatus: Exi
       names.forEach(checkSystemName);
       const selected = names.length === 0 ? systems : await Promise.all(names.map((name) => loadWatched(name)));
       for (const name of names.filter(isFile)) await refuseWhatOutlivesRuns(name, {}, 1);
+      const untestable = selected.find(({ mutants }) => mutants.length === 0);
+      if (untestable !== undefined) {
+        throw new UserError(
+          `${untestable.id} has no mutants, so there's nothing to search for. Add a known bug to its "mutants".`,
+        );
+      }
       const progress = createProgressLine(terminal);
       const rows: Row[] = [];
       for (const system of selected) {

@@ -11,6 +11,7 @@ import { UserError, formatVerdict } from "../terminal.ts";
 import type { ReplayEdits } from "./edit-replay.ts";
 import { readSavedTest } from "./test/saved-test.ts";
 import { applyEdits, listFaults, buildComparisonPlan, formatComparison } from "./edit-replay.ts";
+import { getExitCode } from "./property-verdict.ts";
 
 interface ReplayOptions extends ReplayEdits {
   readonly system?: string;
@@ -68,7 +69,7 @@ export function addReplay(program: Command, terminal: Terminal, exitStatus: Exit
         options.beside === undefined
           ? undefined
           : system.run(buildComparisonPlan(system, plan, options.beside), saved.seed, { record: true });
-      exitStatus.code = result.verdict === "violated" ? 1 : result.verdict === "unknown" ? 2 : 0;
+      exitStatus.code = getExitCode(result.verdict);
       const timeline = result.verdict === "violated" ? tellStory(system, result) : undefined;
       if (options.json === true) {
         const { verdict, property, run } = result;

@@ -22,6 +22,7 @@ import { formatSparkline } from "../sparkline.ts";
 import type { Terminal } from "../terminal.ts";
 import { UserError, formatVerdict } from "../terminal.ts";
 import { createUnknownNameError } from "../unknown-name.ts";
+import { getExitCode } from "./property-verdict.ts";
 
 interface RunOptions {
   readonly param?: Readonly<Record<string, string>>;
@@ -72,7 +73,7 @@ export function addRun(program: Command, terminal: Terminal, exitStatus: ExitSta
       const estimates = estimateMetrics(experiment, values, seed, result, runs);
       if (options.exitCode === true) {
         const verdicts = Object.values(result.verdicts).map(({ verdict }) => verdict);
-        exitStatus.code = verdicts.includes("violated") ? 1 : verdicts.includes("unknown") ? 2 : 0;
+        exitStatus.code = getExitCode(...verdicts);
       }
       if (options.json === true) {
         terminal.out(

@@ -14,6 +14,7 @@ import { toCounterexample, saveCounterexample } from "./save-counterexample.ts";
 import type { SystemOptions } from "./system-options.ts";
 import { addSystemOptions, checkSystemName, readSettings } from "./system-options.ts";
 import { readSavedTest } from "./test/saved-test.ts";
+import { getExitCode, summarizeRuns } from "./property-verdict.ts";
 
 interface ShrinkCommandOptions extends SystemOptions {
   readonly bin?: string;
@@ -55,9 +56,12 @@ export function addShrink(program: Command, terminal: Terminal, exitStatus: Exit
     const settings = readSettings(system, options);
     const budget = parseInteger("--budget", options.budget, 1, 10_000_000);
     if (options.save !== undefined) assertWritable(options.save, options.force === true);
-    const shrunk = findSmallest(system, settings, options, budget);
+    const { shrunk, unknown } = findSmallest(system, settings, options, budget);
     if (shrunk === undefined) {
-      terminal.out(`${formatVerdict("holds")}: nothing to shrink; no run violates a property.\n`);
+      const verdict = summarizeRuns({ violated: 0, unknown });
+      const undecided = unknown > 0 ? `, but ${pluralize(unknown, "run")} had no verdict` : "";
+      terminal.out(`${formatVerdict(verdict)}: nothing to shrink; no run violates a property${undecided}.\n`);
+      exitStatus.code = getExitCode(verdict);
       return;
     }
     exitStatus.code = 1;
@@ -82,14 +86,15 @@ function findSmallest(
   settings: SystemSettings,
   options: ShrinkCommandOptions,
   budget: number,
-): ShrinkResult | undefined {
+): { readonly shrunk?: ShrinkResult; readonly unknown: number } {
   if (options.seed !== undefined) {
     const result = runSystem(system, { ...settings, seed: parseInteger("--seed", options.seed, 0, maxSeed) });
-    return result.verdict === "violated" ? shrink(system, result, { budget }) : undefined;
+    const unknown = result.verdict === "unknown" ? 1 : 0;
+    return result.verdict === "violated" ? { shrunk: shrink(system, result, { budget }), unknown } : { unknown };
   }
   const runs = parseInteger("--runs", options.runs, 1, 100_000_000);
-  const { found } = searchSeeds(system, settings, 1, runs);
-  return found === undefined ? undefined : shrinkSmallest(system, settings, found, { budget });
+  const { found, unknown } = searchSeeds(system, settings, 1, runs);
+  return found === undefined ? { unknown } : { shrunk: shrinkSmallest(system, settings, found, { budget }), unknown };
 }
 
 function describe(system: System, shrunk: ShrinkResult, timeline: Timeline): string {

@@ -54,7 +54,6 @@ export function addSimulate(program: Command, terminal: Terminal, exitStatus: Ex
     )
     .option("--budget <number>", "with --weak-spots, stop after this many simulation events (default: 500 million)")
     .option("--threads <number>", "with --weak-spots, the number of worker threads (default: one per core)")
-    .option("--strict", "with --weak-spots, exit 2 if the declared timeline is too costly to run")
     .option("--json", "print the results as JSON")
     .option("--no-series", "with --json, leave out the time series")
     .option("--format <format>", graphExportFormats.map(({ id }) => id).join(", "))
@@ -99,7 +98,7 @@ function assertCompatible(command: Command, options: SimulateOptions): void {
     throw new UserError("--start needs --format otlp or otlp-metrics.");
   if (options.hideIncidents === true && format !== "otlp") throw new UserError("--hide-incidents needs --format otlp.");
   if (!series && json !== true) throw new UserError("--no-series needs --json.");
-  const unused = weakSpots === true ? ["seed", "runs", "against", "format", "output"] : ["budget", "threads", "strict"];
+  const unused = weakSpots === true ? ["seed", "runs", "against", "format", "output"] : ["budget", "threads"];
   const ignoredOption = unused.find((name) => command.getOptionValueSource(name) === "cli");
   if (ignoredOption === undefined) return;
   throw new UserError(

@@ -9,6 +9,8 @@ export interface FeedbackResult {
   readonly found: SystemRun | undefined;
   readonly runs: number;
   readonly events: number;
+  /** The number of runs without a verdict. */
+  readonly unknown: number;
   /** The number of distinct states reached, based on each node's `view`. */
   readonly situations: number;
   /** The number of runs that reached a new state. */
@@ -41,6 +43,7 @@ export function searchWithFeedback(
   const covered = new Set<number>();
   let events = 0;
   let fruitful = 0;
+  let unknown = 0;
   for (let index = 0; index < count; index += 1) {
     const draw = (bound: number, part: number): number => random.below(bound, streams.feedback, index, part);
     const parent = draw(2, 0) === 0 ? undefined : corpus[draw(Math.max(1, corpus.length), 1)];
@@ -57,11 +60,12 @@ export function searchWithFeedback(
       corpus.push({ seed: runSettings.seed, schedule: result.plan.schedule });
       if (corpus.length > maxCorpusSize) corpus.shift();
     }
+    if (result.verdict === "unknown") unknown += 1;
     if (result.verdict === "violated") {
-      return { found: result, runs: index + 1, events, situations: covered.size, fruitful };
+      return { found: result, runs: index + 1, events, unknown, situations: covered.size, fruitful };
     }
   }
-  return { found: undefined, runs: count, events, situations: covered.size, fruitful };
+  return { found: undefined, runs: count, events, unknown, situations: covered.size, fruitful };
 }
 
 /** Mutates a schedule by moving, adding, or removing one change point, or by changing its priorities. */

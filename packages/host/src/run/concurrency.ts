@@ -9,7 +9,7 @@ const maxRequests = 1_000;
 export type ConcurrencyCheck =
   | { readonly outcome: "passed" }
   | { readonly outcome: "failed"; readonly harness: Harness; readonly run: RunResult }
-  | { readonly outcome: "inconclusive"; readonly warning: string };
+  | { readonly outcome: "inconclusive"; readonly reason: string };
 
 /**
  * Looks for races between message handlers. In virtual time, a node normally goes idle before it gets the next message,
@@ -26,14 +26,17 @@ export function checkConcurrentHandlers(base: Harness, seed: number): Concurrenc
   const harness = base.withConfig(config);
   const run = harness.run(seed);
   if (run.result === undefined) {
-    const reason = run.problem?.says.replace(/\.$/, "") ?? "the run didn't finish";
-    return { outcome: "inconclusive", warning: `Races between handlers weren't checked: ${reason}. Try --clock real.` };
+    const problem = run.problem?.says.replace(/\.$/, "") ?? "the run didn't finish";
+    return {
+      outcome: "inconclusive",
+      reason: `Races between handlers weren't checked: ${problem}. To get a verdict, add --clock real.`,
+    };
   }
   const { verdict, property } = run.result;
   if (verdict !== "violated") return { outcome: "passed" };
   const { result: confirmation } = base.withConfig(config, "real").run(seed);
   if (confirmation?.verdict === "violated" && confirmation.property === property)
     return { outcome: "failed", harness, run };
-  const warning = `A run that delivered concurrent messages together failed in virtual time but not in real time: ${checkRun(run).says} The cause is either a rare race or code that expects the clock to advance between messages. Try --clock real.`;
-  return { outcome: "inconclusive", warning };
+  const reason = `A run that delivered concurrent messages together failed in virtual time but not in real time: ${checkRun(run).says} The cause is either a rare race or code that expects the clock to advance between messages. To get a verdict, add --clock real.`;
+  return { outcome: "inconclusive", reason };
 }

@@ -84,7 +84,7 @@ class Runner {
 
   runSeeds(): Conclusion {
     const { seed: first = 1, runs: maxRuns = 1, availability } = this.#request;
-    let raceWarning: string | undefined;
+    let inconclusiveRace: string | undefined;
     let earlierWarnings: readonly string[] = [];
     for (let runs = 1; ; runs += 1) {
       const seed = first + runs - 1;
@@ -94,10 +94,10 @@ class Runner {
       };
       const { run, checked } = recheckAfterStall(attempt(), attempt);
       const common = { runs, fallbackReason: this.#fallbackReason };
-      if (checked.verdict === "passed" && run.clock === "virtual" && run.hadConcurrentMessages && !raceWarning) {
+      if (checked.verdict === "passed" && run.clock === "virtual" && run.hadConcurrentMessages && !inconclusiveRace) {
         this.#listener.progress(`Seed ${seed}, with concurrent handlers...`);
         const race = checkConcurrentHandlers(this.#harness, seed);
-        if (race.outcome === "inconclusive") raceWarning = race.warning;
+        if (race.outcome === "inconclusive") inconclusiveRace = race.reason;
         if (race.outcome === "failed") {
           const warning =
             "The test passed when each message was handled on its own, but failed when concurrent messages arrived together. It failed in real time too. Look for a race between handlers.";
@@ -105,7 +105,11 @@ class Runner {
         }
       }
       if (checked.verdict !== "passed" || runs >= maxRuns) {
-        const warnings = [...(run.warnings.length > 0 ? [] : earlierWarnings), ...(raceWarning ? [raceWarning] : [])];
+        const warnings = run.warnings.length > 0 ? [] : earlierWarnings;
+        if (checked.verdict === "passed" && inconclusiveRace !== undefined) {
+          const unknown = { ...checked, verdict: "unknown", says: inconclusiveRace } as const;
+          return { ...common, harness: this.#harness, run, checked: unknown, warnings };
+        }
         return { ...common, harness: this.#harness, run, checked, warnings };
       }
       if (earlierWarnings.length === 0) earlierWarnings = run.warnings.map((warning) => `Seed ${seed}: ${warning}`);

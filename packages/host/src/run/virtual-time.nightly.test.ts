@@ -76,11 +76,13 @@ exec ${writeJsNode(`self = message.dest; setTimeout(() => { ${echoHandler} }, 1_
     expect(report.counterexample!.recording).toMatchObject({ clock: "virtual", config: { batched: true } });
   });
 
-  test("doesn't fail timestamp IDs because the clock is frozen within a batch", async () => {
+  test("needs real time for timestamp IDs, because the clock is frozen within a batch", async () => {
     const bin = writeJsNode("reply({ id: String(process.hrtime.bigint()) });");
     const report = await testProgram("unique-ids", bin, { clients: 30, rate: 600 });
-    expect(formatOutcome(report)).toBe("passed");
-    expect(report.warnings.join()).toContain("failed in virtual time but not in real time");
+    expect(formatOutcome(report)).toMatch(/^unknown: .*failed in virtual time but not in real time.*add --clock real/s);
+    expect(formatOutcome(await testProgram("unique-ids", bin, { clients: 30, rate: 600 }, { clock: "real" }))).toBe(
+      "passed",
+    );
   });
 
   test("reports the failure it saw when reruns pass, including the lines that show it", async () => {

@@ -49,10 +49,15 @@ export function lacksCapacities(text: string, guesses: readonly string[] = listG
   );
 }
 
+const loadPath = /\.arrivals\b/;
+const capacityPath = /\.(?:instances|concurrency)$/;
+
+export const isLoadOrCapacity = (path: string): boolean => loadPath.test(path) || capacityPath.test(path);
+
 const labels: readonly (readonly [RegExp, string])[] = [
-  [/\.arrivals\b/, "load"],
+  [loadPath, "load"],
   [/\.(?:cache|keys)\b/, "caching"],
-  [/\.(?:instances|concurrency)$/, "capacity"],
+  [capacityPath, "capacity"],
   [/\.work$/, "processing time"],
   [/\.timeout$/, "timeouts"],
   [/\.retry\b/, "retries"],

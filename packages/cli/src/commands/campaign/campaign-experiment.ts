@@ -4,6 +4,7 @@ import type { Command } from "commander";
 import type { ExitCode } from "../../command-line.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError, formatVerdict } from "../../terminal.ts";
+import { getExitCode, summarizeRuns } from "../property-verdict.ts";
 import { createCampaignProgress } from "./campaign-progress.ts";
 
 export interface RunRequest {
@@ -41,7 +42,7 @@ export function runExperiment(experiment: AnyExperiment, request: RunRequest, te
     progress.clear();
   }
   terminal.out(json ? `${JSON.stringify(tally, null, 2)}\n` : describe(experiment, request, tally!));
-  return Object.values(tally!.properties).some(({ violated }) => violated > 0) ? 1 : 0;
+  return getExitCode(...Object.values(tally!.properties).map(summarizeRuns));
 }
 
 function summarizeFindings({
@@ -55,9 +56,11 @@ function summarizeFindings({
 }
 
 function describe(experiment: AnyExperiment, { name }: RunRequest, { properties, runs, events }: Tally): string {
-  const lines = Object.entries(properties).flatMap(([property, { violated, violatedSeeds }]) => {
-    const verdict = `${formatVerdict(violated > 0 ? "violated" : "holds")}: ${property}, violated in ${count(violated)} of ${count(runs)} runs`;
-    const [first] = violatedSeeds;
+  const lines = Object.entries(properties).flatMap(([property, tally]) => {
+    const { violated, violatedSeeds, unknown, unknownSeeds } = tally;
+    const undecided = unknown > 0 ? `, unknown in ${count(unknown)}` : "";
+    const verdict = `${formatVerdict(summarizeRuns(tally))}: ${property}, violated in ${count(violated)} of ${count(runs)} runs${undecided}`;
+    const first = violatedSeeds[0] ?? unknownSeeds[0];
     if (first === undefined) return [verdict];
     const { says } = experiment.run({}, first, [property]).verdicts[property]!;
     const others = violatedSeeds.length > 1 ? [`  Other failing seeds: ${violatedSeeds.slice(1).join(", ")}`] : [];
@@ -70,5 +73,6 @@ function describe(experiment: AnyExperiment, { name }: RunRequest, { properties,
     ];
   });
   const limitations = `What the model leaves out: ${experiment.leavesOut}`;
+  if (lines.length === 0) lines.push(`${formatVerdict("unknown")}: nothing was checked. Add an entry to "properties".`);
   return [experiment.title, ...lines, "", `${count(events)} events`, limitations, ""].join("\n");
 }

@@ -1,9 +1,11 @@
 import { searchWithFeedback, shrink } from "@fieldbook/engine";
 import type { System, SystemSettings } from "@fieldbook/engine";
 import { count } from "@fieldbook/lab";
+import type { ExitCode } from "../../command-line.ts";
 import { assertWritable } from "../../files.ts";
 import type { Terminal } from "../../terminal.ts";
 import { formatVerdict } from "../../terminal.ts";
+import { getExitCode, summarizeRuns } from "../property-verdict.ts";
 import { toCounterexample, saveCounterexample } from "../save-counterexample.ts";
 
 /** The search's inputs and output destination. */
@@ -23,16 +25,18 @@ export function searchByFeedback(
   system: System,
   { name, settings, from, runs, save, force, json }: FeedbackSearch,
   terminal: Terminal,
-): 0 | 1 {
+): ExitCode {
   if (save !== undefined) assertWritable(save, force);
   const { found, ...rest } = searchWithFeedback(system, settings, from, runs);
+  const verdict = summarizeRuns({ violated: found === undefined ? 0 : 1, unknown: rest.unknown });
   if (json) {
     const violation = found === undefined ? undefined : { run: rest.runs, property: found.property, says: found.says };
-    terminal.out(`${JSON.stringify({ system: system.id, found: violation, ...rest }, null, 2)}\n`);
+    terminal.out(`${JSON.stringify({ system: system.id, verdict, found: violation, ...rest }, null, 2)}\n`);
   } else {
+    const undecided = rest.unknown > 0 ? `, unknown in ${count(rest.unknown)}` : "";
     const finding =
       found === undefined
-        ? `${formatVerdict("holds")}: no violations in ${count(rest.runs)} runs`
+        ? `${formatVerdict(verdict)}: no violations in ${count(rest.runs)} runs${undecided}`
         : `${formatVerdict("violated")} in run ${count(rest.runs)}: ${found.property}. ${found.says}`;
     const coverage =
       rest.situations === 0
@@ -50,5 +54,5 @@ export function searchByFeedback(
     const counterexample = toCounterexample(system, name, shrink(system, found).result);
     saveCounterexample(counterexample, name, { save, force }, terminal);
   }
-  return found === undefined ? 0 : 1;
+  return getExitCode(verdict);
 }

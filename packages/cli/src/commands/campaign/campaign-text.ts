@@ -4,11 +4,9 @@ import { groupBy } from "@fieldbook/kernel";
 import { count, endless, meanInterval } from "@fieldbook/lab";
 import type { SystemTally } from "@fieldbook/lab";
 import { maxHungRuns, placeOf } from "@fieldbook/lab/node";
-import type { ExitCode } from "../../command-line.ts";
 import { formatVerdict } from "../../terminal.ts";
+import { summarizeRuns } from "../property-verdict.ts";
 import { coverageLabels } from "./coverage-labels.ts";
-
-export const getExitCode = ({ violated, unknown }: SystemTally): ExitCode => (violated > 0 ? 1 : unknown > 0 ? 2 : 0);
 
 /** The campaign's settings. */
 export interface CampaignRequest {
@@ -23,7 +21,7 @@ export interface CampaignRequest {
 export function describeTally({ system, settings, seeds, rerunArgs }: CampaignRequest, tally: SystemTally): string {
   const { mutant } = settings;
   const loadedSystem = typeof system === "string" ? undefined : system;
-  const verdict = tally.violated > 0 ? "violated" : tally.unknown > 0 ? "unknown" : "holds";
+  const verdict = summarizeRuns(tally);
   const unknown = tally.unknown > 0 ? `, unknown in ${count(tally.unknown)}` : "";
   const lines = [
     `${typeof system === "string" ? system : system.title}${mutant === undefined ? "" : `, mutant ${mutant}`}`,

@@ -21,9 +21,10 @@ import { Checkpoint } from "./campaign-checkpoint.ts";
 import { assertNoSystemOptions, runExperiment } from "./campaign-experiment.ts";
 import { searchByFeedback } from "./campaign-feedback.ts";
 import { createCampaignProgress } from "./campaign-progress.ts";
-import { describeTally, getExitCode } from "./campaign-text.ts";
+import { describeTally } from "./campaign-text.ts";
 import type { SystemOptions } from "../system-options.ts";
 import { addSystemOptions, checkSystemName, formatFlags, readSettings } from "../system-options.ts";
+import { getExitCode, summarizeRuns } from "../property-verdict.ts";
 
 interface CampaignOptions extends SystemOptions {
   readonly runs: string;
@@ -56,7 +57,7 @@ function addMerge(campaign: Command, terminal: Terminal, exitStatus: ExitStatus)
       terminal.out(
         json === true ? `${JSON.stringify(merged, null, 2)}\n` : describeTally({ system, settings, seeds }, merged),
       );
-      exitStatus.code = getExitCode(merged);
+      exitStatus.code = getExitCode(summarizeRuns(merged));
     });
 }
 
@@ -143,7 +144,7 @@ async function runCampaign(
         : describeTally({ system, settings, seeds, rerunArgs: `${name}${formatFlags(options)}` }, tally),
     );
     // A shard that stopped early is incomplete, and the job scheduler needs to know.
-    return tally.runs < seeds ? 2 : getExitCode(tally);
+    return tally.runs < seeds ? 2 : getExitCode(summarizeRuns(tally));
   } finally {
     progress.clear();
     await pool.close();

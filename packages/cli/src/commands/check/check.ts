@@ -1,10 +1,10 @@
 import { consistencies, modelNames } from "@fieldbook/check";
-import type { Verdict } from "@fieldbook/check";
 import { isUserError } from "@fieldbook/kernel";
 import type { Command } from "commander";
-import type { ExitCode, ExitStatus } from "../../command-line.ts";
+import type { ExitStatus } from "../../command-line.ts";
 import type { Terminal } from "../../terminal.ts";
 import { createProgressLine } from "../../terminal.ts";
+import { getExitCode } from "../property-verdict.ts";
 import { helpTables } from "./help.ts";
 import { parseLimits } from "./limits.ts";
 import type { LimitOptions } from "./limits.ts";
@@ -14,8 +14,6 @@ import { runCheck } from "./run-check.ts";
 import type { CheckRequest, CheckResult } from "./run-check.ts";
 
 type CheckOptions = LimitOptions & Omit<CheckRequest, "file" | "limits">;
-
-const exitCodes: Readonly<Record<Verdict["verdict"], ExitCode>> = { holds: 0, violated: 1, unknown: 2 };
 
 /** Adds `fieldbook check FILE`, which checks a recorded history against a consistency model. */
 export function addCheck(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
@@ -41,7 +39,7 @@ export function addCheck(program: Command, terminal: Terminal, exitStatus: ExitS
       try {
         const { verdict, report } = await checkFile({ ...options, file, limits: parseLimits(options) }, terminal);
         terminal.out(report);
-        exitStatus.code = exitCodes[verdict];
+        exitStatus.code = getExitCode(verdict);
       } catch (error) {
         // This is every command's JSON error, plus the released keys `file` and `model`.
         if (options.json === true && isUserError(error)) {

@@ -1,6 +1,7 @@
 import { TraceKind } from "@fieldbook/engine";
 import { formatSavedTest, createNodeRenamer, runTest } from "@fieldbook/host";
 import type { Report, TestRequest } from "@fieldbook/host";
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import type { ExitCode } from "../../command-line.ts";
 import { assertWritable, writeFile } from "../../files.ts";
 import type { Terminal } from "../../terminal.ts";
@@ -16,8 +17,6 @@ export interface OutputOptions {
   readonly logNetSend?: true | undefined;
   readonly logNetRecv?: true | undefined;
 }
-
-const exitCodes = { passed: 0, failed: 1, unknown: 2 } as const;
 
 /** Runs a test, prints its report, writes any requested files, and returns the exit code. */
 export async function runAndReport(
@@ -42,7 +41,7 @@ export async function runAndReport(
   const text = formatReport(report, request.workload.name);
   await writeFiles(report, text, options, terminal);
   terminal.out(options.json === true ? formatJson(report) : text);
-  return exitCodes[report.verdict];
+  return toExitCode(report.verdict);
 }
 
 async function writeFiles(report: Report, text: string, options: OutputOptions, { err }: Terminal): Promise<void> {

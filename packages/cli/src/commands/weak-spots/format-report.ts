@@ -2,6 +2,7 @@ import { formatPercent } from "@fieldbook/kernel/internal";
 import type { Fix, OtherFix, Report, WeakSpot } from "@fieldbook/playground";
 import { buildFaultVerdict } from "@fieldbook/playground";
 import { describeGuesses } from "@fieldbook/playground/internal";
+import type { SearchVerdict } from "./verdict.ts";
 
 const formatFix = ({ title, effect, tradeoff, sideEffects, chapter }: Fix): string[] => [
   `   Fix: ${title}`,
@@ -57,21 +58,16 @@ function formatTolerated({ tolerated }: Report): string[] {
   ];
 }
 
-export const hasFailed = ({ status, weakSpots, timeline }: Report): boolean =>
-  weakSpots.length > 0 || status === "overloaded" || timeline?.recovery === "slow";
-
-function getStatusSymbol(report: Report): string {
-  const { status, timeline, singlePointsOfFailure, untested, risks = [] } = report;
-  if (hasFailed(report)) return "✕";
-  if (status !== "complete") return "?";
-  if (report.isTimelineSkipped === true) return "!";
-  if (timeline !== undefined && (timeline.failed > 0 || timeline.lagSeconds > 0 || timeline.recovery === "unknown"))
-    return "!";
+function getStatusSymbol(report: Report, verdict: SearchVerdict["verdict"]): string {
+  const { timeline, singlePointsOfFailure, untested, risks = [] } = report;
+  if (verdict === "failed") return "✕";
+  if (verdict === "unknown") return "?";
+  if (timeline !== undefined && (timeline.failed > 0 || timeline.lagSeconds > 0)) return "!";
   return singlePointsOfFailure.length > 0 || untested.length > 0 || risks.length > 0 ? "!" : "✓";
 }
 
 /** Formats a weak-spot report for a terminal. */
-export function formatReport(report: Report): string {
+export function formatReport(report: Report, { verdict, toSettle }: SearchVerdict): string {
   const { status, summary, capacity, weakSpots, singlePointsOfFailure: singlePoints, notes, runs } = report;
   const sections = [
     formatGuessWarning(status === "structure-only" ? [] : (report.guesses ?? [])).map((warning) => `! ${warning}`),
@@ -81,8 +77,9 @@ export function formatReport(report: Report): string {
     formatTolerated(report),
     [...(singlePoints.length === 0 ? [] : [`Single points of failure: ${singlePoints.join(", ")}.`]), ...notes],
     [
-      `${getStatusSymbol(report)} ${summary}`,
+      `${getStatusSymbol(report, verdict)} ${summary}`,
       ...(runs === 0 ? [] : [`${runs} runs. They show how the model behaves, which may differ from your system.`]),
+      ...(toSettle === undefined ? [] : [toSettle]),
     ],
   ];
   const paragraphs = sections.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));

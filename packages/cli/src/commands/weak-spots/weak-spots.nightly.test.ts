@@ -1,8 +1,10 @@
 import type { GraphRun } from "@fieldbook/load";
 import type { Report } from "@fieldbook/playground";
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
 import { runProgram } from "../../program.ts";
+import type { SearchVerdict } from "./verdict.ts";
 
 const { writeTempFile } = useTempDir();
 
@@ -23,6 +25,20 @@ const search = (...args: readonly string[]) =>
   runFieldbook("simulate", file, "--weak-spots", "--threads", "1", ...args);
 
 describe("fieldbook simulate --weak-spots", () => {
+  it.each([
+    ["poisson 15/s", "sources.users.arrivals=poisson 15/s", "load (users)"],
+    ["concurrency: 2", "services.api.concurrency=2", "capacity (api)"],
+  ])("has no verdict until %s is no longer a guess", async (value, declaration, named) => {
+    const text = readFileSync(file, "utf8").replace(new RegExp(`${value},?`), (found) => `${found} # guessed\n    `);
+    const searchGuessed = (...args: readonly string[]) =>
+      runFieldbook("simulate", writeTempFile("guessed.yaml", text), "--weak-spots", "--threads", "1", ...args);
+    const { code, out } = await searchGuessed("--json");
+    const report = JSON.parse(out) as Report & SearchVerdict;
+    expect([code, report.verdict, report.weakSpots.length > 0]).toEqual([2, "unknown", true]);
+    expect(report.toSettle).toContain(named);
+    expect((await searchGuessed("--set", declaration)).code).toBe(1);
+  });
+
   it("prints the limit, a weak spot, fixes, and side effects, and exits 1", async () => {
     const { code, out } = await search();
     expect(code).toBe(1);
@@ -91,7 +107,7 @@ describe("the declared timeline", () => {
 
   it.each([
     ["5 min", 0, /^! .*On your declared timeline, 1,992 of 4,445 requests fail\.$/m],
-    ["200 s", 0, /^! .*ends too soon/m],
+    ["200 s", 2, /^\? .*ends too soon.*lengthen "duration"/ms],
   ])("gets no check mark with a duration of %s", async (duration, exitCode, summary) => {
     const { code, out } = await search(...outage, ...shortQueue, ...set(`duration=${duration}`));
     expect(out).toMatch(summary);
@@ -101,10 +117,9 @@ describe("the declared timeline", () => {
   it.each([
     ["has too many requests", ["--set", "duration=100 h"]],
     ["exceeds the budget", ["--set", "duration=90 h", "--budget", "2000000"]],
-  ])("only fails --strict if it %s", async (_, args) => {
+  ])("has no verdict if it %s", async (_, args) => {
     const { code, out } = await search(...outage, ...shortQueue, ...args);
-    expect([code, out]).toEqual([0, expect.stringMatching(/^! .*too costly.*no verdict/m)]);
-    expect((await search(...outage, ...shortQueue, ...args, "--strict")).code).toBe(2);
+    expect([code, out]).toEqual([2, expect.stringMatching(/^\? .*too costly.*shorten "duration"/ms)]);
   });
 
   it("reports a backlog that fails no requests", async () => {

@@ -1,3 +1,4 @@
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import type { SearchOptions } from "@fieldbook/playground";
 import { defaultMaxEvents } from "@fieldbook/playground";
 import { availableParallelism } from "node:os";
@@ -5,13 +6,13 @@ import type { ExitCode } from "../../command-line.ts";
 import { parseInteger } from "../../numbers.ts";
 import type { Terminal } from "../../terminal.ts";
 import { createProgressLine } from "../../terminal.ts";
-import { formatReport, hasFailed } from "./format-report.ts";
+import { formatReport } from "./format-report.ts";
 import { searchInThreads } from "./search-in-threads.ts";
+import { decideSearchVerdict } from "./verdict.ts";
 
 export interface WeakSpotOptions {
   readonly budget?: string;
   readonly threads?: string;
-  readonly strict?: true;
   readonly json?: true;
 }
 
@@ -29,8 +30,11 @@ export async function reportWeakSpots(
   const report = await searchInThreads(text, { maxEvents, threads, ...known }, ({ summary, runs, events }) =>
     progress.show(`${summary} (${runs} runs, ${Math.floor((100 * events) / maxEvents)}% of the budget)`),
   ).finally(progress.clear);
-  terminal.out(options.json === true ? `${JSON.stringify(report, undefined, 2)}\n` : formatReport(report));
-  if (hasFailed(report)) return 1;
-  if (options.strict === true && report.isTimelineSkipped === true) return 2;
-  return report.status === "complete" ? 0 : 2;
+  const decision = decideSearchVerdict(report);
+  terminal.out(
+    options.json === true
+      ? `${JSON.stringify({ ...decision, ...report }, undefined, 2)}\n`
+      : formatReport(report, decision),
+  );
+  return toExitCode(decision.verdict);
 }
