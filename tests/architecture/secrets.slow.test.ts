@@ -42,6 +42,7 @@ it.each([
   "deploy/latest.backup",
   "deploy/blocked.txt",
   "deploy/erasures.txt",
+  "deploy/fieldbook-journal.json",
   "packages/server/fieldbook.sqlite",
   "packages/server/fieldbook.sqlite-wal",
 ])("keeps %s out of Git and the image", (path) => {

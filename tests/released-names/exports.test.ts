@@ -31,6 +31,12 @@ const notRestored: Readonly<Record<string, readonly string[]>> = {
     // These don't link to chapters, so they never read it.
     ...prefix(["shortServices", "writeJson", "writeOscal", "writeText"], "0:texts"),
   ],
+  // `backUp` and `restore` now do these steps themselves, so that no caller can skip one.
+  "@fieldbook/server": [
+    ...["endOldAccess", "revokeStaleAccess", "recordRestore"],
+    ...["readErasures", "writeErasures", "reapplyErasures", "repeatErasures"],
+    ...prefix(["restore"], "1:answersWithinMs 1:dataFolder"),
+  ],
   // A member of the built-in lessons.
   "@fieldbook/lab": ["playScene 1:harm"],
   "@fieldbook/systems": ["defineLesson 0:harm"],

@@ -9,21 +9,20 @@
  * await server.close();
  */
 export { verifyAudit } from "./accounts/audit-log.ts";
-export { revokeStaleAccess, recordRestore } from "./accounts/after-restore.ts";
 export { createOwnerLink } from "./accounts/owner-link.ts";
 export { createApp } from "./app.ts";
-export { backUp } from "./data/backup.ts";
+export { backUp, restore } from "./journal/journaled-backups.ts";
 export { exportThreads, threadAsMarkdown } from "./data/export-threads.ts";
 export { replayDisputed } from "./counterexamples/counterexamples.ts";
 export { countThreads } from "./threads/read-threads.ts";
 export { exportPerson, findByEmail } from "./personal-data/personal-rows.ts";
-export { readErasures, reapplyErasures, writeErasures } from "./personal-data/erasures.ts";
 export { purgeDelayed } from "./personal-data/purge.ts";
 export { removePerson } from "./personal-data/remove-person.ts";
-export { hasData, move, openFieldbookStore, readSettings, refuseWithoutData, restore } from "./released/options.ts";
+export { hasData, move, openFieldbookStore, readSettings, refuseWithoutData } from "./released/options.ts";
 export { serve, ServeError } from "./serve.ts";
 export type { AuditHead } from "./accounts/audit-log.ts";
 export type { Dispute } from "@fieldbook/content/discussion";
+export type { RestoreReport } from "./journal/journaled-backups.ts";
 export type { Store } from "./data/store.ts";
 export type { RunningServer, ServeOptions } from "./serve.ts";
 export type { Settings, StoreSettings } from "./released/options.ts";

@@ -1,5 +1,4 @@
 /** Exports for other Fieldbook packages. These names can change in any release. */
-export { readBlocks, reapplyBlocks, writeBlocks } from "./accounts/saved-blocks.ts";
 export { securityHeaders } from "./security-headers.ts";
 export { checkStore } from "./check-store.ts";
 export { isInUse } from "./data/dialects.ts";

@@ -277,6 +277,3 @@ export const accountMigrations: readonly Migration[] = [
   blockedIdentities,
   sessionProvider,
 ];
-
-export const hasAccounts = async (store: Store): Promise<boolean> =>
-  (await getAccountDatabase(store).selectFrom("user").select("id").limit(1).executeTakeFirst()) !== undefined;

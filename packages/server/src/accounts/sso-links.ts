@@ -18,11 +18,14 @@ const formatIssuerPrefix = (issuer: string): string => `iss=${encodeURIComponent
 export const getIdentity = (profile: Profile): string =>
   formatIssuerPrefix(readClaim(profile, "iss")) + readClaim(profile, "sub");
 
+/** Links from earlier releases hold only the subject, until `bindLegacyLinks` runs. */
+export const hasIssuer = (accountId: string): boolean => /^iss=.* sub=/.test(accountId);
+
 /** Reports whether any user is linked to the issuer. Links that predate stored issuers count for every issuer. */
 export async function hasLinks(store: Store, issuer: string): Promise<boolean> {
   const accounts = getAccountDatabase(store).selectFrom("account").select("accountId");
   const links = await accounts.where("providerId", "=", oidcProvider).execute();
-  return links.some(({ accountId: id }) => id.startsWith(formatIssuerPrefix(issuer)) || !/^iss=.* sub=/.test(id));
+  return links.some(({ accountId: id }) => id.startsWith(formatIssuerPrefix(issuer)) || !hasIssuer(id));
 }
 
 /**

@@ -1,7 +1,8 @@
 import { sql } from "kysely";
-import type { Kysely } from "kysely";
+import type { Kysely, Transaction } from "kysely";
 import { listTables } from "./list-tables.ts";
 import type { TableColumn } from "./list-tables.ts";
+import type { Tables } from "./schema.ts";
 import type { Store } from "./store.ts";
 import { StoreError } from "./store-error.ts";
 
@@ -102,6 +103,9 @@ export async function assertEmpty(store: Store): Promise<void> {
 /** PostgreSQL allows 65,535 parameters per statement, and SQLite allows 32,766. */
 const maxParameters = 10_000;
 
+/** Changes copied rows before anyone can see them. */
+export type BeforeCommit = (store: Store, tx: Transaction<Tables>) => Promise<void>;
+
 /**
  * Fills an empty store atomically and verifies the row counts.
  *
@@ -112,6 +116,7 @@ const maxParameters = 10_000;
 export async function writeTables(
   store: Store,
   tables: AsyncIterable<TableRows>,
+  beforeCommit?: BeforeCommit,
 ): Promise<ReadonlyMap<string, number>> {
   const schema = await listTables(store.db, store.kind);
   const counts = new Map<string, number>();
@@ -132,6 +137,7 @@ export async function writeTables(
         if (actual !== count)
           throw new StoreError(`Only ${actual} of ${count} rows of "${table}" were copied, so nothing was committed.`);
       }
+      await beforeCommit?.(store, tx as unknown as Transaction<Tables>);
     });
   return counts;
 }

@@ -4,6 +4,8 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
 import * as v from "valibot";
+import { stampSchema } from "./backup-stamp.ts";
+import type { BackupStamp } from "./backup-stamp.ts";
 import { readTables } from "./copy-tables.ts";
 import type { TableRows } from "./copy-tables.ts";
 import { ownTables } from "./list-tables.ts";
@@ -20,6 +22,7 @@ const headerSchema = v.object({
   version: v.literal(1),
   /** Missing up to release 0.6.0, which dumped every table in the database. */
   ownTablesOnly: v.optional(v.boolean()),
+  stamp: v.optional(stampSchema),
 });
 const tableNameSchema = v.object({ table: v.string() });
 const tableSchema = v.object({
@@ -28,21 +31,21 @@ const tableSchema = v.object({
 });
 const trailerSchema = v.object({ sha256: v.string() });
 
-async function* dumpLines(store: Store): AsyncGenerator<string> {
+async function* dumpLines(store: Store, stamp: BackupStamp | undefined): AsyncGenerator<string> {
   const hash = createHash("sha256");
   const serializeAndHash = (content: unknown): string => {
     const line = `${JSON.stringify(content)}\n`;
     hash.update(line);
     return line;
   };
-  yield serializeAndHash({ fieldbook: "dump", version: 1, ownTablesOnly: true });
+  yield serializeAndHash({ fieldbook: "dump", version: 1, ownTablesOnly: true, stamp });
   for await (const rows of readTables(store)) yield serializeAndHash(rows);
   yield `${JSON.stringify({ sha256: hash.digest("hex") })}\n`;
 }
 
 /** Writes a snapshot of our tables to a file that only its owner can read. */
-export async function writeDump(store: Store, file: string): Promise<void> {
-  await pipeline(Readable.from(dumpLines(store)), createGzip(), createWriteStream(file, { mode: 0o600 }));
+export async function writeDump(store: Store, file: string, stamp?: BackupStamp): Promise<void> {
+  await pipeline(Readable.from(dumpLines(store, stamp)), createGzip(), createWriteStream(file, { mode: 0o600 }));
 }
 
 /** Checks for gzip's magic bytes (RFC 1952, section 2.3.1). */
@@ -76,18 +79,30 @@ async function* decompressLines(file: string): AsyncGenerator<{ readonly line: s
   if (line !== undefined) yield { line, isLast: true };
 }
 
+function throwCorrupt(error: unknown): never {
+  const reason = error instanceof Error ? error.message : String(error);
+  throw new StoreError(`The backup is corrupt (${reason}). Use a different backup.`, { cause: error });
+}
+
+/** @throws StoreError if the dump has no header. */
+export async function readDumpStamp(file: string): Promise<BackupStamp | undefined> {
+  const lines = splitLines(file);
+  try {
+    return v.parse(headerSchema, JSON.parse(String((await lines.next()).value))).stamp;
+  } catch (error) {
+    return throwCorrupt(error);
+  } finally {
+    await lines.return(undefined);
+  }
+}
+
 /**
  * Verifies the whole dump, then yields its batches of our tables.
  *
  * @throws StoreError if it's truncated or modified.
  */
 export async function* readDump(file: string): AsyncGenerator<TableRows> {
-  try {
-    await checkDump(file);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new StoreError(`The backup is corrupt (${reason}). Use a different backup.`, { cause: error });
-  }
+  await checkDump(file).catch(throwCorrupt);
   const parseLine = createLineParser();
   for await (const { line, isLast } of decompressLines(file)) {
     const batch = isLast ? undefined : parseLine(line);

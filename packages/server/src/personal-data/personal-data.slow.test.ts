@@ -21,8 +21,7 @@ import { updateThread } from "../threads/update-thread.ts";
 import { readPosts } from "../threads/read-threads.ts";
 import { editPost, reply, startThread } from "../threads/write-threads.ts";
 import { exportPerson, findByEmail, personalTables } from "./personal-rows.ts";
-import { listRemovals } from "./removal-tables.ts";
-import { removePerson, reapplyRemovals } from "./remove-person.ts";
+import { removePerson } from "./remove-person.ts";
 import { startSweeping, sweep } from "./sweep.ts";
 
 /** Creates two users. Zora's data ends up in every table. */
@@ -182,15 +181,10 @@ describe("a user's records", () => {
       });
     }
 
-    it("are removed with their posts on request and after a restore, but never for the last owner", async () => {
+    it("are removed with their posts on request, but never for the last owner", async () => {
       const store = await open();
       const { ada, zora, zorasThread } = await populate(store);
-      const removals = [
-        { person_id: zora.id, texts: "deleted" as const },
-        { person_id: "unknown", texts: "kept" as const },
-      ];
-      expect(await reapplyRemovals(store, removals)).toBe(1);
-      expect(await reapplyRemovals(store, await listRemovals(store))).toBe(0);
+      await removePerson(store, { personId: zora.id, by: ada.id, texts: "deleted" });
       expect(await dumpTables(store)).not.toMatch(/zora|wonder|Why so|All of it/i);
       expect((await readPosts(store.db, zorasThread.threadId)).map(({ body }) => body)).toEqual(["", "Because."]);
       await expect(removePerson(store, { personId: ada.id, by: ada.id, texts: "kept" })).rejects.toThrow(

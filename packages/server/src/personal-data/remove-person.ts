@@ -2,14 +2,14 @@ import { randomBytes } from "node:crypto";
 import type { Transaction } from "kysely";
 import { AccountError } from "../accounts/account-error.ts";
 import type { AccountTables } from "../accounts/account-tables.ts";
-import { serverCommandActor, lockAudit, recordAuditEvent } from "../accounts/audit-log.ts";
+import { lockAudit, recordAuditEvent } from "../accounts/audit-log.ts";
 import { keepBlock } from "../accounts/blocked-identities.ts";
 import type { Tables } from "../data/schema.ts";
 import type { Store } from "../data/store.ts";
 import { findInvitations } from "./personal-invitations.ts";
 import { asUntypedDatabase, personalTables } from "./personal-rows.ts";
 import { purgeRemoved } from "./purge.ts";
-import { listRemovals, toRemovalDatabase } from "./removal-tables.ts";
+import { toRemovalDatabase } from "./removal-tables.ts";
 import type { Removal } from "./removal-tables.ts";
 import { replaceMentions } from "./replace-mentions.ts";
 
@@ -34,68 +34,47 @@ export interface RemovalRequest {
  * @throws AccountError if the user doesn't exist or is the last owner.
  */
 export async function removePerson(store: Store, request: RemovalRequest): Promise<boolean> {
-  await deletePerson(store, request);
+  await store.db.transaction().execute(async (tx) => {
+    const hadAccount = await erasePerson(store, tx, request);
+    if (hadAccount) await assertOwnerRemains(tx as unknown as Transaction<AccountTables>);
+  });
   return purgeRemoved(store);
 }
 
-async function deletePerson(store: Store, { personId, by, texts }: RemovalRequest): Promise<void> {
-  await store.db.transaction().execute(async (tx) => {
-    const accounts = tx as unknown as Transaction<AccountTables>;
-    await lockAudit(store, accounts);
-    const user = await accounts
-      .selectFrom("user")
-      .select(["name", "email"])
-      .where("id", "=", personId)
-      .executeTakeFirst();
-    const person = await tx
-      .selectFrom("person")
-      .select(["name", "handle"])
-      .where("id", "=", personId)
-      .executeTakeFirst();
-    if (user === undefined && person === undefined) throw new AccountError("User not found.", "not-found");
-    if (person !== undefined) await anonymize(tx, personId, person.handle, [person.name, user?.name, user?.email]);
-    if (texts === "deleted") await deleteContent(store, tx, personId);
-    await deleteInvitations(accounts, personId);
-    await keepBlock(accounts, personId);
-    for (const { table, column, removal } of personalTables) {
-      if (removal === "deleted") await asUntypedDatabase(tx).deleteFrom(table).where(column, "=", personId).execute();
-    }
-    if (user !== undefined) await assertOwnerRemains(accounts);
-    await toRemovalDatabase(tx)
-      .insertInto("removed_person")
-      .values({ person_id: personId, texts, at: store.now() })
-      .onConflict((conflict) => conflict.column("person_id").doUpdateSet({ texts, purged_at: null }))
-      .execute();
-    await recordAuditEvent(store, accounts, {
-      actorId: by,
-      action: "person.removed",
-      subject: personId,
-      detail: `texts ${texts}`,
-    });
-  });
-}
-
 /**
- * Reapplies removals that happened after a backup.
- * @returns The number applied.
+ * Erases a person even if they're the last owner.
+ *
+ * @returns Whether they had an account.
  */
-export async function reapplyRemovals(store: Store, removals: readonly Omit<Removal, "at">[]): Promise<number> {
-  const removed = new Set((await listRemovals(store)).map(({ person_id }) => person_id));
-  let count = 0;
-  for (const { person_id: personId, texts } of removals) {
-    if (removed.has(personId)) continue;
-    const existing = await store.db.selectFrom("person").select("id").where("id", "=", personId).executeTakeFirst();
-    const user = await asUntypedDatabase(store.db)
-      .selectFrom("user")
-      .select("id")
-      .where("id", "=", personId)
-      .executeTakeFirst();
-    if (existing === undefined && user === undefined) continue;
-    await deletePerson(store, { personId, by: serverCommandActor, texts });
-    count += 1;
+export async function erasePerson(store: Store, tx: Tx, { personId, by, texts }: RemovalRequest): Promise<boolean> {
+  const accounts = tx as unknown as Transaction<AccountTables>;
+  await lockAudit(store, accounts);
+  const user = await accounts
+    .selectFrom("user")
+    .select(["name", "email"])
+    .where("id", "=", personId)
+    .executeTakeFirst();
+  const person = await tx.selectFrom("person").select(["name", "handle"]).where("id", "=", personId).executeTakeFirst();
+  if (user === undefined && person === undefined) throw new AccountError("User not found.", "not-found");
+  if (person !== undefined) await anonymize(tx, personId, person.handle, [person.name, user?.name, user?.email]);
+  if (texts === "deleted") await deleteContent(store, tx, personId);
+  await deleteInvitations(accounts, personId);
+  await keepBlock(accounts, personId);
+  for (const { table, column, removal } of personalTables) {
+    if (removal === "deleted") await asUntypedDatabase(tx).deleteFrom(table).where(column, "=", personId).execute();
   }
-  await purgeRemoved(store);
-  return count;
+  await toRemovalDatabase(tx)
+    .insertInto("removed_person")
+    .values({ person_id: personId, texts, at: store.now() })
+    .onConflict((conflict) => conflict.column("person_id").doUpdateSet({ texts, purged_at: null }))
+    .execute();
+  await recordAuditEvent(store, accounts, {
+    actorId: by,
+    action: "person.removed",
+    subject: personId,
+    detail: `texts ${texts}`,
+  });
+  return user !== undefined;
 }
 
 async function assertOwnerRemains(tx: Transaction<AccountTables>): Promise<void> {

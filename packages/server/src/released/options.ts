@@ -62,14 +62,6 @@ export const hasData = (settings: StoreSettings): boolean => backup.hasData(toCu
 /** @throws StoreError if the data directory has no database. */
 export const refuseWithoutData = (settings: StoreSettings): void => backup.refuseWithoutData(toCurrent(settings));
 
-/** Restores a backup into an empty store, and returns row counts by table. */
-export const restore = (
-  file: string,
-  settings: StoreSettings,
-  open: StoreOpener,
-): Promise<ReadonlyMap<string, number>> =>
-  backup.restore(file, toCurrent(settings), (current) => open(addReleasedNames(current)));
-
 /** Copies all data into an empty store, and returns row counts by table. */
 export const move = (from: StoreSettings, to: StoreSettings, open: StoreOpener): Promise<ReadonlyMap<string, number>> =>
   backup.move(toCurrent(from), toCurrent(to), (current) => open(addReleasedNames(current)));

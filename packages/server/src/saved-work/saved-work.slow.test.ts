@@ -2,12 +2,11 @@ import type { SavedWork, WorkChange } from "@fieldbook/content/internal";
 import { Hono } from "hono";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { revokeStaleAccess } from "../accounts/after-restore.ts";
 import { renderWorkSection } from "../accounts/pages/work-templates.ts";
 import { createTestSettings } from "../accounts/team-settings.fixture.ts";
 import { createTeam } from "../accounts/team.ts";
 import { createUser } from "../accounts/users.fixture.ts";
-import { backUp, restore } from "../data/backup.ts";
+import { backUp, restore } from "../journal/journaled-backups.ts";
 import { describeEachStore } from "../data/each-store.fixture.ts";
 import { openStore } from "../data/store.ts";
 import type { Store } from "../data/store.ts";
@@ -122,8 +121,13 @@ describe("saved work", () => {
       expect(offersDeletion(await bob.save([change("code", "x")]))).toBe(false);
       await bob.send("/account/numbers", "POST", new URLSearchParams({ numbers: "account" }));
       await bob.save([change("numbers:old", "1")]);
-      await revokeStaleAccess(store);
-      const work = await saveWork(store, bob.person.id, [change("numbers:new", "2")]);
+      const target = await newSettings();
+      await backUp(store, join(target.dataDir, "backup"));
+      await restore(join(target.dataDir, "backup"), target, openFieldbookStore);
+      const restored = await openFieldbookStore(target);
+      const work = await saveWork(restored, bob.person.id, [change("numbers:new", "2")]).finally(() =>
+        restored.close(),
+      );
       expect([toValues(work), offersDeletion(work)]).toEqual([{ code: "x", "numbers:old": "1" }, true]);
     });
 

@@ -1,14 +1,15 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { getAccountDatabase } from "../accounts/account-tables.ts";
 import type { Actor, Role } from "../accounts/actor.ts";
 import { readTables } from "../data/copy-tables.ts";
 import { listTables } from "../data/list-tables.ts";
 import { describeEachStore } from "../data/each-store.fixture.ts";
 import type { Store } from "../data/store.ts";
-import { readErasures, reapplyErasures, writeErasures } from "../personal-data/erasures.ts";
+import { backUp, restore } from "../journal/journaled-backups.ts";
+import { openFieldbookStore } from "../open-fieldbook-store.ts";
 import { updateThread } from "./update-thread.ts";
 import { deletePost, deleteThread, threadTables } from "./delete-content.ts";
 import { readPosts } from "./read-threads.ts";
@@ -36,7 +37,7 @@ async function dumpTables(store: Store): Promise<string> {
 }
 
 describe("a thread", () => {
-  describeEachStore(({ kind, open }) => {
+  describeEachStore(({ kind, open, migratedSettings }) => {
     it("can be deleted entirely, only by editors, with an audit entry", async () => {
       const store = await open();
       const { spam, version } = await populate(store);
@@ -59,22 +60,20 @@ describe("a thread", () => {
     it("is deleted again after a restore, as is a single post", async () => {
       const store = await open();
       const { spam, version, privateThread } = await populate(store);
-      const before: { table: string; rows: readonly object[] }[] = [];
-      for await (const item of readTables(store)) before.push(item);
+      await backUp(store, join(dir, "before"));
       await deleteThread(store, editor, spam.threadId, version);
       await deletePost(store, ben, privateThread.postId, 1);
-      await writeErasures(store, dir);
+      await backUp(store, join(dir, "after"));
 
-      const restored = await open();
-      for (const { table, rows } of before) {
-        if (rows.length > 0)
-          await restored.db
-            .insertInto(table as "post")
-            .values(rows as never)
-            .execute();
-      }
-      expect(await reapplyErasures(restored, readErasures(dir))).toEqual({ posts: 1, threads: 1, people: 0 });
-      expect(await reapplyErasures(restored, readErasures(dir))).toEqual({ posts: 0, threads: 0, people: 0 });
+      const restoreBackup = async (name: string) => {
+        const settings = await migratedSettings();
+        return { settings, ...(await restore(join(dir, name), settings, openFieldbookStore)) };
+      };
+      expect((await restoreBackup("after")).erasures).toEqual({ posts: 0, threads: 0, people: 0 });
+      const { settings, erasures } = await restoreBackup("before");
+      expect(erasures).toEqual({ posts: 1, threads: 1, people: 0 });
+      const restored = await openFieldbookStore(settings);
+      onTestFinished(() => restored.close());
       expect(await dumpTables(restored)).not.toMatch(/Spam|Buy|private/);
       expect(await readPosts(restored.db, privateThread.threadId)).toMatchObject([{ body: "" }]);
     });

@@ -1,5 +1,14 @@
 import { createHash } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it, vi } from "vitest";
@@ -73,7 +82,13 @@ describe("fieldbook data", () => {
     const output = await runCli(restored, "restore", before);
     expect(output).toContain("deletions made since the backup: 1 person.");
     expect(output).toContain("Cleared consent to save numbers for 1 user,");
-    expect(output).toMatch(/sessions and unused links were revoked.* Owners: ben@example\.org\./);
+    expect(output).toMatch(/The journal was last updated on \d{4}-.*Owners: ben@example\.org\./s);
+    const alone = join(mkdtempSync(join(scratch, "alone-")), "before");
+    copyFileSync(before, alone);
+    const elsewhere = { ...settings, FIELDBOOK_DATA: join(dir, "elsewhere") };
+    expect(await runCli(elsewhere, "restore", alone)).toMatch(/^failed: Nothing was restored.*--without-journal/);
+    expect(existsSync(elsewhere.FIELDBOOK_DATA)).toBe(false);
+    expect(await runCli(elsewhere, "restore", alone, "--without-journal")).toContain("There's no journal");
     expect(await runCli(restored, "person", "ada@example.org")).toMatch(/^failed: There's no account/);
     expect(await runCli(restored, "audit")).toContain("intact up to entry 2");
     for (const sequence of [1, 2, 47]) {

@@ -87,7 +87,15 @@ export function writeProjectFiles(dir: string, title: string, source: PackageSou
   const manifest = { name: basename(resolve(dir)), private: true, scripts, dependencies: { fieldbook } };
   writeFile(join(dir, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`, false);
   writeFile(join(dir, "README.md"), formatReadme(title), false);
-  addLines(join(dir, ".gitignore"), ["/dist/", "node_modules/", "*.env", "*.backup", "blocked.txt", "erasures.txt"]);
+  addLines(join(dir, ".gitignore"), [
+    "/dist/",
+    "node_modules/",
+    "*.env",
+    "*.backup",
+    "fieldbook-journal.json",
+    "blocked.txt",
+    "erasures.txt",
+  ]);
   addLines(join(dir, ".gitignore"), installInputs);
   const workflowFile = join(dir, ".github", "workflows", "check-edition.yml");
   mkdirSync(dirname(workflowFile), { recursive: true });

@@ -1,0 +1,83 @@
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import * as v from "valibot";
+import { replaceFile } from "../data/replace-file.ts";
+import { StoreError } from "../data/store-error.ts";
+import { addEarlierFiles } from "./earlier-files.ts";
+import { createJournal, journalSchema } from "./journal.ts";
+import type { Journal } from "./journal.ts";
+
+export const journalFile = "fieldbook-journal.json";
+
+const fileSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ fieldbook: v.literal("journal"), version: v.number(), sha256: v.string(), content: v.unknown() }),
+);
+
+const computeChecksum = (content: unknown): string =>
+  createHash("sha256")
+    .update(JSON.stringify(content ?? null))
+    .digest("hex");
+
+function parseJournal(file: string): Journal {
+  const parsed = v.safeParse(fileSchema, readFileSync(file, "utf8"));
+  if (parsed.success) {
+    const { version, sha256, content } = parsed.output;
+    if (version > 1) throw new StoreError(`${file} was written by a newer version of Fieldbook. Use that version.`);
+    if (sha256 === computeChecksum(content) && v.is(journalSchema, content)) return content;
+  }
+  throw new StoreError(
+    `${file} is truncated or damaged. Replace it with its latest good copy. If there's none, move it away, and take a backup to start a new journal.`,
+  );
+}
+
+/**
+ * Reads a directory's journal, including the entries of earlier releases. It's empty if there's none.
+ *
+ * @throws StoreError if it's damaged.
+ */
+export function readJournal(dir: string): Journal {
+  const file = join(dir, journalFile);
+  const journal = existsSync(file) ? parseJournal(file) : createJournal();
+  addEarlierFiles(journal, dir);
+  return journal;
+}
+
+/** The lock is only held to read and write one small file, so an older one is left over from a crash. */
+const staleLockMs = 30_000;
+
+async function acquireLock(lockFile: string): Promise<void> {
+  for (;;) {
+    try {
+      writeFileSync(lockFile, "", { flag: "wx", mode: 0o600 });
+      return;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
+    }
+    const lockedAt = statSync(lockFile, { throwIfNoEntry: false })?.mtimeMs;
+    if (lockedAt !== undefined && Math.abs(Date.now() - lockedAt) > staleLockMs) rmSync(lockFile, { force: true });
+    await setTimeout(20);
+  }
+}
+
+/**
+ * Changes a directory's journal, or creates it. Concurrent backups take turns, so that neither loses its entries.
+ *
+ * @throws StoreError if it's damaged, in which case it's left as it is.
+ */
+export async function updateJournal(dir: string, update: (journal: Journal) => void): Promise<void> {
+  const file = join(dir, journalFile);
+  const lockFile = `${file}.lock`;
+  await acquireLock(lockFile);
+  try {
+    const content = readJournal(dir);
+    update(content);
+    const text = JSON.stringify({ fieldbook: "journal", version: 1, sha256: computeChecksum(content), content });
+    await replaceFile(file, (partialFile) => writeFileSync(partialFile, `${text}\n`));
+  } finally {
+    rmSync(lockFile, { force: true });
+  }
+}
