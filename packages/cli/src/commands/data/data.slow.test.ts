@@ -236,7 +236,7 @@ describe("fieldbook data", () => {
     );
     expect(await runCli(noData, "move", "--to", "postgres://u:p@127.0.0.1:1/x")).toMatch(/^failed: There's no data in/);
     expect(await runCli(noData, "move", "--to", "elsewhere")).toMatch(
-      /^failed: --to takes a URL such as postgres:.*; got "elsewhere"/,
+      /^failed: --to: expected a URL that starts with postgres:/,
     );
     expect(await runCli({ FIELDBOOK_DATA: "x" }, "restore", "y")).toMatch(
       /^failed: FIELDBOOK_DATA: expected an absolute path/,

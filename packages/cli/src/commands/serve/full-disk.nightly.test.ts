@@ -14,7 +14,7 @@ const canMount = spawnSync("unshare", ["-rm", "mount", "-t", "tmpfs", "none", di
 
 /** Starts the server, and restarts it on a full disk: after a crash, after a clean stop, and on another port. */
 const script = `
-mkdir "$FIELDBOOK_DATA" && mount -t tmpfs -o size=400m none "$FIELDBOOK_DATA" || exit 1
+mkdir -p "$FIELDBOOK_DATA" && mount -t tmpfs -o size=400m none "$FIELDBOOK_DATA" || exit 1
 fill() { cat /dev/zero >> "$FIELDBOOK_DATA/filler" 2> "$LOG.fill"; }
 start() {
   : > "$LOG"
