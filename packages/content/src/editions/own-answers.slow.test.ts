@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { listAnswerPages } from "../answers/answer-pages.ts";
 import { formatWarning } from "../content-error.ts";
 import { failsStrict } from "../pages/advisory.ts";
-import { formatNotices } from "../pages/unpublished.ts";
+import { formatNotices } from "../pages/notices.ts";
 import { listAnswers } from "../parse/answers.ts";
 import { renderAnswer } from "../render/render-answer.ts";
 import { renderChapterMarkdown } from "../render/chapter-markdown.ts";

@@ -15,7 +15,7 @@ export interface Mark extends Span {
 }
 
 const tagPattern =
-  /<(?<slash>\/?)(?<name>[a-z][\w:.-]*)(?<attributes>(?:[\s/](?:=\s*"[^"]*"|=\s*'[^']*'|[^<>])*?)?)>/gi;
+  /<(?<slash>\/?)(?<name>[a-z][\w:.-]*)(?<attributes>(?:[\s/](?:=\s*"[^"]*"|=\s*'[^']*'|=(?!\s*["'])|[^<>=])*)?)>/gi;
 
 const openers = new RegExp(commentSyntaxes.map(({ open }) => `(${open.source})`).join("|"), "gi");
 

@@ -84,6 +84,7 @@ describe("removeHiddenText", () => {
     '[Top][top]\n\n[top]: # "Back"',
     "[a](https://a.example/?q=%%a%%)",
     '<p aria-hidden="true" title="hidden" style="overflow: hidden; opacity: 0.5; font-size: 0.9em">a</p>',
+    `<a ${'x="y" '.repeat(40)}`,
     "<pre>for %%i in (a) do echo %%i</pre>",
     "!!! note\n    ```\n    %% a\n    ```",
     "<div>\n```\n<!-- a\n```\n</div>",
