@@ -1,6 +1,6 @@
 /** `basedOn`, in an answer's front matter, is the pin of the advice that the file replaced. */
 import { parseDocument } from "yaml";
-import { isFrontMatter } from "../pages/page-front-matter.ts";
+import { isFrontMatter } from "../pages/is-front-matter.ts";
 
 const frontMatter = /^(\uFEFF?---[ \t]*\r?\n)((?:.*\r?\n)*?)(?=---[ \t]*(?:\r?\n|$))/;
 /** It's read as text, because YAML would turn a pin such as 0123456789e1 into a number. */

@@ -5,6 +5,7 @@ import type { FrontMatter } from "../parse/front-matter.ts";
 import type { PageSource } from "./page-source.ts";
 import { checkForeignKey } from "./foreign-keys.ts";
 import { removeHiddenMarkup } from "./hidden-text.ts";
+import { isFrontMatter } from "./is-front-matter.ts";
 import { repairYaml } from "./repair-yaml.ts";
 
 /** The front matter that only an edition's pages have. */
@@ -77,9 +78,6 @@ function toShownText(value: string, source: PageSource): string {
   for (const { warning } of spans) if (warning) source.warn(1, warning.problem, warning.hint);
   return text.replaceAll(/\s+/g, " ").trim();
 }
-
-/** A page can also start with a horizontal rule. */
-export const isFrontMatter = ({ contents }: Document): boolean => contents === null || isMap(contents);
 
 /** Splits off a page's front matter, if it has any. Other tools' keys are ignored, and an invalid value is a warning. */
 export function splitPage(original: string, source: PageSource): SplitPage {
