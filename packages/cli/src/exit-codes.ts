@@ -43,9 +43,9 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
     2: "no verdict, invalid input, or an internal error",
   },
   faults: {
-    0: "no check failed, except accepted failures and those already in the --against baseline",
+    0: "every check passed, was accepted, or already failed in the --against baseline",
     1: "a check failed",
-    2: "every result is unknown (with --strict, any result), invalid input, or an internal error",
+    2: "a result is unknown, invalid input, or an internal error",
   },
   rehearse: {
     0: "passed; with --detach, it started; with --in, the command succeeded",

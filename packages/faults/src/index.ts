@@ -16,7 +16,7 @@ export type { Config } from "./config/config.ts";
 export { resolveConfig } from "./config/resolve.ts";
 export type { ConfigFlags } from "./config/resolve.ts";
 export { formatEvidence } from "./report/evidence.ts";
-export { applyGate, getExitCode, readBaseline } from "./report/gate.ts";
+export { applyGate, getVerdict, readBaseline } from "./report/gate.ts";
 export type { Report } from "./report/gate.ts";
 export { formatGraph } from "./report/graph.ts";
 export { formatHtml } from "./report/html.ts";

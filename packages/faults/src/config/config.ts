@@ -101,6 +101,8 @@ export interface Config {
   readonly stopSignal: NodeJS.Signals;
   /** The non-loopback hosts that may be contacted. */
   readonly allowedHosts: readonly string[];
+  /** The loopback ports that the service may connect to, besides its own and its dependencies'. */
+  readonly allowedPorts: readonly number[];
   /** Whether the user declared that the requests cover every call the service makes. */
   readonly complete: boolean;
   readonly accept: readonly Acceptance[];

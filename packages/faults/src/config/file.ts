@@ -201,10 +201,10 @@ function createDependencyReader(json: Reader<unknown>, allowedHosts: readonly st
 const acceptance = object<Acceptance>({
   name: "an accepted finding",
   fields: {
-    check: required(createScalarReader("a check such as timeout", parseCheck), "The check that fails."),
+    check: required(createScalarReader("a check such as timeout", parseCheck), "The check that fails or is unknown."),
     dependency: optional(nonEmpty, "The dependency's name in the report.", "any"),
     request: optional(nonEmpty, "The request's name in the report.", "any"),
-    reason: required(nonEmpty, "Why the failure is acceptable."),
+    reason: required(nonEmpty, "Why that's acceptable."),
     until: required(createScalarReader("a date such as 2027-03-31", values.parseDate), "The last day it's accepted."),
   },
 });
@@ -233,7 +233,7 @@ function createFileReader(json: Reader<unknown>, allowedHosts: readonly string[]
       startTimeout: optional(duration, "How long an instance may take to start.", "60 s"),
       stopSignal: optional(createScalarReader("a signal", values.parseSignal), "The graceful stop signal.", "SIGTERM"),
       complete: optional(boolean, "Whether the requests cover every call.", "false"),
-      accept: optional(listOf(acceptance, 0), "Known failures.", "none"),
+      accept: optional(listOf(acceptance, 0), "Known failures and unknown results.", "none"),
       handbook: optional(createScalarReader("a URL", values.parseHandbookUrl), "The handbook's URL.", "none"),
     },
     check({ requests = [] }, _path, context) {

@@ -13,6 +13,7 @@ export interface ConfigFlags {
   readonly dependency?: readonly string[];
   readonly env?: readonly string[];
   readonly allowHost?: readonly string[];
+  readonly allowPort?: readonly number[];
   readonly service?: string;
   readonly liveness?: string;
   readonly deadline?: string;
@@ -166,6 +167,7 @@ export function resolveConfig(file: { path: string; text: string } | undefined, 
     startTimeout: raw.startTimeout ?? 60_000,
     stopSignal: raw.stopSignal ?? "SIGTERM",
     allowedHosts,
+    allowedPorts: flags.allowPort ?? [],
     complete: raw.complete ?? false,
     accept: raw.accept ?? [],
   };

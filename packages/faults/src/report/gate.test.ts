@@ -1,26 +1,46 @@
+import { toExitCode } from "@fieldbook/kernel/verdict";
+import type { ToolVerdict } from "@fieldbook/kernel/verdict";
 import { expect, it } from "vitest";
 import type { Acceptance } from "../config/config.ts";
 import type { Result, Run } from "../finding.ts";
 import { call, createConditions, createFinding, makeRun, request } from "../records.fixture.ts";
 import { checkHang } from "../verdicts/timeouts.ts";
-import { applyGate, getExitCode, readBaseline, reportFormat } from "./gate.ts";
+import { applyGate, getVerdict, readBaseline, reportFormat } from "./gate.ts";
 
-it.each<[Result[], number, number]>([
-  [[], 2, 2],
-  [["passed"], 0, 0],
-  [["noted"], 0, 0],
-  [["unknown"], 2, 2],
-  [["passed", "unknown"], 0, 2],
-  [["unknown", "failed"], 1, 1],
-])("the results %j exit with %i, or %i if strict", (results, code, strictCode) => {
+it.each<[Result[], ToolVerdict]>([
+  [[], "unknown"],
+  [["passed"], "passed"],
+  [["noted"], "passed"],
+  [["unknown"], "unknown"],
+  [["passed", "unknown"], "unknown"],
+  [["unknown", "failed"], "failed"],
+])("the results %j have the verdict %s", (results, verdict) => {
   const report = applyGate(makeRun(results.map((result) => createFinding("timeout", result))), { accept: [] });
-  expect([getExitCode(report, false), getExitCode(report, true)]).toEqual([code, strictCode]);
+  expect(getVerdict(report)).toBe(verdict);
 });
 
-it("exits with 0 if the only result is a truncated response, or 2 if strict", () => {
+it("has no verdict if the only result is a truncated response", () => {
   const [verdict] = checkHang({ request: request("truncated", 500), calls: [call(0, 500)] }, createConditions({}));
-  const report = applyGate(makeRun([{ ...verdict!, id: "timeout" }]), { accept: [] });
-  expect([verdict!.result, getExitCode(report, false), getExitCode(report, true)]).toEqual(["unknown", 0, 2]);
+  expect(getVerdict(applyGate(makeRun([{ ...verdict!, id: "timeout" }]), { accept: [] }))).toBe("unknown");
+});
+
+it.each<[Partial<Acceptance>, ToolVerdict]>([
+  [{}, "passed"],
+  [{ check: "budget" }, "unknown"],
+  [{ until: "2026-11-30" }, "unknown"],
+])("an unknown timeout with the acceptance %j has the verdict %s", (entry, verdict) => {
+  const accept = [{ check: "timeout", reason: "", until: "2030-01-01", ...entry }] as const;
+  expect(getVerdict(applyGate(makeRun([createFinding("timeout", "unknown")]), { accept }))).toBe(verdict);
+});
+
+it.each<[Result, ToolVerdict]>([
+  ["failed", "passed"],
+  ["unknown", "unknown"],
+  ["passed", "unknown"],
+])("an unknown result that was %s in the baseline has the verdict %s", (previous, verdict) => {
+  const finding = createFinding("timeout", "unknown");
+  const baseline = new Map([[finding.id, previous]]);
+  expect(getVerdict(applyGate(makeRun([finding]), { accept: [], baseline }))).toBe(verdict);
 });
 
 it.each<[Partial<Acceptance>[], number]>([
@@ -34,7 +54,7 @@ it.each<[Partial<Acceptance>[], number]>([
 ])("a failed timeout on payments with the acceptances %j exits with %i", (entries, code) => {
   const accept = entries.map((entry): Acceptance => ({ check: "timeout", reason: "", until: "2030-01-01", ...entry }));
   const report = applyGate(makeRun([createFinding("timeout", "failed")]), { accept, baseline: new Map() });
-  expect([getExitCode(report, false), report.hasBaseline]).toEqual([code, true]);
+  expect([toExitCode(getVerdict(report)), report.hasBaseline]).toEqual([code, true]);
 });
 
 it.each<[Result, Run["experiments"], number]>([

@@ -1,5 +1,7 @@
-/** Decides which failures fail the run, given accepted findings and an earlier run. */
+/** Decides which failed and unknown results keep the run from passing, given accepted findings and an earlier run. */
 import { UserError } from "@fieldbook/kernel";
+import { decideVerdict } from "@fieldbook/kernel/verdict";
+import type { CheckResult, ToolVerdict } from "@fieldbook/kernel/verdict";
 import { checks } from "../catalog.ts";
 import type { Acceptance } from "../config/config.ts";
 import type { CheckFinding, Result, Run } from "../finding.ts";
@@ -8,7 +10,7 @@ import type { CheckFinding, Result, Run } from "../finding.ts";
 export type Baseline = ReadonlyMap<string, Result>;
 
 export interface GatedFinding extends CheckFinding {
-  /** Whether it fails the run. */
+  /** Whether it keeps the run from passing. */
   readonly blocking: boolean;
   /** Its result in the earlier run, or `absent` if it wasn't there. Undefined without an earlier run. */
   readonly previous?: Result | "absent";
@@ -60,7 +62,7 @@ export function applyGate(run: Run, { accept, baseline, handbook }: Gate): Repor
   const today = run.startedAt.slice(0, 10);
   const findings = run.findings.map((finding): GatedFinding => {
     const previous = baseline && (baseline.get(finding.id) ?? "absent");
-    if (finding.result !== "failed") return { ...finding, blocking: false, previous };
+    if (finding.result === "passed" || finding.result === "noted") return { ...finding, blocking: false, previous };
     const latest = accept.filter((item) => covers(item, finding)).toSorted((a, b) => b.until.localeCompare(a.until))[0];
     // Only a recorded failure counts as known. Otherwise, a baseline from a busy machine would hide new failures.
     if (latest === undefined) return { ...finding, previous, blocking: previous !== "failed" };
@@ -78,16 +80,15 @@ export function applyGate(run: Run, { accept, baseline, handbook }: Gate): Repor
     .filter((item) => !findings.some((finding) => covers(item, finding) && /failed|unknown/.test(finding.result)))
     .map(
       ({ check }) =>
-        `The accept entry for ${check} matches no failure. Remove it, or check its dependency and request.`,
+        `The accept entry for ${check} matches no failed or unknown result. Remove it, or check its dependency and request.`,
     );
   return { ...run, warnings: [...run.warnings, ...unused], findings, hasBaseline: baseline !== undefined, handbook };
 }
 
-/** Returns 1 for a blocking failure, and 2 if nothing could be checked. With `strict`, any unknown result gives 2. */
-export function getExitCode({ findings }: Report, strict: boolean): 0 | 1 | 2 {
-  if (findings.some(({ blocking }) => blocking)) return 1;
-  const unknown = findings.filter(({ result }) => result === "unknown");
-  // A truncated response was checked, and callers didn't wait too long for it.
-  const unchecked = unknown.filter(({ facts }) => facts?.truncated !== true);
-  return unchecked.length === findings.length || (strict && unknown.length > 0) ? 2 : 0;
+export const getVerdict = ({ findings }: Report): ToolVerdict => decideVerdict(findings.map(toCheckResult));
+
+/** Returns how a finding counts toward the run's verdict. */
+export function toCheckResult({ result, blocking }: GatedFinding): CheckResult {
+  if (result === "passed" || result === "noted") return "passed";
+  return blocking ? result : "excused";
 }

@@ -3,7 +3,7 @@ import { createFinding, makeRun } from "../records.fixture.ts";
 import { applyGate } from "./gate.ts";
 import { formatJunit } from "./junit.ts";
 
-it("fails only blocking findings, skips unknown and accepted ones, and escapes their text", () => {
+it("reports unknown findings as errors, skips accepted ones, and escapes their text", () => {
   const findings = [
     createFinding("timeout", "failed", { summary: '<a b="c">&\0' }),
     createFinding("jitter", "unknown"),
@@ -15,7 +15,7 @@ it("fails only blocking findings, skips unknown and accepted ones, and escapes t
     applyGate(makeRun(findings), { accept: [{ check: "budget", reason: "Soon", until: "2099-01-01" }] }),
   );
   const firstChildren = [...xml.matchAll(/<testcase [^>]*><([\w-]+)/g)].map(([, tag]) => tag);
-  expect(firstChildren).toEqual(["failure", "skipped", "skipped", "system-out", "system-out"]);
-  expect(xml).toMatch(/tests="5" failures="1" .* skipped="2"/);
+  expect(firstChildren).toEqual(["failure", "error", "skipped", "system-out", "system-out"]);
+  expect(xml).toMatch(/tests="5" failures="1" errors="1" .*skipped="1"/);
   expect(xml).toContain('message="failed: &lt;a b=&quot;c&quot;&gt;&amp; "');
 });

@@ -1,9 +1,10 @@
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import { readServiceGraph, simulateGraph } from "@fieldbook/load";
 import { describe, expect, it } from "vitest";
 import type { CheckFinding } from "../finding.ts";
 import { createFinding, makeRun } from "../records.fixture.ts";
 import { formatEvidence } from "./evidence.ts";
-import { applyGate, getExitCode, readBaseline } from "./gate.ts";
+import { applyGate, getVerdict, readBaseline } from "./gate.ts";
 import { formatGraph } from "./graph.ts";
 import { formatHtml } from "./html.ts";
 import { formatJson, formatMarkdown, formatText } from "./text.ts";
@@ -20,7 +21,7 @@ describe("the gate", () => {
     [createFinding("timeout", "failed"), 0],
     [createFinding("timeout", "unknown"), 1],
   ])("fails unless the baseline has the failure: case %#", (earlier, code) => {
-    expect(getExitCode(applyGate(failing, { accept: [], baseline: makeBaseline(earlier) }), false)).toBe(code);
+    expect(toExitCode(getVerdict(applyGate(failing, { accept: [], baseline: makeBaseline(earlier) })))).toBe(code);
   });
 
   it("accepts a failure through its last day, and not after, even if the baseline has it", () => {
@@ -28,14 +29,14 @@ describe("the gate", () => {
     const applyGateUntil = (until: string) =>
       applyGate(failing, { accept: [{ check: "timeout", reason: "Soon.", until }], baseline });
     expect(
-      [applyGateUntil("2026-12-01"), applyGateUntil("2026-11-30")].map((gated) => getExitCode(gated, false)),
+      [applyGateUntil("2026-12-01"), applyGateUntil("2026-11-30")].map((gated) => toExitCode(getVerdict(gated))),
     ).toEqual([0, 1]);
     expect(formatText(applyGateUntil("2026-11-30"))).toContain("Acceptance expired on 2026-11-30: Soon.");
   });
 
   it("fails on one failure among passes", () => {
     const report = buildReport(createFinding("budget", "passed"), createFinding("timeout", "failed"));
-    expect([getExitCode(report, false), report.hasBaseline]).toEqual([1, false]);
+    expect([toExitCode(getVerdict(report)), report.hasBaseline]).toEqual([1, false]);
   });
 
   it.each([
@@ -44,24 +45,23 @@ describe("the gate", () => {
   ])("applies an acceptance for %s only to that request", (request, code, warnings) => {
     const run = makeRun([createFinding("budget", "passed"), createFinding("timeout", "failed")]);
     const gated = applyGate(run, { accept: [{ check: "timeout", request, reason: "a", until: "2030-01-01" }] });
-    expect([getExitCode(gated, false), gated.warnings.length]).toEqual([code, warnings]);
+    expect([toExitCode(getVerdict(gated)), gated.warnings.length]).toEqual([code, warnings]);
   });
 
   it("warns about an acceptance that matches nothing", () => {
     const gated = applyGate(failing, {
       accept: [{ check: "timeout", dependency: "db", reason: "a", until: "2030-01-01" }],
     });
-    expect([getExitCode(gated, false), gated.warnings.length]).toEqual([1, 1]);
+    expect([toExitCode(getVerdict(gated)), gated.warnings.length]).toEqual([1, 1]);
   });
 
-  it("exits with 2 if nothing was checked, or with strict, if anything wasn't", () => {
+  it("has no verdict in any format if a result is unknown, and prints the entry that accepts it", () => {
     const partial = buildReport(createFinding("timeout", "passed"), createFinding("jitter", "unknown"));
-    const codes = [
-      getExitCode(buildReport(createFinding("jitter", "unknown")), false),
-      getExitCode(partial, false),
-      getExitCode(partial, true),
-    ];
-    expect(codes).toEqual([2, 0, 2]);
+    expect(formatText(partial)).toMatch(
+      /No verdict.*\n {2}- \{ check: "jitter", dependency: "payments", request: "POST \/checkout"/,
+    );
+    expect(JSON.parse(formatJson(partial))).toMatchObject({ verdict: "unknown" });
+    expect(formatText(failing)).not.toContain("No verdict");
   });
 
   it.each(["", "null", "{}", '{"format":"fieldbook-faults/1","findings":[null]}'])(

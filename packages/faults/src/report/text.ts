@@ -2,8 +2,16 @@ import { toPrintable } from "@fieldbook/kernel/printable";
 import { checks } from "../catalog.ts";
 import { formatSkips } from "../finding.ts";
 import type { GatedFinding, Report } from "./gate.ts";
-import { reportFormat } from "./gate.ts";
-import { getAdvice, formatTotals, groupFindings, marks, buildSectionUrl, describeStatus } from "./wording.ts";
+import { getVerdict, reportFormat } from "./gate.ts";
+import {
+  describeNoVerdict,
+  getAdvice,
+  formatTotals,
+  groupFindings,
+  marks,
+  buildSectionUrl,
+  describeStatus,
+} from "./wording.ts";
 
 export function formatText(report: Report): string {
   const describe = (finding: GatedFinding): string[] => {
@@ -15,7 +23,7 @@ export function formatText(report: Report): string {
   };
   const groups = groupFindings(report).map(([title, findings]) => [title, ...findings.flatMap(describe), ""]);
   const warnings = report.warnings.map((warning) => `Warning: ${warning}`);
-  return `${[...groups.flat(), ...formatSkips(report.skipped), ...warnings, `${report.service}: ${formatTotals(report)}`].map(toPrintable).join("\n")}\n`;
+  return `${[...groups.flat(), ...formatSkips(report.skipped), ...warnings, `${report.service}: ${formatTotals(report)}`, ...describeNoVerdict(report)].map(toPrintable).join("\n")}\n`;
 }
 
 /** Escapes Markdown and HTML, and keeps GitHub from turning text into mentions or links. */
@@ -40,7 +48,7 @@ export function formatMarkdown(report: Report): string {
     ].join("\n"),
   );
   const warnings = report.warnings.map((warning) => `> Warning: ${escape(warning)}`);
-  return `${[`## Fault injection: ${escape(report.service)}`, formatTotals(report), ...warnings, ...tables, ...formatSkips(report.skipped).map(escape)].join("\n\n")}\n`;
+  return `${[`## Fault injection: ${escape(report.service)}`, formatTotals(report), ...describeNoVerdict(report).map(escape), ...warnings, ...tables, ...formatSkips(report.skipped).map(escape)].join("\n\n")}\n`;
 }
 
 export function formatJson(report: Report): string {
@@ -53,6 +61,7 @@ export function formatJson(report: Report): string {
   }));
   const json = {
     format: reportFormat,
+    verdict: getVerdict(report),
     service,
     startedAt,
     durationMs,

@@ -5,6 +5,7 @@ import { checks } from "../catalog.ts";
 import type { CheckFinding, Result } from "../finding.ts";
 import { formatSubject } from "../finding.ts";
 import { formatTime } from "../format.ts";
+import { getVerdict } from "./gate.ts";
 import type { GatedFinding, Report } from "./gate.ts";
 
 export const marks: Readonly<Record<Result, string>> = { failed: "✕", passed: "✓", unknown: "?", noted: "·" };
@@ -48,5 +49,18 @@ export function formatTotals({ findings, durationMs, hasBaseline }: Report): str
   const totals = `${counts.join(", ")} in ${formatTime(durationMs)}.`;
   if (!hasBaseline && findings.every(({ accepted }) => accepted === undefined)) return totals;
   const blocking = findings.filter((finding) => finding.blocking).length;
-  return `${totals} ${pluralize(blocking, "failure")} ${blocking === 1 ? "blocks" : "block"} this run.`;
+  return `${totals} ${pluralize(blocking, "result")} ${blocking === 1 ? "blocks" : "block"} this run.`;
+}
+
+/** Returns the lines that settle a run without a verdict, or none if it has one. */
+export function describeNoVerdict(report: Report): string[] {
+  const first = report.findings.find(({ blocking }) => blocking);
+  if (first === undefined || getVerdict(report) !== "unknown") return [];
+  const { check, dependency, request } = first;
+  const fields = Object.entries({ check, dependency, request }).filter(([, value]) => value !== undefined);
+  const entry = fields.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(", ");
+  return [
+    "No verdict. Follow the advice under each unknown result, or list it under accept in faults.yaml:",
+    `  - { ${entry}, reason: WHY, until: YYYY-MM-DD }`,
+  ];
 }

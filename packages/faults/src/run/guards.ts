@@ -25,6 +25,20 @@ export function assertNoOutsideConnection(sockets: readonly TcpSocket[], allowed
   );
 }
 
+/** @throws UserError if the service has connected to a loopback port that's neither allowed nor one of its own. */
+export function assertNoLocalConnection(sockets: readonly TcpSocket[], allowedPorts: readonly number[]): void {
+  const inboundPorts = new Set(filterListening(sockets).map(({ local }) => local.port));
+  const knownPorts = new Set([...allowedPorts, ...sockets.map(({ local }) => local.port)]);
+  const undeclared = sockets.find(
+    ({ local, remote }) => !inboundPorts.has(local.port) && isLoopback(remote.host) && !knownPorts.has(remote.port),
+  );
+  if (undeclared === undefined) return;
+  const { port } = undeclared.remote;
+  throw new UserError(
+    `The service connected to local port ${port}, which isn't a declared dependency, so the run stopped before applying load. Check its .env file and config for a database that you care about. Declare a disposable one with --dependency VARIABLE=ADDRESS, or add --allow-port ${port} if that port is safe to load.`,
+  );
+}
+
 /** Returns a warning if other machines can reach the service. */
 export function warnIfExposed(sockets: readonly TcpSocket[]): string | undefined {
   const hosts = new Set(filterListening(sockets).flatMap(({ local }) => (isLoopback(local.host) ? [] : [local.host])));

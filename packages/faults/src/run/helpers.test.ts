@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { resolveConfig } from "../config/resolve.ts";
 import { hashIdempotencyKey, formatCallName } from "./describe-call.ts";
 import { findEdges } from "./discover.ts";
-import { assertNoOutsideConnection, findListener, warnIfExposed } from "./guards.ts";
+import { assertNoLocalConnection, assertNoOutsideConnection, findListener, warnIfExposed } from "./guards.ts";
 import { findLauncher, planLaunch } from "./launch.ts";
 import type { Session } from "./session.ts";
 import { buildRequest, emptySession, updateSession } from "./session.ts";
@@ -32,6 +32,16 @@ describe("the socket guards", () => {
       socket("established", "192.0.2.1", 80, "192.0.2.7"),
     ];
     expect(() => assertNoOutsideConnection(sockets, [])).not.toThrow();
+  });
+
+  it("stop at a local port, unless it's allowed, the service's own, or a caller's", () => {
+    const outbound = socket("established", "127.0.0.1", 5000, "127.0.0.1");
+    expect(() => assertNoLocalConnection([wildcardListener, outbound], [80])).toThrow("--allow-port 443");
+    expect(() => assertNoLocalConnection([outbound], [443])).not.toThrow();
+    expect(() => assertNoLocalConnection([socket("listening", "::", 443, "::"), outbound], [])).not.toThrow();
+    expect(() =>
+      assertNoLocalConnection([wildcardListener, socket("established", "::1", 80, "::1")], []),
+    ).not.toThrow();
   });
 
   it("warn about a listener beyond loopback", () => {

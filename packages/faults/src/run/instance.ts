@@ -1,16 +1,22 @@
 import type { SupervisedProcess, Supervisor, TcpSocket } from "@fieldbook/harness";
-import { freePort, listSockets } from "@fieldbook/harness";
+import { freePort, isLoopback, listSockets } from "@fieldbook/harness";
 import { UserError } from "@fieldbook/kernel";
 import { randomUUID } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Config, Dependency, Sample } from "../config/config.ts";
+import type { Address, Config, Dependency, Sample } from "../config/config.ts";
 import { formatOutcome, formatTime } from "../format.ts";
 import type { RequestRecord } from "../records.ts";
 import { Client } from "./client.ts";
-import { assertNoOutsideConnection, describeListeners, findListener, warnIfExposed } from "./guards.ts";
+import {
+  assertNoLocalConnection,
+  assertNoOutsideConnection,
+  describeListeners,
+  findListener,
+  warnIfExposed,
+} from "./guards.ts";
 import { HttpLink } from "./http-link.ts";
 import { planLaunch } from "./launch.ts";
 import type { Link } from "./link.ts";
@@ -39,6 +45,8 @@ async function startLink(dependency: Dependency, trust: Trust | undefined): Prom
   return link;
 }
 
+const isLocal = ({ host }: Address): boolean => host === "" || isLoopback(host);
+
 function suggestFix({ outcome, bodyProblem }: RequestRecord, { dependencies }: Config): string {
   if (bodyProblem !== undefined)
     return "Check its dependencies. If that's the right body, change contains or excludes.";
@@ -59,6 +67,7 @@ export class Instance {
   readonly #host: Host;
   readonly #dir: string;
   #pollInterval = 50;
+  #listingMs = 0;
   #process: SupervisedProcess | undefined;
   #address: { host: string; port: number } | undefined;
 
@@ -133,21 +142,28 @@ export class Instance {
     const start = performance.now();
     const sockets = listSockets(this.listPids());
     // Listing sockets blocks every link in this process, so limit it to a small fraction of the time.
-    this.#pollInterval = Math.min(15_000, Math.max(50, 10 * (performance.now() - start)));
+    this.#listingMs = performance.now() - start;
+    this.#pollInterval = Math.min(15_000, Math.max(50, 10 * this.#listingMs));
     if (sockets === undefined) {
-      this.#host.warn("This platform can't list the service's sockets, so outside connections aren't detected.");
+      this.#host.warn("This platform can't list the service's sockets, so undeclared connections aren't detected.");
       return undefined;
     }
     assertNoOutsideConnection(sockets, this.#host.allowedAddresses);
+    const { allowedPorts, dependencies } = this.#host.config;
+    const dependencyPorts = dependencies.flatMap(({ address }) =>
+      address !== undefined && isLocal(address) ? [address.port] : [],
+    );
+    const linkPorts = [...this.links.values()].map(({ port }) => port);
+    assertNoLocalConnection(sockets, [...allowedPorts, ...dependencyPorts, ...linkPorts]);
     const warning = warnIfExposed(sockets);
     if (warning !== undefined) this.#host.warn(warning);
     return sockets;
   }
 
   /** Runs the safety checks until `work` is done, to catch short connections too. */
-  async guard<Value>(work: Promise<Value>): Promise<Value> {
+  async guard<Value>(work: Promise<Value>, getInterval = () => this.#pollInterval): Promise<Value> {
     const done = work.then(() => true);
-    while (!(await Promise.race([done, sleep(this.#pollInterval, false, { ref: false })]))) this.inspectSockets();
+    while (!(await Promise.race([done, sleep(getInterval(), false, { ref: false })]))) this.inspectSockets();
     return work;
   }
 
@@ -210,7 +226,9 @@ export class Instance {
     attempt: () => Promise<{ problem: string; timeoutMs: number } | undefined>,
   ): Promise<void> {
     for (let since: number | undefined; ; await sleep(250)) {
-      const failure = await this.guard(attempt());
+      // These requests aren't timed, so look as often as possible. A connection may only last for one query.
+      const failure = await this.guard(attempt(), () => this.#listingMs);
+      this.inspectSockets();
       if (failure === undefined) return;
       await this.#assertRunning("while it handled its first requests");
       since = failure.timeoutMs === Infinity ? undefined : (since ?? performance.now());

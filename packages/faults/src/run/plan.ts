@@ -17,7 +17,7 @@ export interface Job {
 interface Plan {
   readonly jobs: Job[];
   readonly skipped: Skip[];
-  /** Unknown results for the skips that leave a gap, so that `--strict` notices them. */
+  /** Unknown results for the skips that leave a gap, so that the run doesn't pass. */
   readonly gaps: CheckFinding[];
 }
 

@@ -1,6 +1,7 @@
 import { whichTool } from "../../which-tool.ts";
 import type { Config, ConfigFlags, ExperimentName, Report } from "@fieldbook/faults";
 import * as faults from "@fieldbook/faults";
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import type { Command } from "commander";
 import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
 import { totalmem } from "node:os";
@@ -15,7 +16,6 @@ interface FaultsOptions extends ConfigFlags {
   readonly only?: string;
   readonly instances?: string;
   readonly against?: string;
-  readonly strict?: true;
   readonly json?: true;
   readonly markdown?: true;
   readonly junit?: true;
@@ -25,6 +25,11 @@ interface FaultsOptions extends ConfigFlags {
 const defaultFile = "faults.yaml";
 
 const collect = (value: string, previous: readonly string[] = []): string[] => [...previous, value];
+
+const collectPort = (value: string, previous: readonly number[] = []): number[] => [
+  ...previous,
+  parseInteger("--allow-port", value, 1, 65_535),
+];
 
 const help = `
 Experiments:
@@ -59,16 +64,16 @@ export function addFaults(program: Command, terminal: Terminal, exitStatus: Exit
     .option("--wait <duration>", "how long to wait for a timeout or a recovery (default: 35s, or less with --deadline)")
     .option("--stop-signal <signal>", "the signal for a graceful shutdown (default: SIGTERM)")
     .option("--allow-host <host>", "allow traffic to a non-loopback host (repeatable)", collect)
+    .option("--allow-port <port>", "allow traffic to a local port that isn't a dependency (repeatable)", collectPort)
     .option("--only <experiments>", "comma-separated experiments to run")
     .option(
       "--instances <number>",
       "maximum concurrent instances of the service (default: 2 per GB of memory, up to 20)",
     )
     .option("--against <file>", "only fail on regressions since this --json output")
-    .option("--strict", "exit with 2 if any result is unknown")
     .option("--json", "print the findings as JSON")
     .option("--markdown", "print Markdown, for a pull request")
-    .option("--junit", "print JUnit XML, with unknown results as skipped")
+    .option("--junit", "print JUnit XML, with unknown results as errors")
     .option(
       "-o, --output <dir>",
       "write report.html, findings.json, junit.xml, graph.yaml, and faults.jsonl to this directory",
@@ -144,7 +149,7 @@ async function run(config: Config, options: FaultsOptions, terminal: Terminal): 
   const format = json === true ? faults.formatJson : markdown === true ? faults.formatMarkdown : faults.formatText;
   terminal.out(junit === true ? faults.formatJunit(report) : format(report));
   if (out !== undefined) terminal.err(`Wrote ${writeFiles(out, report, config).join(", ")} to ${out}\n`);
-  return faults.getExitCode(report, options.strict === true);
+  return toExitCode(faults.getVerdict(report));
 }
 
 /** Writes the output files and returns their names. */
