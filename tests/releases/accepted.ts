@@ -1,7 +1,17 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Acceptance } from "./compare.ts";
+
+/** A deliberate change since the latest release. The changelog has its upgrade step. */
+interface AcceptedChange {
+  /** What users gain from it. */
+  readonly because: string;
+  /** The differences that it causes, exactly as the tests print them, by case. */
+  readonly cases: Readonly<Record<string, readonly string[]>>;
+}
 
 export const accepted = JSON.parse(
   readFileSync(join(import.meta.dirname, "testdata", "accepted.json"), "utf8"),
-) as readonly Acceptance[];
+) as readonly AcceptedChange[];
+
+export const listAcceptedDifferences = (caseName: string): string[] =>
+  accepted.flatMap(({ cases }) => cases[caseName] ?? []);

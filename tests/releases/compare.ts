@@ -1,21 +1,6 @@
 import type { Summary } from "./summary.ts";
 import { joinPath } from "./summary.ts";
 
-/** A reason why a case's result may differ from some releases' results. */
-export interface Acceptance {
-  readonly case: string;
-  readonly releases: readonly string[];
-  /** The differences, exactly as the test prints them. Each must occur in each of the releases. */
-  readonly differences: readonly string[];
-  /**
-   * - `wrong`: the old result was incorrect.
-   * - `guess`: the old result wasn't supported by the evidence.
-   * - `disagree`: another release already had the same difference. The recordings have to show it.
-   */
-  readonly reason: "wrong" | "guess" | "disagree";
-  readonly because: string;
-}
-
 /** Lists the keys that were removed or have a new type. The children of a removed key aren't listed too. */
 function compareKeys(old: Summary, current: Summary): string[] {
   const containers = new Set([""]);
@@ -63,51 +48,3 @@ export const listDifferences = (old: Summary, current: Summary): string[] => [
   ...compareIds(old, current),
   ...compareNumbers(old, current),
 ];
-
-export interface Comparison {
-  readonly current: Summary;
-  /** The results of the releases that supported the case, oldest first. */
-  readonly released: ReadonlyMap<string, Summary>;
-  readonly accepted: readonly Acceptance[];
-  /** Runs the case with `--strict`. Returns `undefined` if the command has no such flag. */
-  readonly getStrictExit: () => Promise<number | undefined>;
-}
-
-/** Reports whether another release already differed from this one in the same way. */
-function otherReleaseAgrees(released: Comparison["released"], release: string, difference: string): boolean {
-  return [...released.values()].some((other) => listDifferences(released.get(release)!, other).includes(difference));
-}
-
-function checkAcceptance({ releases, differences, reason }: Acceptance, { current, released }: Comparison): string[] {
-  return releases.flatMap((release) =>
-    differences.flatMap((difference) => {
-      const old = released.get(release);
-      if (old === undefined || !listDifferences(old, current).includes(difference))
-        return [`${release}: unused reason for: ${difference}`];
-      if (reason === "disagree" && !otherReleaseAgrees(released, release, difference))
-        return [`${release}: no other release disagrees about: ${difference}`];
-      return [];
-    }),
-  );
-}
-
-/** Returns everything that's wrong with one case's result and its reasons. */
-export async function findProblems(comparison: Comparison): Promise<string[]> {
-  const { current, released, accepted, getStrictExit } = comparison;
-  const findReason = (release: string, difference: string) =>
-    accepted.find(({ releases, differences }) => releases.includes(release) && differences.includes(difference))
-      ?.reason;
-  const problems = [...released].flatMap(([release, old]) =>
-    listDifferences(old, current)
-      .filter((difference) => findReason(release, difference) === undefined)
-      .map((difference) => `${release}: ${difference}`),
-  );
-  problems.push(...accepted.flatMap((acceptance) => checkAcceptance(acceptance, comparison)));
-
-  const failedIn = [...released]
-    .filter(([release, { exit }]) => exit !== 0 && findReason(release, `exit was ${exit}, is 0`) !== "wrong")
-    .map(([release]) => release);
-  if (current.exit === 0 && failedIn.length > 0 && ((await getStrictExit()) ?? 0) === 0)
-    problems.push(`${failedIn.join(", ")}: it failed, so it must still fail with --strict`);
-  return problems;
-}

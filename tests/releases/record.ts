@@ -1,19 +1,13 @@
 /**
  * Records a release's results in testdata/recordings. It only runs the cases that are new or have changed.
  * If testdata/own-tests doesn't have the release yet, it also records the release's own tests and its `docs` IDs there.
- * That needs the release's dev dependencies. From 0.8.0 on, it records the release's exports in testdata/exports.
+ * That needs the release's dev dependencies. It also records the release's exports in testdata/exports.
  *
  *   node tests/releases/record.ts                  # this checkout, as the version in package.json
- *   node tests/releases/record.ts RELEASE SCRIPT   # an earlier release
+ *   node tests/releases/record.ts RELEASE SCRIPT   # the latest release, after you add or edit a case
  *
- * After you add or edit a case, record every release again. Unpack its commit with `git archive`, run
- * `npm ci --omit=dev --ignore-scripts` there, and pass its packages/cli/src/main.ts.
- *
- *   0.1.0-1  742ae87    0.1.0-3  fe077304   0.3.0  4c1325db9   0.5.0  9a7636525
- *   0.1.0-2  fc8ef0de   0.2.0    d9429fb8   0.4.0  2b367ca10   0.6.0  56edabdb8
- *   0.7.0    76efb3305  0.8.0    f0c601b5c  0.9.0  c8b7d7739
- *
- * Later releases have a tag.
+ * For the second form, unpack the release with `git archive`, run `npm ci --omit=dev --ignore-scripts` there, and pass
+ * its packages/cli/src/main.ts.
  */
 import { resolve } from "node:path";
 import manifest from "../../package.json" with { type: "json" };

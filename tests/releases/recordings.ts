@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import manifest from "../../package.json" with { type: "json" };
 import type { Summary } from "./summary.ts";
 
 /** One release's result for one case. `input` is the case's hash, and `unsupported` the release's error. */
@@ -19,7 +20,7 @@ export const listReleases = (): string[] =>
     .map((file) => basename(file, ".json"))
     .toSorted(compareReleases);
 
-export const readRecording = (release: string): Recording =>
+export const readRecording = (release: string = manifest.version): Recording =>
   existsSync(getFile(release)) ? (JSON.parse(readFileSync(getFile(release), "utf8")) as Recording) : {};
 
 /** Puts each path on its own line, which keeps the file short and its diffs readable. */

@@ -1,31 +1,20 @@
 import { describe, expect, it } from "vitest";
 import { loadAllCommands } from "../../packages/cli/src/command-reference.ts";
 import { fieldbookCommand } from "../../packages/cli/src/fieldbook.fixture.ts";
-import { accepted } from "./accepted.ts";
+import { listAcceptedDifferences } from "./accepted.ts";
 import type { Case } from "./case.ts";
 import { cases } from "./cases/all.ts";
-import { findProblems } from "./compare.ts";
+import { listDifferences } from "./compare.ts";
 import { exceptions, findCoverageGaps } from "./coverage.ts";
-import { listReleases, readRecording } from "./recordings.ts";
+import { readRecording } from "./recordings.ts";
 import type { Run } from "./run-case.ts";
 import { listMissingPrograms, runCase } from "./run-case.ts";
 import { toEntry } from "./to-entry.ts";
 
-// If a case fails, restore the released behavior. If you can't, give one of the allowed reasons in
-// testdata/accepted.json. `Acceptance` describes them.
+// If a case fails, restore the released behavior, unless users gain from the change. Then list the differences in
+// testdata/accepted.json, and put the upgrade step in the changelog.
 
-const recordings = listReleases().map((release) => [release, readRecording(release)] as const);
-
-const getReleased = (name: string) =>
-  new Map(
-    recordings.flatMap(([release, { [name]: entry }]) => (entry && "exit" in entry ? [[release, entry] as const] : [])),
-  );
-
-async function runStrictly(testCase: Case): Promise<number | undefined> {
-  const run = testCase.run.replace(/(?= -- |$)/, " --strict");
-  const entry = toEntry(await runCase(fieldbookCommand, { ...testCase, run }), {});
-  return "exit" in entry ? entry.exit : undefined;
-}
+const recording = readRecording();
 
 /** The latest run of each case, which the coverage test reuses. */
 const runs = new Map<string, Run>();
@@ -40,13 +29,9 @@ describe("a released command line keeps its exit code, JSON keys, and identifier
       runs.set(name, run);
       // A crash or a removed flag also exits with 2, so it could pass for a released error.
       expect(toEntry(run, {})).toEqual(run.summary);
-      const problems = await findProblems({
-        current: run.summary,
-        released: getReleased(name),
-        accepted: accepted.filter((acceptance) => acceptance.case === name),
-        getStrictExit: () => runStrictly(testCase),
-      });
-      expect(problems, `fieldbook ${testCase.run}\n${run.stderr}`).toEqual([]);
+      const released = recording[name]!;
+      const differences = "exit" in released ? listDifferences(released, run.summary) : [];
+      expect(differences, `fieldbook ${testCase.run}\n${run.stderr}`).toEqual(listAcceptedDifferences(name));
     });
   }
 });

@@ -1,15 +1,13 @@
 import { expect, it } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
-import { compareReleases, listReleases } from "../recordings.ts";
 import { nameInvocation, replayedCommands } from "./invocation.ts";
 import { mergeInvocations, readOwnRecordings } from "./recording.ts";
 
 const recordings = readOwnRecordings();
 const invocations = [...mergeInvocations(recordings)];
 
-it("has the IDs of every release with `docs` (node tests/releases/record.ts)", () => {
-  const withIds = [...recordings].filter(([, { docsIds }]) => docsIds.length > 500).map(([release]) => release);
-  expect(withIds).toEqual(listReleases().filter((release) => compareReleases(release, "0.3.0") >= 0));
+it("has the IDs that each release's `docs` listed (node tests/releases/record.ts)", () => {
+  expect([...recordings].filter(([, { docsIds }]) => docsIds.length <= 500)).toEqual([]);
 });
 
 it("has this version's result for every invocation", () => {

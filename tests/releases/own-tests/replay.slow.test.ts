@@ -1,19 +1,17 @@
 import { afterAll, describe, expect, it } from "vitest";
+import manifest from "../../../package.json" with { type: "json" };
 import { repoPath } from "../../../tools/shared/paths.mjs";
-import { accepted } from "../accepted.ts";
-import { findProblems } from "../compare.ts";
+import { listAcceptedDifferences } from "../accepted.ts";
+import { listDifferences } from "../compare.ts";
 import { mergeInvocations, readOwnRecordings } from "./recording.ts";
 import { startReplayer } from "./replayer.ts";
 import { summarizeOutput } from "./summarize-output.ts";
 
-// If a test fails, restore the released behavior. If that was wrong, give a reason in testdata/accepted.json, with the
-// first word of the test's title as the case.
+// If a test fails, restore the released behavior, unless users gain from the change. Then list the differences in
+// testdata/accepted.json, with the first word of the test's title as the case.
 
 const recordings = readOwnRecordings();
-const getReleased = (name: string) =>
-  new Map(
-    [...recordings].flatMap(([release, { results }]) => (results[name] ? [[release, results[name]] as const] : [])),
-  );
+const { results } = recordings.get(manifest.version)!;
 
 const replayer = startReplayer(repoPath());
 afterAll(() => replayer[Symbol.dispose]());
@@ -25,16 +23,10 @@ describe(
     for (const [name, invocation] of mergeInvocations(recordings)) {
       it(`${name} ${invocation.source}`, async () => {
         const output = await replayer.run(invocation);
-        const problems = await findProblems({
-          current: summarizeOutput(output),
-          released: getReleased(name),
-          accepted: accepted.filter((acceptance) => acceptance.case === name),
-          async getStrictExit() {
-            const { exit, stderr } = await replayer.run({ ...invocation, args: [...invocation.args, "--strict"] });
-            return stderr.includes("unknown option") ? undefined : exit;
-          },
-        });
-        expect(problems, `fieldbook ${invocation.args.join(" ")}\n${output.stderr}`).toEqual([]);
+        const differences = listDifferences(results[name]!, summarizeOutput(output));
+        expect(differences, `fieldbook ${invocation.args.join(" ")}\n${output.stderr}`).toEqual(
+          listAcceptedDifferences(name),
+        );
       });
     }
   },
