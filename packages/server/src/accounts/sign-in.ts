@@ -91,6 +91,8 @@ function makeSignIn(
     advanced: {
       useSecureCookies: publicUrl.startsWith("https:"),
       cookiePrefix,
+      // By default, another application's TEST or NODE_ENV=test would turn the check off.
+      disableOriginCheck: false,
       // Schema validation needs a separate connection, which isn't available inside a transaction.
       database: { validateSchema: !db.isTransaction },
     },
