@@ -137,7 +137,7 @@ export async function writeTables(
         if (actual !== count)
           throw new StoreError(`Only ${actual} of ${count} rows of "${table}" were copied, so nothing was committed.`);
       }
-      await beforeCommit?.(store, tx as unknown as Transaction<Tables>);
+      await beforeCommit?.(store, tx);
     });
   return counts;
 }

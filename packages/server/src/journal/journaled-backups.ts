@@ -121,6 +121,10 @@ export async function restore(
     adjustments = await adjust(store, tx, journal);
   });
   const store = await open(settings);
-  const isPurged = await purgeRemoved(store).finally(() => store.close());
-  return { ...adjustments, counts, earlierFilesTime: findEarlierFilesTime(dirname(file)), isPurged };
+  try {
+    const isPurged = await purgeRemoved(store);
+    return { ...adjustments, counts, earlierFilesTime: findEarlierFilesTime(dirname(file)), isPurged };
+  } finally {
+    await store.close();
+  }
 }

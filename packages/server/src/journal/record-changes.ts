@@ -59,7 +59,7 @@ export async function recordChanges(store: Store, dir: string, { team, takenAt }
 
     // A block was lifted if its hash now belongs to an active user, and the store no longer has the block.
     const activeHashes = new Set<string>();
-    const stillBlocked = new Set([...blockedHere]);
+    const stillBlocked = new Set(blockedHere);
     for (const [id, access] of users) {
       const isActive = journal.users[id] !== undefined && !isUserBlocked(journal, id);
       for (const hash of listHashes(access)) (isActive ? activeHashes : stillBlocked).add(hash);

@@ -125,9 +125,8 @@ describe("saved work", () => {
       await backUp(store, join(target.dataDir, "backup"));
       await restore(join(target.dataDir, "backup"), target, openFieldbookStore);
       const restored = await openFieldbookStore(target);
-      const work = await saveWork(restored, bob.person.id, [change("numbers:new", "2")]).finally(() =>
-        restored.close(),
-      );
+      const work = await saveWork(restored, bob.person.id, [change("numbers:new", "2")]);
+      await restored.close();
       expect([toValues(work), offersDeletion(work)]).toEqual([{ code: "x", "numbers:old": "1" }, true]);
     });
 

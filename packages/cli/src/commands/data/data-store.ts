@@ -60,7 +60,7 @@ export async function loadStoreSettings(environment: Environment) {
 }
 
 /** Returns the settings for the store that a restore fills. It may be missing, or not the team's. */
-export async function loadTargetSettings(environment: Environment): Promise<StoreSettings> {
+export async function loadTargetSettings(environment: Environment) {
   const settings = await readStoreSettings(environment);
   await (await import("@fieldbook/server/internal")).assertNoDataLeftBehind(environment);
   return settings;
@@ -70,10 +70,7 @@ export async function loadTargetSettings(environment: Environment): Promise<Stor
  * Opens a store for the duration of `use`.
  * @throws UserError
  */
-export async function withStoreAt<Value>(
-  settings: StoreSettings,
-  use: (store: Store) => Promise<Value>,
-): Promise<Value> {
+async function withStoreAt<Value>(settings: StoreSettings, use: (store: Store) => Promise<Value>): Promise<Value> {
   return withUserErrors(async () => {
     const { openFieldbookStore } = await loadServer();
     const store = await openFieldbookStore(settings);

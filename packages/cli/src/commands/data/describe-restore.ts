@@ -47,7 +47,7 @@ function describeUsers({ users, unmatchedBlocks }: Report): readonly string[] {
     ...describeAny(
       listUsers("lostAddress"),
       (list) =>
-        `Disabled email addresses that have changed since the backup. Those users now sign in as ${list}, until they or an owner enter the current address.`,
+        `Disabled email addresses that have changed since the backup. Those users now sign in as ${list}, until an owner enters their current address at /people/.`,
     ),
     ...describeAny(
       unmatchedBlocks,
