@@ -61,7 +61,7 @@ describe("the gate", () => {
       /No verdict.*\n {2}- \{ check: "jitter", dependency: "payments", request: "POST \/checkout"/,
     );
     expect(JSON.parse(formatJson(partial))).toMatchObject({ verdict: "unknown" });
-    expect(formatText(failing)).not.toContain("No verdict");
+    expect(formatText(buildReport(...failing.findings))).not.toContain("No verdict");
   });
 
   it.each(["", "null", "{}", '{"format":"fieldbook-faults/1","findings":[null]}'])(
