@@ -40,7 +40,11 @@ async function createOldStore(location: StoreSettings, { hasTeam = true } = {}):
 async function runSql(url: string | undefined, text: string): Promise<unknown[]> {
   const client = new pg.Client(url);
   await client.connect();
-  return (await client.query<object>(text).finally(() => client.end())).rows;
+  try {
+    return (await client.query<object>(text)).rows;
+  } finally {
+    await client.end();
+  }
 }
 
 const listTables = (url: string | undefined) => runSql(url, "select relname from pg_stat_user_tables order by 1");

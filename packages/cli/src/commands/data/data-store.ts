@@ -1,4 +1,4 @@
-import type { Store, StoreSettings } from "@fieldbook/server";
+import type { Store } from "@fieldbook/server";
 import type { Environment } from "../../command-line.ts";
 import { assertServerNode, findSqliteBug } from "../../requirements.ts";
 import { formatTable } from "../../table.ts";
@@ -52,13 +52,6 @@ async function readStoreSettings(environment: Environment) {
   return settings;
 }
 
-/** Returns the settings for a store that has to be the team's, if the data directory has a team. */
-export async function loadStoreSettings(environment: Environment) {
-  const settings = await readStoreSettings(environment);
-  await (await import("@fieldbook/server/internal")).checkStore(environment);
-  return settings;
-}
-
 /** Returns the settings for the store that a restore fills. It may be missing, or not the team's. */
 export async function loadTargetSettings(environment: Environment) {
   const settings = await readStoreSettings(environment);
@@ -66,26 +59,11 @@ export async function loadTargetSettings(environment: Environment) {
   return settings;
 }
 
-/**
- * Opens a store for the duration of `use`.
- * @throws UserError
- */
-async function withStoreAt<Value>(settings: StoreSettings, use: (store: Store) => Promise<Value>): Promise<Value> {
-  return withUserErrors(async () => {
-    const { openFieldbookStore } = await loadServer();
-    const store = await openFieldbookStore(settings);
-    try {
-      return await use(store);
-    } finally {
-      await store.close();
-    }
-  });
-}
-
 /** Returns the settings for the configured store, which has to exist, because opening a store creates it. */
 export async function loadExistingStore(environment: Environment) {
-  const settings = await loadStoreSettings(environment);
-  const { describeStore, findStore } = await import("@fieldbook/server/internal");
+  const settings = await readStoreSettings(environment);
+  const { checkStore, describeStore, findStore } = await import("@fieldbook/server/internal");
+  await checkStore(environment);
   const contents = await findStore(settings);
   if (contents !== undefined) return { settings, id: contents.id };
   throw new UserError(
@@ -103,8 +81,15 @@ export async function withStore<Value>(
   environment: Environment,
   use: (store: Store) => Promise<Value>,
 ): Promise<Value> {
-  const { settings } = await withUserErrors(() => loadExistingStore(environment));
-  return withStoreAt(settings, use);
+  return withUserErrors(async () => {
+    const { settings } = await loadExistingStore(environment);
+    const store = await (await loadServer()).openFieldbookStore(settings);
+    try {
+      return await use(store);
+    } finally {
+      await store.close();
+    }
+  });
 }
 
 export const formatCounts = (counts: ReadonlyMap<string, number>): string => {
