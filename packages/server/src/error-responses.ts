@@ -1,7 +1,7 @@
 import type { Context } from "hono";
 import { sendProblem, serverErrorMessage } from "./api/problem.ts";
 import { isCorrupt, isDiskFull, isTimeout } from "./data/dialects.ts";
-import { isBusy } from "./data/sqlite-dialect.ts";
+import { isBusy } from "./data/sqlite-busy.ts";
 import type { Store } from "./data/store.ts";
 import { getCurrentRequest } from "./operations/current-request.ts";
 import { findReadinessProblem } from "./operations/health-routes.ts";

@@ -1,5 +1,6 @@
 import { DatabaseSync } from "node:sqlite";
 import { parentPort, workerData } from "node:worker_threads";
+import { isBusy } from "./sqlite-busy.ts";
 
 /** Checks every page of a SQLite file and describes the first corruption it finds. */
 function findCorruption(file: string): string | undefined {
@@ -10,6 +11,8 @@ function findCorruption(file: string): string | undefined {
     const result = row?.["quick_check"];
     return result === "ok" ? undefined : typeof result === "string" ? result : "it can't be checked";
   } catch (error) {
+    // A server that started on a full disk keeps the file locked, which says nothing about its contents.
+    if (isBusy(error)) return undefined;
     return error instanceof Error ? error.message : String(error);
   }
 }

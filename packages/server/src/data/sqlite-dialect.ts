@@ -5,6 +5,7 @@ import type { FileHandle } from "node:fs/promises";
 import type { DatabaseSync, SQLInputValue } from "node:sqlite";
 import { setTimeout } from "node:timers/promises";
 import { SharedSync } from "./shared-sync.ts";
+import { isBusy } from "./sqlite-busy.ts";
 import { StoreError } from "./store-error.ts";
 
 /** How long a transaction waits for the write lock. */
@@ -182,6 +183,3 @@ function crashProcess(logFile: string, error: unknown): void {
     );
   });
 }
-
-/** Whether the error is SQLITE_BUSY or one of its extended codes. */
-export const isBusy = (error: unknown): boolean => ((error as { readonly errcode?: number }).errcode ?? 0) % 256 === 5;

@@ -1,7 +1,7 @@
 import { sql } from "kysely";
 import { setTimeout } from "node:timers/promises";
 import { isDiskFull } from "../data/dialects.ts";
-import { isBusy } from "../data/sqlite-dialect.ts";
+import { isBusy } from "../data/sqlite-busy.ts";
 import type { Store } from "../data/store.ts";
 import { toRemovalDatabase } from "./removal-tables.ts";
 

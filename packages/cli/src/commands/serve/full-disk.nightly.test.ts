@@ -21,7 +21,7 @@ start() {
   "$@" >> "$LOG" 2>&1 & pid=$!
   until grep -q "is open at" "$LOG"; do kill -0 $pid || { cat "$LOG" >&2; exit 1; }; sleep 0.2; done
   cat "$LOG" >&2
-  "$1" -e 'fetch(process.argv[1] + "sign-in/").then(({ status }) => console.log(String(status)))' "$(sed -n 's/.*is open at //p' "$LOG")"
+  "$1" -e 'fetch(process.argv[1] + "readyz").then(({ status }) => console.log(String(status)))' "$(sed -n 's/.*is open at //p' "$LOG")"
 }
 state() { (cd "$FIELDBOOK_DATA/serve" && cat edition secret store url && ls); }
 start "$@"; before=$(state)
