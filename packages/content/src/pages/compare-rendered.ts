@@ -1,4 +1,5 @@
 /** Compares a page's source with its HTML, and warns about text that was dropped and markup that was left over. */
+import escapeRegExp from "escape-string-regexp";
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Nodes as HtmlNodes } from "hast";
 import type { Root } from "mdast";
@@ -61,8 +62,8 @@ const templateTag = /\{%-? *\w[^{}]*%\}|\{\{ *#\w[^{}]*\}\}/;
 /** Markup is meant to be shown if its opening characters are escaped. The `\|` of a table cell doesn't count. */
 function isUnescaped(markup: string, written: string): boolean {
   const [first = "", second = "", ...rest] = markup;
-  const tail = rest.map((char) => String.raw`\\?${RegExp.escape(char)}`).join("");
-  return new RegExp(String.raw`(?<!\\)${RegExp.escape(first + second)}${tail}`).test(written);
+  const tail = rest.map((char) => String.raw`\\?${escapeRegExp(char)}`).join("");
+  return new RegExp(String.raw`(?<!\\)${escapeRegExp(first + second)}${tail}`).test(written);
 }
 
 function reportLeftovers(

@@ -1,4 +1,5 @@
 /** Finds the marks that can start hidden text, and where that text ends. */
+import escapeRegExp from "escape-string-regexp";
 import type { Span } from "../anchors/sentences.ts";
 import { commentSyntaxes, definitionComment, percentComment } from "./comment-syntax.ts";
 import type { CommentSyntax } from "./comment-syntax.ts";
@@ -32,7 +33,7 @@ const isEscaped = (text: string, offset: number): boolean => text[offset - 1] ==
 
 function isUsedDefinition(text: string, { start }: Span): boolean {
   const label = text.slice(start, text.indexOf("]", start) + 1);
-  return label !== "[//]" && new RegExp(`${RegExp.escape(label)}(?![:(])`, "i").test(text);
+  return label !== "[//]" && new RegExp(`${escapeRegExp(label)}(?![:(])`, "i").test(text);
 }
 
 function listComments(text: string): readonly Mark[] {
