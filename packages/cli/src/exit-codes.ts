@@ -64,7 +64,12 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
     1: "it doesn't, or it's too close to capacity to predict",
     2: "no prediction, a range that includes the objective, invalid input, or an internal error",
   },
-  verify: { ...defaultCodes, 0: "every claim is verified", 1: "a claim is false" },
+  verify: {
+    ...defaultCodes,
+    0: "every claim is verified",
+    1: "a claim is false",
+    2: "readers' counterexamples can't be replayed, invalid input, or an internal error",
+  },
   doctor: { ...defaultCodes, 0: "no blocking problems", 1: "a chapter doesn't meet its ring's requirements" },
   "drill check": { ...defaultCodes, 0: "every drill is fair", 1: "a drill isn't fair" },
   "edition check": { ...defaultCodes, 0: "the edition can be built", 1: "there's a warning, with --strict" },

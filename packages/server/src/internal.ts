@@ -4,4 +4,4 @@ export { checkStore } from "./check-store.ts";
 export { isInUse } from "./data/dialects.ts";
 export { assertNoDataLeftBehind, assertRenamed } from "./old-settings.ts";
 export { assertDatabaseUrl } from "./settings.ts";
-export { describeStore, findStore, hasSqliteFile, writeStoreRecord } from "./team-store.ts";
+export { assertTeamStore, describeStore, findStore, hasSqliteFile, writeStoreRecord } from "./team-store.ts";

@@ -2,13 +2,13 @@ import { claims } from "@fieldbook/book";
 import { openFieldbookStore } from "@fieldbook/server";
 import { disputeWithRun } from "@fieldbook/server/testing";
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 import { runProgram } from "../index.ts";
-import { useTempDir } from "../fieldbook.fixture.ts";
+import { runFieldbookWith, useTempDir } from "../fieldbook.fixture.ts";
 import { replayDisputes, verifyClaims } from "./verify.ts";
 
-const { dir: scratch } = useTempDir();
+const { dir: scratch, writeTempFile } = useTempDir();
 
 const claim = claims.find(({ id }) => id === "a-freeze-bounds-the-overrun")!;
 
@@ -31,6 +31,19 @@ it("skips disputes if there's no server data, and doesn't create any", async () 
   const missingDir = join(scratch, "nowhere");
   expect(await replayDisputes([claim.id], { FIELDBOOK_DATA: missingDir })).toBeUndefined();
   expect(existsSync(missingDir)).toBe(false);
+});
+
+it("has no verdict if the server's data exists but can't be read", async () => {
+  const dataDir = dirname(
+    writeTempFile("damaged/fieldbook.sqlite", "This isn't a database, but it's long enough to be read."),
+  );
+  const { code, err } = await runFieldbookWith({ FIELDBOOK_DATA: dataDir }, "verify", claim.id, "--threads", "1");
+  expect([code, err]).toEqual([2, expect.stringMatching(/No verdict.*set FIELDBOOK_DATA to an empty directory/s)]);
+});
+
+it("ignores another application's database", async () => {
+  const settings = { FIELDBOOK_DATA: join(scratch, "nowhere"), DATABASE_URL: "postgres:///shop?host=/no/such/socket" };
+  expect(await replayDisputes([claim.id], settings)).toBeUndefined();
 });
 
 it("fails a claim if a reader's counterexample still reproduces", async () => {

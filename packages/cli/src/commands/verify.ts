@@ -18,7 +18,7 @@ import { loadClaims, loadCurrentClaims } from "../load-claims.ts";
 import type { Environment, ExitCode, ExitStatus } from "../command-line.ts";
 import { assertClone } from "../requirements.ts";
 import type { Terminal } from "../terminal.ts";
-import { createProgressLine, UserError } from "../terminal.ts";
+import { createProgressLine, isUserError, UserError } from "../terminal.ts";
 import { createUnknownNameError } from "../unknown-name.ts";
 import { withStore } from "./data/data-store.ts";
 
@@ -43,14 +43,13 @@ export async function replayDisputes(
   claims: readonly string[],
   environment: Environment,
 ): Promise<readonly Dispute[] | undefined> {
-  const { hasData, readSettings, replayDisputed } = await import("@fieldbook/server");
-  const { checkStore } = await import("@fieldbook/server/internal");
-  if (hasData(readSettings(environment))) {
-    return withStore(environment, async (store) => replayDisputed(store, engineIdentity(), claims));
-  }
+  const { readSettings, replayDisputed } = await import("@fieldbook/server");
+  const { assertTeamStore, findStore } = await import("@fieldbook/server/internal");
+  const settings = readSettings(environment);
   // A team's data may be missing because of a setting, which has to be reported.
-  await checkStore(environment);
-  return undefined;
+  await assertTeamStore(settings);
+  if ((await findStore(settings)) === undefined) return undefined;
+  return withStore(environment, async (store) => replayDisputed(store, engineIdentity(), claims));
 }
 
 /** Formats the current result of each disputed run. */
@@ -95,10 +94,10 @@ export function addVerify(
       }
       const ids = pending.map(({ id }) => id);
       const disputes = await replayDisputes(ids, environment).catch((error: unknown) => {
-        if (!(error instanceof UserError)) throw error;
-        // Verification doesn't depend on server data.
-        terminal.err(`Readers' counterexamples weren't replayed. ${error.message}\n`);
-        return undefined;
+        if (!isUserError(error)) throw error;
+        throw new UserError(
+          `No verdict, because readers' counterexamples can't be replayed. ${error.message}\nTo verify the claims without them, set FIELDBOOK_DATA to an empty directory, and unset FIELDBOOK_DATABASE_URL.`,
+        );
       });
       exitStatus.code = await verifyClaims(pending, options, terminal, disputes);
     });
@@ -107,7 +106,7 @@ export function addVerify(
 /**
  * Verifies the claims and prints the results. Returns 1 if any claim is false.
  *
- * @param disputes The replayed disputes, or undefined if they weren't available.
+ * @param disputes The replayed disputes, or undefined if there's no server data.
  */
 export async function verifyClaims(
   selected: readonly Claim[],

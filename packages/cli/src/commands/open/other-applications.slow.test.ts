@@ -121,7 +121,7 @@ it("adds no tables in a command that needs existing data, and keeps a good backu
     expect(result).toMatchObject({ code: 2, err: expect.stringContaining("There's no data in") as string });
   }
   const verified = await runFieldbookWith(settings, "verify", "a-freeze-bounds-the-overrun", "--threads", "1");
-  expect(verified).toMatchObject({ code: 0, err: expect.stringContaining("weren't replayed") as string });
+  expect(verified).toMatchObject({ code: 0, err: "" });
   await expectUnchanged();
 
   const emptyServer = { FIELDBOOK_DATA: shop.FIELDBOOK_DATA };
