@@ -33,6 +33,26 @@ afterAll(() => provider.stop());
 const question = { kind: "question", chapter: "", title: "Why?", body: "Tell me" } as const;
 
 describeEachStore((stores) => {
+  it("replaces its own team's backup and a damaged file, but not another team's backup from any release", async () => {
+    const dir = createBackupDir();
+    const [ours, theirs] = [await startTeam(stores, dir), await startTeam(stores, dir)];
+    const personal = await stores.open();
+    await startThread(personal, ours.owner, question);
+    await theirs.backUp("new.backup");
+    await writeUnstampedBackup(theirs.store, join(dir, "old.backup"));
+    for (const name of ["new.backup", "old.backup"]) {
+      const file = join(dir, name);
+      const before = readFileSync(file);
+      for (const store of [ours.store, personal])
+        await expect(backUp(store, file)).rejects.toThrow("another team's data");
+      expect(readFileSync(file).equals(before)).toBe(true);
+      await theirs.backUp(name);
+    }
+    writeFileSync(join(dir, "damaged.backup"), readFileSync(join(dir, "new.backup")).subarray(0, 100));
+    await ours.backUp("damaged.backup");
+    expect(await (await ours.restore("damaged.backup")).listRoles()).toEqual({ Root: "owner" });
+  });
+
   it("needs the backup's journal, unless the user says that there's none", async () => {
     const [dir, otherDir] = [createBackupDir(), createBackupDir()];
     let now = Date.now();

@@ -13,6 +13,7 @@ import { purgeRemoved } from "../personal-data/purge.ts";
 import { earlierFiles, findEarlierFilesTime } from "./earlier-files.ts";
 import type { Journal } from "./journal.ts";
 import { journalFile, readJournal } from "./journal-file.ts";
+import { assertWorthOverwriting } from "./keep-good-backup.ts";
 import { readTeamKey } from "./read-access.ts";
 import { reapplyAccess } from "./reapply-access.ts";
 import type { ReappliedAccess } from "./reapply-access.ts";
@@ -31,6 +32,7 @@ export async function backUp(store: Store, file: string): Promise<void> {
     throw new StoreError(`${file} is reserved for the journal. Choose another name for the backup.`);
   }
   const stamp = { team: await readTeamKey(getAccountDatabase(store)), takenAt: store.now() };
+  await assertWorthOverwriting(store, file, stamp.team);
   let failure: { readonly error: unknown } | undefined;
   // The journal is written after the snapshot and before the backup appears, so it's never the older one. A damaged
   // journal fails the command, but isn't a reason to go without a backup.

@@ -53,14 +53,16 @@ describeEachStore(
       const pageOwner: Actor = { id: "p-cy", name: "Cy", role: "contributor" };
       const tokens = (["read", "write", "manage"] as const).map((scope): Actor => ({ ...ada, role: "owner", scope }));
       for (const actor of [{ ...ben, role: "reader" } as const, ben, pageOwner, ...tokens]) {
-        expect(await view(threadId, actor)).not.toMatch(/Private|>Accept</);
+        expect(await view(threadId, actor)).not.toMatch(/gateway\.md|>Accept</);
         expect(await press(actor)).toBe(403);
       }
       expect([await press(undefined), await press(ada, { acceptQueue: undefined })]).toEqual([401, 404]);
       expect(await view(threadId, ada, { acceptQueue: undefined })).toContain("To apply it, run");
       await queue.run();
       expect(remote("rev-list", "--count", "--all")).toBe("1");
-      expect(await view(threadId, { ...ada, role: "owner" })).toMatch(/Private[^]*>Accept</);
+      const ownerView = await view(threadId, { ...ada, role: "owner" });
+      expect(ownerView).toMatch(/gateway\.md[^]*>Accept</);
+      expect(ownerView).not.toContain("Private");
     });
 
     it("refuses if the suggestion was edited after its diff was shown, or its thread was resolved", async () => {
