@@ -1,4 +1,4 @@
-// Correct tests, as the 0.3.0 guide taught them, whose requests are meant to be rejected or redirected.
+// Correct tests whose requests are meant to be rejected or redirected.
 import { createServer } from "node:http";
 import type { RequestListener } from "node:http";
 import { describe, expect, it } from "vitest";
@@ -36,7 +36,7 @@ describe.each(["the same request", "another request"])("a test that checks recov
     ["GET", "/links/docs", 302],
     ["GET", "/links/help", 302],
     ["POST", "/logout", 303],
-  ])("passes with a warning if %s %s gets a %i", async (method, path, status) => {
+  ])("needs expectErrors if %s %s gets a %i", async (method, path, status) => {
     const { start } = createProject({ "app.mjs": linkShortener });
     const test: SimTest = async (sim) => {
       const data = new Map(Object.entries({ "/docs": "/manual", "/help": "/manual/error-codes", "/session": "ann" }));
@@ -50,7 +50,7 @@ describe.each(["the same request", "another request"])("a test that checks recov
       if (recovery === "the same request") expect(await send(method, path)).toBe(status);
       else expect(await send("GET", "/links/docs")).toBe(302);
     };
-    const { warnings } = await check(test, { seeds: 3 });
-    expect(warnings[0]).toMatch("Every request from the test got an error or a redirect");
+    await expect(check(test, { seeds: 3 })).rejects.toThrow(/^No verdict: every request.*"expectErrors: true"/);
+    expect((await check(test, { seeds: 3, expectErrors: true })).warnings).toEqual([]);
   });
 });

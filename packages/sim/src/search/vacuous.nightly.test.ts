@@ -30,12 +30,12 @@ const post = async (path = "/orders", body = ""): Promise<string> =>
   (await fetch(`http://shop${path}`, { method: "POST", body })).text();
 
 it.each([
-  ["POST /orders", 302, "/users/sign_in", "follow", /^pass Every request .* got a redirect to .users.sign_in/],
-  ["POST /orders", 303, "/orders/1", "manual", /^pass Every request .* got a redirect to .orders.1/],
-  ["POST /orders", 303, "/broken", "follow", /^pass Every request .* got a redirect/],
+  ["POST /orders", 302, "/users/sign_in", "follow", /^No verdict: every request .* got a redirect to .users.sign_in/],
+  ["POST /orders", 303, "/orders/1", "manual", /^No verdict: every request .* got a redirect to .orders.1/],
+  ["POST /orders", 303, "/broken", "follow", /^No verdict: every request .* got a redirect/],
   ["POST /orders", 308, "/broken", "follow", /^No verdict: .* and then a 500/],
-  ["POST /logout", 303, "/login", "manual", /^pass Every request .* got a redirect/],
-  ["GET /help", 302, "/manual/error-codes", "manual", /^pass Every request .* got a redirect/],
+  ["POST /logout", 303, "/login", "manual", /^No verdict: every request .* got a redirect/],
+  ["GET /help", 302, "/manual/error-codes", "manual", /^No verdict: every request .* got a redirect/],
   ["GET /orders", 301, "/broken", "follow", /^No verdict: .* and then a 500/],
 ] as const)("checks %s with a %i to %s (%s)", async (line, status, location, redirect, verdict) => {
   const [method, path] = line.split(" ");
@@ -51,9 +51,9 @@ it.each([
 const echoStatus: http.RequestListener = ({ url }, response) => response.writeHead(Number(url!.slice(-3))).end();
 
 it.each([
-  ["GET shop/404", "GET shop/404", /^pass Every request from the test got an error.* GET .404 got a 404/],
-  ["POST shop/409", "POST shop/409", /^pass Every request from the test got an error/],
-  ["POST shop/409", "GET shop/200", /^pass Every write request from the test got an error/],
+  ["GET shop/404", "GET shop/404", /^No verdict: every request from the test got an error.* GET .404 got a 404/],
+  ["POST shop/409", "POST shop/409", /^No verdict: every request from the test got an error/],
+  ["POST shop/409", "GET shop/200", /^No verdict: every write request from the test got an error/],
   ["GET shop/none-404", "GET shop/200", /^pass GET shop.none-404 never succeeded/],
   ["GET shop/503", "GET shop/200", /^pass A request got a 503/],
   ["POST shop/503", "POST shop/200", /^pass A request got a 503/],
@@ -119,7 +119,7 @@ it.each([
 });
 
 it.each([
-  [200, "application/grpc", "5", /^pass Every .* got gRPC status 5/],
+  [200, "application/grpc", "5", /^No verdict: every .* got gRPC status 5/],
   [200, "application/grpc", "13", /^No verdict: .* got gRPC status 13/],
   [200, "application/grpc", "0", /^pass$/],
   [401, "text/plain", "0", "got a 401"],

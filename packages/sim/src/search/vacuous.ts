@@ -38,7 +38,7 @@ function warnAboutFailedRoutes(outcomes: readonly RequestOutcome[]): string[] {
     .map(([route, group]) => `${route} never succeeded, even without faults. It got ${group[0]!.result}.`);
 }
 
-/** Throws if the fault-free run's requests all failed. Returns warnings if some did, or if none clearly succeeded. */
+/** Throws if none of the fault-free run's requests clearly succeeded. Returns warnings if some failed. */
 export function assertRequestsSucceed(baseline: RunResult): string[] {
   const all = listRequestOutcomes(baseline).filter(({ phase }) => phase !== "startup");
   const own = selectTested(all.filter(({ client }) => client === "test"));
@@ -49,22 +49,16 @@ export function assertRequestsSucceed(baseline: RunResult): string[] {
     "write request from the test": selectTested(own.filter(isWriteRequest)),
     "HTTP request between hosts": own.length > 0 ? [] : calls,
   }).filter(([, group]) => group.length > 0 && group.every(({ kind }) => kind !== "succeeded"));
-  const failed = groups.find(([, group]) => group.every(({ kind }) => kind === "failed"));
-  if (failed !== undefined) {
+  if (groups.length > 0) {
+    const failed = groups.find(([, group]) => group.every(({ kind }) => kind === "failed"));
+    const [name, group] = failed ?? groups[0]!;
     throw new NoVerdictError(
-      `every ${failed[0]} failed, even without faults. ${describe(failed[1][0]!)}. Fix the requests or the service, ` +
-        `or pass "expectErrors: true" if that's intended.\n\n${formatEvidence(baseline)}`,
+      `every ${name} ${failed ? "failed" : "got an error or a redirect"}, even without faults. ${describe(group[0]!)}. ` +
+        `Fix the requests or the service, or pass "expectErrors: true" if that's intended.\n\n${formatEvidence(baseline)}`,
     );
   }
   const serverError = own.filter(isUnderTest).find(({ response }) => (response?.status ?? 0) >= 500)?.response;
   return [
-    ...groups
-      .slice(0, 1)
-      .map(
-        ([name, group]) =>
-          `Every ${name} got an error or a redirect, even without faults. ${describe(group[0]!)}. ` +
-          `If that's intended, pass "expectErrors: true".`,
-      ),
     ...(serverError ? [`A request got a ${serverError.status} response without faults.`] : []),
     ...warnAboutFailedRoutes([...own, ...calls]),
   ];
