@@ -48,7 +48,7 @@ export const workspaces: readonly Workspace[] = [
   library("faults", ["harness", "load", "kernel"], internal),
   library("host", ["lab", "engine", "check", "kernel", "harness"]),
   library("databases", ["lab", "harness", "check", "kernel"], { ...internal, "./report": "./src/report/index.ts" }),
-  library("probe", ["databases", "harness", "kernel"]),
+  library("probe", ["databases", "harness", "kernel"], { "./isolation": "./src/isolation/index.ts" }),
   library("sim", ["probe", "databases", "harness", "kernel"], { "./probe": "./src/probe/index.ts" }),
   library("exercises", ["kernel", "engine", "load", "lab"], { "./course": "./src/course.ts" }),
   {

@@ -80,8 +80,7 @@ export interface Plan {
 }
 
 /** The part of a plan that doesn't depend on how the service runs. */
-export type SearchPlan = Partial<Pick<Plan, "env">> &
-  Pick<Plan, "steps" | "ignore" | "only" | "isQuick" | "budgetMs" | "workers" | "schemaHint">;
+export type SearchPlan = Pick<Plan, "steps" | "ignore" | "only" | "isQuick" | "budgetMs" | "workers" | "schemaHint">;
 
 export type Check = "crash" | "race" | "hang" | "stuck" | "lost" | "duplicate" | "partial";
 
@@ -174,4 +173,4 @@ export interface Result {
 /** @param partial The result to report if the user stops the run now. */
 export type ProgressListener = (text: string, partial?: Result) => void;
 
-export type WorkerMessage = { readonly progress: string; readonly partial?: Result } | { readonly result: Result };
+export type WorkerMessage<Value> = { readonly progress: string } | { readonly result: Value };

@@ -65,6 +65,8 @@ export interface PostgresOptions {
   readonly schema?: string | URL | readonly (string | URL)[];
   /** A shell command, which gets `DATABASE_URL` and the `PG*` variables, or a function. It runs once, after `schema`. */
   readonly migrate?: string | ((url: string) => unknown);
+  /** Set it to `false` to run a `migrate` command with your real files and network. Only Linux can isolate one. */
+  readonly isolation?: boolean;
   /** The directory for `migrate` and for relative `schema` paths. */
   readonly cwd?: string | URL;
 }

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readdirSync, readSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { readProc } from "@fieldbook/harness/internal";
 
 const header = Buffer.from("SQLite format 3\0");
@@ -26,8 +26,14 @@ export function readBytes(path: string, position: number, length: number): Buffe
   }
 }
 
-/** Returns the SQLite databases among these files. In WAL mode, a write may only have changed the log. */
-export const findSqliteFiles = (paths: readonly string[]): string[] =>
-  [...new Set(paths.map((path) => path.replace(/-wal$/, "")))].filter((path) =>
-    readProc(() => readBytes(path, 0, header.length).equals(header)),
+/** Lists the SQLite databases among these files, unless they're ignored. In WAL mode, a write may only have changed the log. */
+export const listSqliteFiles = (paths: readonly string[], ignored: readonly string[]): string[] =>
+  [...new Set(paths.map((path) => path.replace(/-wal$/, "")))].filter(
+    (path) => !ignored.includes(basename(path)) && readProc(() => readBytes(path, 0, header.length).equals(header)),
   );
+
+export const suggestIgnoring = (name: string): string => `If your requests don't need it, add --ignore ${name}.`;
+
+export const describeSqlite = (subject: string, path: string): string =>
+  `${subject} used the SQLite file ${path}, which can't be probed. Have it use $DATABASE_URL instead. ` +
+  suggestIgnoring(basename(path));

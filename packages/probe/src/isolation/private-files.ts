@@ -58,13 +58,15 @@ export class PrivateFiles {
       if (options.startsWith("rw") && canReach(path))
         runTool("mount", "-n", "-o", `remount,bind,ro${options.slice(2)}`, path);
     }
+    // The tmpfs is about to hide these, but a descriptor still leads to them.
+    const hidden = this.#listInScratch([cwd, homedir(), ownDir]).map((dir) => [dir, fs.openSync(dir, "r")] as const);
     runTool("mount", "-n", "-t", "tmpfs", "tmpfs", scratch);
     for (const dir of [layersDir, this.tempDir]) fs.mkdirSync(dir);
     fs.chmodSync(this.tempDir, 0o1777);
-    if (isBelow(cwd, scratch)) {
-      // The tmpfs hid the project, but it's still our working directory.
-      fs.mkdirSync(cwd, { recursive: true });
-      this.#mountOverlay(cwd, `/proc/${process.pid}/cwd`);
+    for (const [dir, descriptor] of hidden) {
+      fs.mkdirSync(dir, { recursive: true });
+      this.#mountOverlay(dir, `/proc/${process.pid}/fd/${descriptor}`);
+      fs.closeSync(descriptor);
     }
     this.#cover("/");
     this.#coverEntries("/dev", false);
@@ -73,6 +75,17 @@ export class PrivateFiles {
       const isInOverlay = [...this.#layers.keys()].some((layer) => isBelow(dir, layer));
       if (isInOverlay && !this.#isWritable(dir)) this.#mountOverlay(dir);
     }
+  }
+
+  /** Lists the directories in the scratch space that hold these. A project may need its parent's `node_modules`. */
+  #listInScratch(dirs: readonly string[]): string[] {
+    const tops = dirs
+      .filter((dir) => isBelow(dir, scratch) && fs.existsSync(dir))
+      .map((dir) => {
+        const top = join(scratch, relative(scratch, dir).split("/")[0]!);
+        return [...this.#mounts.keys()].some((path) => isBelow(path, top)) ? dir : top;
+      });
+    return [...new Set(tops)];
   }
 
   #isWritable(dir: string): boolean {

@@ -1,6 +1,6 @@
 // Starts the private servers, and runs the user's commands against them.
 import { mkdirSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import { createSecureContext } from "node:tls";
 import type { SecureContext } from "node:tls";
 import { freePort, Supervisor } from "@fieldbook/harness";
@@ -14,7 +14,7 @@ import type { Server } from "../servers/server.ts";
 import { buildEnvironment, needsRedis, readLocalUrls } from "./environment.ts";
 import { applySchema } from "./schema.ts";
 import type { LaunchSettings } from "./settings.ts";
-import { findSqliteFiles, listChangedFiles } from "../isolation/changed-files.ts";
+import { describeSqlite, listChangedFiles, listSqliteFiles, suggestIgnoring } from "../isolation/changed-files.ts";
 import { explainFailure, quoteLogFiles, waitForListener } from "./startup.ts";
 
 const maxMigrationMinutes = 20;
@@ -121,7 +121,7 @@ export class Launcher implements Sandbox {
     const changed =
       this.#isolation?.listWrittenFiles() ??
       [cwd, this.#supervisor.dir].flatMap((dir) => listChangedFiles(dir, this.#startedAt));
-    return findSqliteFiles(changed).filter((path) => !ignore.includes(basename(path)));
+    return listSqliteFiles(changed, ignore);
   }
 
   quoteLogs(): string[] {
@@ -157,9 +157,3 @@ export class Launcher implements Sandbox {
     await Promise.all([this.#supervisor.close(), this.#servers.close()]);
   }
 }
-
-const suggestIgnoring = (name: string): string => `If your requests don't need it, add --ignore ${name}.`;
-
-const describeSqlite = (subject: string, path: string): string =>
-  `${subject} used the SQLite file ${path}, which can't be probed. Have it use $DATABASE_URL instead. ` +
-  suggestIgnoring(basename(path));

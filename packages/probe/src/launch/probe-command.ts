@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Watchdog } from "@fieldbook/harness";
 import { UserError } from "@fieldbook/kernel";
 import { NoVerdict } from "../backend.ts";
-import { findNamespaceCommand } from "../isolation/namespaces.ts";
+import { findNamespaces, IsolationError } from "../isolation/namespaces.ts";
 import { ParallelSearch } from "../search/parallel-search.ts";
 import { RunnerPool } from "../search/runner-pool.ts";
 import type { ProgressListener, Result } from "../types.ts";
@@ -47,7 +47,9 @@ function chooseJobs({ jobs, only, isIsolated }: RunPlan): number {
 /** Probes a real service. A run can take an hour, so after Ctrl-C or a runner's death, it returns the findings so far. */
 export async function probeCommand(plan: RunPlan, onProgress: ProgressListener): Promise<Result> {
   assertRunnable(plan);
-  const prefix = plan.isIsolated ? findNamespaceCommand() : [];
+  const namespaces = plan.isIsolated ? findNamespaces() : { prefix: [] };
+  if ("problem" in namespaces) throw new IsolationError(namespaces.problem);
+  const { prefix } = namespaces;
   // A runner exits when we do, but not if it's stuck, as in a fake's endless loop.
   const watchdog = new Watchdog(mkdtempSync(join(tmpdir(), "fieldbook-run-")));
   const pool = new RunnerPool((listener) => new RemoteRunner(plan, prefix, watchdog, listener), availableParallelism());

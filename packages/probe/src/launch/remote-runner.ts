@@ -4,7 +4,7 @@ import type { ChildProcess } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import type { Watchdog } from "@fieldbook/harness";
 import { NoVerdict } from "../backend.ts";
-import { readNamespaceIds } from "../isolation/isolate.ts";
+import { readNamespaceIds } from "../isolation/namespaces.ts";
 import type { PooledRunner } from "../search/runner-pool.ts";
 import type { ProgressListener } from "../types.ts";
 import type { RunPlan } from "./settings.ts";

@@ -21,7 +21,7 @@ function toCalls(texts: readonly string[]): Call[] {
   });
 }
 
-const [secret, setting] = ["hunter2-0123456789", "a-long-signing-key"];
+const secret = "hunter2-0123456789";
 const step = { ...createStep("POST /a", { body: secret }), secrets: [["{{$processEnv TOKEN}}", secret]] as const };
 
 /** Reports a race on accounts.cents, in which the last of the `held` calls is trapped. */
@@ -33,11 +33,11 @@ async function report(
 ) {
   const calls = toCalls([...held, ...rival]);
   const changes = createNormalizer().apply(update("accounts", { cents: 1 }, { cents: 2 }));
-  const states = [{ label: "", changes: [`${secret.slice(0, 12)}...`], bodies: [`bad ${setting}`] }];
+  const states = [{ label: "", changes: [`${secret.slice(0, 12)}...`], bodies: [`bad ${secret}`] }];
   const tools = { overlap: async () => ({ calls }) } as unknown as Tools;
   const references = {
     context: createContext(
-      { steps: [step], env: { KEY: setting } },
+      { steps: [step] },
       [],
       new Set(toCalls(["select * from accounts"]).map(({ label }) => label)),
     ),
@@ -90,23 +90,25 @@ it("says that a race needs a delay unless it also happened without one", async (
 });
 
 it("hides secrets everywhere, even if they're cut off or changed", async () => {
-  const calls = [`select cents from accounts where token = '${secret}' or '${setting}'`, write];
+  const calls = [`select cents from accounts where token = '${secret}'`, write];
   const result = await report(calls, calls);
-  expect(JSON.stringify(result)).not.toMatch(/hunter|0123|signing/);
-  expect(formatText(result, false)).toMatch(/Response: bad \$KEY.*token = '\{\{\$processEnv TOKEN\}\}'/s);
+  expect(JSON.stringify(result)).not.toMatch(/hunter|0123/);
+  expect(formatText(result, false)).toMatch(/Response: bad \{\{.*token = '\{\{\$processEnv TOKEN\}\}'/s);
 });
 
 it("hides a secret in a crash's output", async () => {
   const references = {
-    context: createContext({ steps: [step], env: { KEY: setting } }, [], new Set()),
+    context: createContext({ steps: [step] }, [], new Set()),
     close: async () => {},
     attempt: async <Value>() =>
-      ({ crash: `bad ${secret} ${setting}`, wasSprung: true, drawDiagram: () => setting }) as Attempt<Value>,
+      ({ crash: `bad ${secret}`, wasSprung: true, drawDiagram: () => secret }) as Attempt<Value>,
   };
   const findings = new Findings();
   const item = { step, when: "", isWrite: true, hasTrap: true, script: async () => async () => [] };
   await findings.tryCase(references, "1.1", item);
-  expect(findings.list()).toMatchObject([{ diagram: "$KEY", causes: [{ error: "bad {{$processEnv TOKEN}} $KEY" }] }]);
+  expect(findings.list()).toMatchObject([
+    { diagram: "{{$processEnv TOKEN}}", causes: [{ error: "bad {{$processEnv TOKEN}}" }] },
+  ]);
 });
 
 it("lists each former key once", async () => {

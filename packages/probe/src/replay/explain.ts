@@ -5,7 +5,7 @@ import type { Alarm } from "../checks/alarm.ts";
 import { listWrongColumns } from "../data/columns.ts";
 import { shorten } from "../data/describe-changes.ts";
 import { listTables } from "../data/effects.ts";
-import { fragmentLength, hideSecrets, hideSettings } from "../requests/secrets.ts";
+import { fragmentLength, hideSecrets } from "../requests/secrets.ts";
 import type { Secrets } from "../requests/secrets.ts";
 import type { Cause, Finding, Replay, Step } from "../types.ts";
 import { findConflict, findHeld, formatCall } from "./conflict.ts";
@@ -18,21 +18,16 @@ export interface Context {
   readonly earlier: readonly Step[];
   /** The values that the requests took from the user's environment. */
   readonly secrets: Secrets;
-  /** The service's own settings, which its queries and error pages may repeat. */
-  readonly settings: Secrets;
   readonly backgroundCalls: ReadonlySet<string>;
 }
 
 export const hashSite = ({ route }: Step, { label }: Call): string =>
   createHash("sha256").update(`${route} ${label}`).digest("hex").slice(0, 12);
 
-const hideAll = (text: string, { secrets, settings }: Context): string =>
-  hideSecrets(hideSettings(text, settings), secrets);
-
 const maxBodyLength = 600;
 
 export function redact(finding: Finding, context: Context): Finding {
-  const hide = (text: string): string => hideAll(text, context);
+  const hide = (text: string): string => hideSecrets(text, context.secrets);
   const showBody = (body: string): string => shorten(hide(body).replaceAll(/\s+/g, " "), maxBodyLength);
   return {
     ...finding,
@@ -84,7 +79,7 @@ export function explainRace(alarm: Alarm, recording: Recording, context: Context
     compared ? listWrongColumns(compared, table).filter((it) => it !== table) : [],
   );
   const conflict = alarm.check === "race" ? findConflict(overlap, tables, columns) : undefined;
-  const show = (call: Call): string => hideAll(formatCall(call), context);
+  const show = (call: Call): string => hideSecrets(formatCall(call), context.secrets);
   const delay = describeDelay(overlap, show);
   const before = [...context.earlier, ...recording.before];
   const sequence = { before, pair: [first, rival.target] as const, after: recording.after, retries: rival.retries };

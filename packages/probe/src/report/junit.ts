@@ -5,17 +5,15 @@ import type { Report } from "./report.ts";
 
 type TestCase = readonly [name: string, element?: "failure" | "error" | "skipped", text?: string];
 
+const elements = { failed: "failure", review: "error", accepted: "skipped" } as const;
+
 /** Formats one test case for each finding, missing verdict, and skipped case, and for each request that passed. */
 export function formatJunit(report: Report): string {
   const { coverage, unknown } = report;
   const findings = report.findings.flatMap((finding) => [finding, ...finding.related]);
   const routes = new Set(findings.map(({ route }) => route));
   const cases: TestCase[] = [
-    ...findings.map((finding): TestCase => [
-      finding.key,
-      finding.status === "failed" ? "failure" : "skipped",
-      formatFinding(finding, true),
-    ]),
+    ...findings.map((finding): TestCase => [finding.key, elements[finding.status], formatFinding(finding, true)]),
     ...coverage.flatMap(({ route, unknown: reasons }): TestCase[] => {
       if (reasons.length > 0) return [[route, "error", `No verdict: ${reasons.join("\n")}`]];
       return routes.has(route) ? [] : [[route]];

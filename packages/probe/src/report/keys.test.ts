@@ -165,7 +165,7 @@ it("accepts fewer columns than a key names, but never more, and never a failure 
 it("matches an old key, and warns if it covers several findings", () => {
   const findings = [find(view, set({ views: 1 })), find(withdraw, set({ cents: 1 }))];
   expect(build(findings.slice(1), oldKey)).toMatchObject({ verdict: "passed", broadKeys: [] });
-  expect(formatText(build(findings, oldKey), false)).toContain("! Passed, but needs review");
+  expect(formatText(build(findings, oldKey), false)).toContain("✓ Passed");
   expect(formatText(build(findings, oldKey), false)).toMatch(/Warning: .* accepts 2 findings.*\n.*views\)\n.*cents\)/);
 });
 

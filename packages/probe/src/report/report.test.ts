@@ -46,10 +46,11 @@ it("has no verdict if only one of the requests lacks one", () => {
   expect(formatJunit(report)).toMatch(/name="GET \/a"><\/testcase>.*name="GET \/a \(2\)"><error/s);
 });
 
-it("doesn't end on a bare pass if there's something to review", () => {
+it("has no verdict if there's something to review", () => {
   const report = build([find("partial GET /a (b)", { needsReview: true })]);
-  expect(report.verdict).toBe("passed");
-  expect(formatText(report, false)).toContain("! Passed, but needs review: 0 new findings, 1 for review.");
+  expect(report.verdict).toBe("unknown");
+  expect(formatJunit(report)).toContain('errors="1"');
+  expect(formatText(report, false)).toContain("? No verdict: 0 new findings, 1 for review.");
   expect(formatText(build([]), false)).toContain("✓ Passed: 0 new findings.");
 });
 

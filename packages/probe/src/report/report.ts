@@ -1,11 +1,12 @@
 import { UserError } from "@fieldbook/kernel";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { toPrintable } from "@fieldbook/kernel/printable";
+import { decideVerdict } from "@fieldbook/kernel/verdict";
+import type { CheckResult, ToolVerdict } from "@fieldbook/kernel/verdict";
 import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
 import { isAcceptedByFormerKey } from "../released/former-keys.ts";
 import type { Cause, Check, Finding, Result, State } from "../types.ts";
 import { foldCovered, groupByCause } from "./causes.ts";
-import { listCaveats } from "./caveats.ts";
 import { covers } from "./keys.ts";
 import { describeQuickRun, formatCounts } from "./left-out.ts";
 import { chooseReproduction, formatReproduction } from "./replay.ts";
@@ -39,7 +40,7 @@ const advice: Readonly<Record<Check, readonly [fix: string, section: string]>> =
 };
 
 export interface ReportedFinding extends Omit<Finding, "needsReview"> {
-  /** Only `failed` fails the command. */
+  /** A finding for review leaves the run without a verdict until it's declared or accepted. */
   readonly status: "failed" | "review" | "accepted";
   readonly fix: string;
   /** The ID for `fieldbook docs`. */
@@ -50,7 +51,7 @@ export interface ReportedFinding extends Omit<Finding, "needsReview"> {
 }
 
 export interface Report extends Omit<Result, "findings"> {
-  readonly verdict: "passed" | "failed" | "unknown";
+  readonly verdict: ToolVerdict;
   readonly findings: readonly ReportedFinding[];
   readonly inferred: readonly string[];
   /** Accepted keys that match no finding. It's empty after a quick run, or if a verdict is missing. */
@@ -113,6 +114,12 @@ const isNamedBy = (line: string, { key, aliases = [] }: Finding): boolean =>
 const listMatches = (line: string, findings: readonly Finding[]): Finding[] =>
   findings.filter((finding) => isNamedBy(line, finding) || isAcceptedByFormerKey(line, finding, findings));
 
+const checkResults: Readonly<Record<ReportedFinding["status"], CheckResult>> = {
+  failed: "failed",
+  review: "unknown",
+  accepted: "excused",
+};
+
 export function buildReport(result: Result, accepted: readonly string[], inferred: readonly string[]): Report {
   const isUnknown = lacksVerdict(result);
   // With --case, a request's only case is the one that ran.
@@ -127,7 +134,10 @@ export function buildReport(result: Result, accepted: readonly string[], inferre
     const keys = foldCovered(found.filter((finding) => !isNamedBy(key, finding))).map((finding) => finding.key);
     return keys.length > 1 ? [{ key, covers: keys }] : [];
   });
-  const verdict = findings.some(({ status }) => status === "failed") ? "failed" : isUnknown ? "unknown" : "passed";
+  const verdict = decideVerdict([
+    isUnknown ? "unknown" : "passed",
+    ...findings.map(({ status }) => checkResults[status]),
+  ]);
   const unusedKeys = result.quick || isUnknown ? [] : accepted.filter((key) => matches.get(key)!.length === 0);
   return { verdict, ...result, findings, inferred, unusedKeys, broadKeys };
 }
@@ -201,10 +211,11 @@ function formatVerdict(report: Report): string {
     count("accepted") > 0 && `${count("accepted")} accepted`,
   ];
   const summary = `${parts.filter((part) => part !== false).join(", ")}. ${formatCounts(report)}`;
-  if (verdict !== "passed") return verdict === "failed" ? `✕ Failed: ${summary}` : `? No verdict: ${summary}`;
+  if (verdict === "failed") return `✕ Failed: ${summary}`;
+  const nextStep = count("review") > 0 ? ' Settle each finding for review with its "To fail" or "To pass" line.' : "";
+  if (verdict === "unknown") return `? No verdict: ${summary}${nextStep}`;
   const hasSkips = listSkips(report).length > 0 || report.quick;
-  const cleanLead = hasSkips ? "! Passed, but some cases were skipped" : "✓ Passed";
-  const lead = count("review") + report.broadKeys.length > 0 ? "! Passed, but needs review" : cleanLead;
+  const lead = hasSkips ? "! Passed, but some cases were skipped" : "✓ Passed";
   return `${lead}: ${summary}\nThis isn't proof. It only covers these requests, with one fault or two overlapping requests at a time.`;
 }
 
@@ -213,7 +224,6 @@ export function formatText(report: Report, isOneCase: boolean): string {
   const { findings, coverage, notes, unknown, unusedKeys } = report;
   const shown = findings.filter(({ status }) => isOneCase || status !== "accepted");
   const ordered = shown.toSorted((a, b) => Number(a.status !== "failed") - Number(b.status !== "failed"));
-  const caveats = listCaveats(report);
   const lines = [
     ...ordered.map((finding) => `${formatFinding(finding, isOneCase)}\n`),
     ...coverage
@@ -223,14 +233,13 @@ export function formatText(report: Report, isOneCase: boolean): string {
           `${route}: ${tried} of ${pluralize(total, "case")}, changes ${tables.join(", ") || "nothing"}` +
           (rivals.length > 0 ? `\n  Also overlapped with ${rivals.join(", ")}` : ""),
       ),
-    ...notes.filter((note) => !caveats.includes(note)),
+    ...notes,
     ...describeQuickRun(report),
     ...listWarnings(report),
     ...(isOneCase ? [] : unusedKeys.map((key) => `Accepted, but not found: ${key}`)),
     ...coverage.flatMap(({ route, unknown: reasons }) => reasons.map((reason) => `No verdict for ${route}: ${reason}`)),
     ...unknown.map((reason) => `No verdict: ${reason}`),
     formatVerdict(report),
-    ...caveats,
   ];
   // The service's output and data could contain terminal escapes.
   return `${stripVTControlCharacters(lines.join("\n")).split("\n").map(toPrintable).join("\n")}\n`;

@@ -17,13 +17,8 @@ export function formatOffers({ key, status, toFail, toPass, location = "the requ
   return status === "review" ? [`To fail, add above ${location}: ${toFail}`, accepted] : [accepted];
 }
 
-/** A comment that only resembles a declaration was always allowed, so it only blocks a strict run's pass. */
-export function addUnreadDeclarations(result: Result, steps: readonly Step[]): Result {
-  const list = (wanted: boolean): string[] =>
-    steps.flatMap(({ unread = [], isStrict = false }) => (isStrict === wanted ? unread : []));
-  return {
-    ...result,
-    notes: [...result.notes, ...list(false).map((warning) => `Skipped the declaration at ${warning}`)],
-    unknown: [...result.unknown, ...list(true)],
-  };
-}
+/** A misspelled declaration wasn't checked, so the run can't pass. */
+export const addUnreadDeclarations = (result: Result, steps: readonly Step[]): Result => ({
+  ...result,
+  unknown: [...result.unknown, ...steps.flatMap(({ unread = [] }) => unread)],
+});

@@ -41,19 +41,15 @@ it.each([
   "POST /a\n\n{}\n# @once\n###\nPOST /b",
   "curl localhost/a\n# @once",
   "# @setup\n# @once\nPOST /a\n###\nPOST /b",
-])("still runs %j, but never passes it silently", (text) => {
+])("still runs %j, but has no verdict", (text) => {
   expect(parse(text).filter((step) => step.isOnce ?? step.unique ?? step.bestEffort)).toEqual([]);
-  expect(formatText(report(text), false)).toMatch(/a\.http:\d: ".*" has no effect.*\n! Passed, but/);
-});
-
-it("has no verdict for a misspelled declaration on a strict request", () => {
-  expect(report("# @strict\n# @onec\nPOST /a").verdict).toBe("unknown");
+  expect(formatText(report(text), false)).toMatch(/a\.http:\d: ".*" has no effect.*\n\? No verdict/);
 });
 
 it.each(["@note", "@name once", "@no-redirect", "@idempotent on purpose", "once", "unique emails"])(
   "leaves # %s alone",
   (comment) => {
-    expect(report(`# ${comment}\nPOST /a`).notes).toEqual([]);
+    expect(report(`# ${comment}\nPOST /a`).verdict).toBe("passed");
   },
 );
 

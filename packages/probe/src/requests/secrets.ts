@@ -1,5 +1,5 @@
 // Keeps values from the user's environment out of reports, which often end up in public CI logs.
-import type { Step, Variables } from "../types.ts";
+import type { Step } from "../types.ts";
 import { percentEncode } from "./bytes.ts";
 
 export type Secrets = NonNullable<Step["secrets"]>;
@@ -43,28 +43,4 @@ export function hideSecrets(text: string, secrets: Secrets, publicText = ""): st
   return text.replaceAll(/./gs, (char, at: number) =>
     hidden.has(at) ? (hidden.get(at - 1) === hidden.get(at) ? "" : hidden.get(at)!) : char,
   );
-}
-
-/** A shorter setting, such as "production," is likelier to be a word in a query than a secret. */
-const minSettingLength = 12;
-
-/** Lists the service's variables that may be secret. The longest come first, because one may contain another. */
-export const listSettings = (env: Variables): Secrets =>
-  Object.entries(env)
-    .filter(([, value]) => value.length >= minSettingLength && !/^\$[A-Z_]+$/.test(value))
-    .map(([name, value]) => [`$${name}`, value] as const)
-    .sort(([, one], [, other]) => other.length - one.length);
-
-/** Hides a setting that's whole or cut off by an ellipsis. Any other part of one is often a table's or a host's name. */
-export function hideSettings(text: string, settings: Secrets): string {
-  let hidden = text;
-  for (const [placeholder, value] of settings) {
-    for (const spelling of listSpellings(value)) {
-      hidden = hidden.replaceAll(spelling, () => placeholder);
-      if (!hidden.includes(spelling.slice(0, fragmentLength))) continue;
-      for (let length = spelling.length - 1; length >= fragmentLength; length--)
-        hidden = hidden.replaceAll(`${spelling.slice(0, length)}...`, () => `${placeholder}...`);
-    }
-  }
-  return hidden;
 }

@@ -1,11 +1,10 @@
 import type { Context } from "../replay/explain.ts";
-import { listSettings } from "../requests/secrets.ts";
 import type { SearchPlan, Step } from "../types.ts";
 import { changeValue } from "./changed-copies.ts";
 
 /** Collects the facts that a finding needs about the request that's being probed. */
 export function createContext(
-  { steps, env = {} }: Pick<SearchPlan, "steps" | "env">,
+  { steps }: Pick<SearchPlan, "steps">,
   earlier: readonly Step[],
   backgroundCalls: ReadonlySet<string>,
 ): Context {
@@ -18,7 +17,6 @@ export function createContext(
     steps,
     earlier,
     secrets: [...given, ...changed],
-    settings: listSettings(env),
     backgroundCalls,
   };
 }

@@ -3,7 +3,7 @@ import { NoVerdict } from "../backend.ts";
 import type { Trap } from "../backend.ts";
 import { isRace } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
-import { findLostInOverlap, isLostBehindError } from "../checks/error-body.ts";
+import { findLostBehindError, findLostInOverlap } from "../checks/error-body.ts";
 import { weighFault } from "../checks/faults.ts";
 import { reviewIfOnlyAfterWait, reviewIfStillLocked, reviewIfStillQueued } from "../checks/late-work.ts";
 import { assertAdmitted, weighRace } from "../checks/races.ts";
@@ -51,7 +51,6 @@ async function listRequestLogs(subject: Subject): Promise<string[]> {
 
 export async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm[]> {
   const { normalizer, hasVirtualTime, hasBackgroundWork } = subject.service;
-  subject.service.lostBehindError = isLostBehindError(normalizer, subject, run) ? subject.step : undefined;
   let alarms = weighFault(normalizer, subject, run);
   if (alarms.some(({ check }) => check === "partial"))
     alarms = excuseLoggedRetry(normalizer, subject, run, await listRequestLogs(subject));
@@ -61,6 +60,7 @@ export async function judgeFault(subject: Subject, run: FaultRun): Promise<Alarm
     const before = status === 429 || status === 401 ? [] : weighFault(normalizer, subject, run.early);
     alarms = alarms.map((alarm) => reviewIfOnlyAfterWait(inheritAllKeys(alarm, before), before, normalizer.hints));
   }
+  if (!alarms.some(({ check }) => check === "lost")) alarms.push(...findLostBehindError(normalizer, subject, run));
   if (hasVirtualTime || !hasBackgroundWork) return alarms;
   const compared = [normalizer.apply(subject.once.effect), normalizer.apply((run.retry ?? run).effect)] as const;
   return alarms.map((alarm) => reviewIfStillQueued(alarm, compared));
@@ -117,14 +117,17 @@ export async function judgeRace(
 ): Promise<Alarm[]> {
   const { normalizer } = subject.service;
   assertAdmitted(serialRuns.first, run, isWarm);
-  subject.service.lostBehindError = findLostInOverlap(normalizer, serialRuns.first, run);
   const suspected = weighRace(normalizer, serialRuns.first, run);
-  if (!suspected.some(isRace)) return suspected;
+  if (!suspected.some(isRace)) {
+    if (findLostInOverlap(normalizer, serialRuns.first, run).length === 0) return suspected;
+    return [...suspected, ...findLostInOverlap(normalizer, await serialRuns.learned(), run)];
+  }
   const hasRejection = serialRuns.first.kind !== "other" && !run.responses.every(isSuccess);
   const logs = hasRejection ? await listRequestLogs(subject) : [];
   const learned = await serialRuns.learned();
   const alarms = excuseLoggedRival(normalizer, learned, run, logs);
-  if (isWarm || !alarms.some(isRace)) return alarms;
+  if (!alarms.some(isRace)) return [...alarms, ...findLostInOverlap(normalizer, learned, run)];
+  if (isWarm) return alarms;
   const confirmed = inheritKeys(excuseLoggedRival(normalizer, await serialRuns.fresh(), run, logs), alarms);
   return run.trap ? checkWithoutRival(subject.service, learned, run.trap, confirmed) : confirmed;
 }

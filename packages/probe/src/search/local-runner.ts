@@ -1,6 +1,5 @@
 // Lists and runs cases on this process's back end.
 import type { Backend, Summary } from "../backend.ts";
-import { nameRequest } from "../report/caveats.ts";
 import type { SearchPlan } from "../types.ts";
 import { listBatches } from "./batches.ts";
 import { chooseClock, OutOfBudget } from "./budget.ts";
@@ -53,8 +52,7 @@ export class LocalRunner implements Runner {
         canRace: subject.twice !== undefined,
         hasCalls: service.listOwnCalls(subject.once).length > 0,
       };
-      const { status, body } = subject.once.responses[0]!;
-      return { ...remarks, cases: cases.map(describeCase), wasAccepted: true, baseline, response: { status, body } };
+      return { ...remarks, cases: cases.map(describeCase), wasAccepted: true, baseline };
     });
   }
 
@@ -65,18 +63,15 @@ export class LocalRunner implements Runner {
       const { service = request.service } = item;
       const [findings, remarks] = [new Findings(known), createRemarks()];
       service.obstacle = undefined;
-      service.lostBehindError = undefined;
       request.needsCheck = !service.hasVirtualTime;
       await findings
         .tryCase(service, id, this.#plan.only === undefined ? item : { ...item, needsFreshStart: true })
         .catch(record(remarks, `case ${id}: `, item.isOptional));
-      const lostBehindError = service.lostBehindError && nameRequest(service.lostBehindError);
       return {
         ...remarks,
         findings: findings.list(),
         suspected: findings.suspected,
         obstacle: service.obstacle,
-        lostBehindError,
       };
     });
   }

@@ -1,7 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { keyedRandom } from "@fieldbook/kernel";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { noChangeReason } from "../checks/no-op-write.ts";
 import { createAnnouncer } from "../report/live.ts";
 import { buildReport, formatText } from "../report/report.ts";
 import { parseRequests } from "../requests/requests-file.ts";
@@ -285,27 +284,4 @@ it("charges a budget once for work in parallel, and not for other requests' work
   await budget.spend(() => budget.spend(async () => (nowMs += 30)));
   nowMs += 1000;
   expect(budget.leftMs).toBe(70);
-});
-
-it.each([
-  [{ seat: "4A" }, ["seats"], []],
-  ["", ["seats"], []],
-  [{ seat: "4A" }, [], [noChangeReason]],
-  ["", [], [noChangeReason]],
-  [{ seat: null }, ["seats"], [noChangeReason]],
-  [{ ignored: true }, ["seats"], [noChangeReason]],
-  ["<form>", ["seats"], [noChangeReason]],
-])("checks a no-op's response %j when another request to its endpoint changes %j", async (body, tables, unknown) => {
-  const change: Scenario["change"] = (runner) => ({
-    list: async (order) => ({
-      ...(await runner.list(order))!,
-      skipped: order.request === 0 && order.batch === 0 ? [noChangeReason] : [],
-      baseline: { tables: order.request === 0 ? [] : tables, canRace: false, hasCalls: true },
-      response: { status: 200, body: order.request === 0 ? body : { seat: "4A" } },
-    }),
-  });
-  const sameEndpoint = await search({ change, steps: steps.with(2, steps[0]!) });
-  expect(sameEndpoint.result.coverage[0]!.unknown).toEqual(unknown);
-  const otherPort = await search({ change, steps: steps.with(2, { ...steps[0]!, port: 4000 }) });
-  expect(otherPort.result.coverage[0]!.unknown).toEqual([noChangeReason]);
 });

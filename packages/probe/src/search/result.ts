@@ -1,8 +1,6 @@
 // Turns the task list into a result, at any point of a run.
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Summary } from "../backend.ts";
-import { isKnownSuccess, isSameEndpoint, noChangeReason } from "../checks/no-op-write.ts";
-import { describeCaveats, nameRequest } from "../report/caveats.ts";
 import type { Coverage, Result } from "../types.ts";
 import type { TaskList, CaseTask, RequestEntry } from "./task-list.ts";
 import { obstacles } from "./race-cases.ts";
@@ -20,27 +18,12 @@ function formatList(label: string, given: readonly string[]): string[] {
 
 const hasVerdict = ({ outcome }: CaseTask): boolean => outcome?.unknown.length === 0 && outcome.skipped.length === 0;
 
-function hasKnownSuccessResponse(taskList: TaskList, request: RequestEntry): boolean {
-  const { steps } = taskList.plan;
-  const response = request.batches[0]!.listing?.response;
-  const writeResponses = taskList.requests
-    .filter(({ index }) => isSameEndpoint(steps[index]!, steps[request.index]!))
-    .flatMap(({ batches }) => batches[0]!.listing ?? [])
-    .filter(({ baseline }) => baseline !== undefined && baseline.tables.length > 0)
-    .flatMap((listing) => listing.response ?? []);
-  return response !== undefined && isKnownSuccess(response, writeResponses);
-}
-
 function listRemarks(taskList: TaskList, request: RequestEntry, kind: keyof Remarks): string[] {
   const all = [
     ...request.batches.map(({ listing }) => listing),
     ...taskList.listCases(request).map(({ outcome }) => outcome),
   ];
-  const reasons = all.flatMap((remarks) => remarks?.[kind] ?? []);
-  const isNoOp = all.some((remarks) => remarks?.skipped.includes(noChangeReason));
-  if (!isNoOp || hasKnownSuccessResponse(taskList, request)) return reasons;
-  // It may have been rejected, so it has no verdict after all.
-  return kind === "unknown" ? [noChangeReason, ...reasons] : reasons.filter((reason) => reason !== noChangeReason);
+  return all.flatMap((remarks) => remarks?.[kind] ?? []);
 }
 
 function describeShortfall(taskList: TaskList, request: RequestEntry): string[] {
@@ -83,22 +66,12 @@ function measureCoverage(taskList: TaskList, request: RequestEntry, isFinal: boo
   };
 }
 
-function collectCaveats(taskList: TaskList): string[] {
-  const requests = taskList.requests.filter((request) => !taskList.findBlocker(request));
-  const isNoOp = ({ batches: [first] }: RequestEntry): boolean =>
-    [first!.listing?.unknown, first!.listing?.skipped].flat().includes(noChangeReason);
-  return describeCaveats(
-    requests.filter(isNoOp).map(({ index }) => nameRequest(taskList.plan.steps[index]!)),
-    requests.flatMap((request) => taskList.listCases(request).flatMap(({ outcome }) => outcome?.lostBehindError ?? [])),
-  );
-}
-
 /** Returns the result to report if the user stops the run now. */
 export const buildPartialResult = (taskList: TaskList): Result => ({
   findings: taskList.listFindings(),
   coverage: taskList.requests.map((request) => measureCoverage(taskList, request, false)),
   unknown: ["the run was interrupted, so the remaining cases weren't tried."],
-  notes: collectCaveats(taskList),
+  notes: [],
   ...(taskList.plan.isQuick && { quick: true }),
 });
 
@@ -145,7 +118,6 @@ export function buildResult(taskList: TaskList, summaries: readonly Summary[]): 
     ...(hasRunAll
       ? []
       : new Map(summaries.flatMap(({ logs = [] }) => logs).map((log) => [log.split("\n")[0], log])).values()),
-    ...collectCaveats(taskList),
   ];
   return {
     findings: taskList.listFindings(),

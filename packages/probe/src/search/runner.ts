@@ -1,5 +1,4 @@
 // A runner is one copy of the service and its servers. It may be in another process, so only plain data goes in and out.
-import type { CleanResponse } from "../checks/no-op-write.ts";
 import type { Overlapped, Summary } from "../backend.ts";
 import type { Finding } from "../types.ts";
 import type { Remarks } from "./remarks.ts";
@@ -34,8 +33,6 @@ export interface Listing extends Remarks {
   readonly wasAccepted: boolean;
   /** It's missing if the request has no clean run to compare with. */
   readonly baseline?: { readonly tables: readonly string[]; readonly canRace: boolean; readonly hasCalls: boolean };
-  /** The fault-free response. Its IDs may differ between runners, so it can't go in `baseline`, which must match. */
-  readonly response?: CleanResponse;
 }
 
 export interface Outcome extends Remarks {
@@ -43,8 +40,6 @@ export interface Outcome extends Remarks {
   /** The findings that it would have had if they'd been known, and so hadn't needed a fresh run. */
   readonly suspected?: readonly Finding[];
   readonly obstacle?: Overlapped["obstacle"];
-  /** The name of a request that lost a write behind a 2xx with an error body. */
-  readonly lostBehindError?: string;
 }
 
 /** The facts that a runner has gathered about a request. */

@@ -42,8 +42,6 @@ export class Service {
   instances = 1;
   /** The reason that some requests couldn't overlap on one instance. */
   obstacle: "unread" | "silent" | undefined;
-  /** The request that lost a write behind a 2xx with an error body, in the last run that was checked. */
-  lostBehindError: Step | undefined;
   /** Whether every run needs a restart, because the service remembers earlier ones. */
   needsRestarts = false;
   readonly session: Session;

@@ -1,6 +1,5 @@
 // Learns what a request does without faults.
 import { NoVerdict } from "../backend.ts";
-import { mayBeDeliberateNoOp, noChangeReason } from "../checks/no-op-write.ts";
 import type { CleanRun } from "../checks/runs.ts";
 import { listTables, subtract, tableOf } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
@@ -75,11 +74,8 @@ export async function assertUnchanged({ service, step, once }: Subject): Promise
     );
 }
 
-function checkEffect(step: Step, service: Service, once: CleanRun, { unknown, skipped }: Remarks): void {
-  if (step.role !== "write" || service.normalizer.listChangedTables(once.effect).length > 0) return;
-  const canSkip = !step.isStrict && mayBeDeliberateNoOp(once, service.listOwnCalls(once), service.normalizer);
-  (canSkip ? skipped : unknown).push(noChangeReason);
-}
+const noChangeReason =
+  'it changed nothing that can be compared. If that\'s expected, put "# @read" or "# @setup" above it. Otherwise, check that it wasn\'t rejected with a 200.';
 
 /** Without a clean run to compare with, it only returns whether the request succeeded. */
 export async function prepareSubject(
@@ -90,7 +86,8 @@ export async function prepareSubject(
   const first = await service.runFirst(step).catch(record(remarks, ""));
   const once = first && (await learnCleanRun(service, step, first).catch(record(remarks, "")));
   if (once === undefined) return { wasAccepted: first !== undefined };
-  checkEffect(step, service, once, remarks);
+  if (step.role === "write" && service.normalizer.listChangedTables(once.effect).length === 0)
+    remarks.unknown.push(step.location === undefined ? noChangeReason : `${noChangeReason} It's at ${step.location}.`);
   const runTwice = async () => service.repeat([step, step], await service.run([step, step]));
   // A write to data that isn't compared, such as a one-time code with a short TTL, can still succeed twice.
   const canRace =
@@ -98,8 +95,6 @@ export async function prepareSubject(
     (step.role === "write" && service.listOwnCalls(once).some(({ isWrite }) => isWrite));
   const twice = canRace ? await runTwice().catch(record(remarks, "races: ")) : undefined;
   const subject = { step, once, twice, service };
-  const uncompared = listUncomparedWrites(service, step.isStrict === true, once, twice);
-  remarks.unknown.push(...uncompared.unknown, ...listUnmatched(subject));
-  remarks.skipped.push(...uncompared.skipped);
+  remarks.unknown.push(...listUncomparedWrites(service, once, twice), ...listUnmatched(subject));
   return subject;
 }

@@ -27,7 +27,7 @@ it.each([
   ["insert into temporary_table select md5(n) from wallets", "wallets", 0],
   ["INCR rq:worker:7", "wallets", 1],
   ["SADD rq:queues mail", "wallets", 0],
-])("with a job on wallets, %s and a change to %s give %i strict reasons for no verdict", (text, changed, count) => {
+])("with a job on wallets, %s and a change to %s give %i reasons for no verdict", (text, changed, count) => {
   const decoded = text.includes("rq:")
     ? decodeCall("redis", Buffer.from(`${text}\r\n`))!
     : decodeCall("postgres", buildFrame("Q", `${text}\0`))!;
@@ -39,9 +39,7 @@ it.each([
     listOwnCalls: () => calls,
   };
   const once = { ...createRun(update(changed, { n: 0 }, { n: 1 }), 200), calls, foregroundCalls: 1 };
-  expect(listUncomparedWrites(service, true, once).unknown).toHaveLength(count);
-  const { unknown, skipped } = listUncomparedWrites(service, false, once);
-  expect([unknown.length, skipped.length]).toEqual(text.includes("Wallets") ? [1, 0] : [0, count]);
+  expect(listUncomparedWrites(service, once)).toHaveLength(count);
 });
 
 const tick = update("wallets", { id: 1, n: 5, ticks: 0 }, { ticks: 1 });
@@ -52,7 +50,7 @@ const withJob = {
   background: { tables: new Set<string>(), columns: new Map([["wallets", ["ticks"]]]), polls: [createQuery(job)] },
   listOwnCalls: ({ calls }: CleanRun) => [...calls],
 };
-const listUnknown = (once: CleanRun, twice = once) => listUncomparedWrites(withJob, true, once, twice).unknown;
+const listUnknown = (once: CleanRun, twice = once) => listUncomparedWrites(withJob, once, twice);
 
 it.each([
   ["update split set n = 1", 0],
@@ -64,18 +62,8 @@ it.each([
   ["insert into wallets values (1, 2)", 1],
   ["insert into wallets (select 1, 2)", 1],
   ["select run()", 1],
-])("with a job on wallets.ticks, %s gives %i strict reasons for no verdict", (sql, count) => {
+])("with a job on wallets.ticks, %s gives %i reasons for no verdict", (sql, count) => {
   expect(listUnknown(run(sql))).toHaveLength(count);
-});
-
-it.each([
-  ["update wallets set ticks = 1", "unknown"],
-  ["update split set ticks = 1", "skipped"],
-  ["update renamed set n = 1", "skipped"],
-  ["insert into visits (n) values (1)", "skipped"],
-])("without --strict, lists a job's column after %s as %s", (sql, kind) => {
-  const remarks = listUncomparedWrites(withJob, false, run(sql));
-  expect(remarks).toEqual({ unknown: [], skipped: [], [kind]: [expect.stringContaining("--ignore wallets.ticks")] });
 });
 
 it("has no verdict if only the second of two copies writes a job's column", () => {

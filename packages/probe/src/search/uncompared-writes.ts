@@ -8,8 +8,6 @@ import type { Row } from "../data/effects.ts";
 import { hasWorkerName } from "../servers/redis-rows.ts";
 import type { BackgroundWork } from "./background-work.ts";
 import type { Service } from "./service.ts";
-import { createRemarks } from "./remarks.ts";
-import type { Remarks } from "./remarks.ts";
 
 type ObservedService = Pick<Service, "normalizer" | "listOwnCalls"> & {
   readonly background: Pick<BackgroundWork, "tables" | "columns" | "polls">;
@@ -41,7 +39,7 @@ function findSharedData(service: ObservedService, once: CleanRun, twice: CleanRu
     const inserts = count(once.effect.added) > count(once.effect.removed);
     return names
       .filter((name) => inserts || writes.some((call) => maySet(call, name, catalog)))
-      .map((name) => ({ table, column: `${table}.${name}` }));
+      .map((name) => `${table}.${name}`);
   });
   return { tables, columns };
 }
@@ -56,37 +54,23 @@ function listWorkerKeys({ normalizer }: ObservedService, once: CleanRun): string
   );
 }
 
-/**
- * Returns a remark for each table, column, or key that a request writes to and that isn't compared.
- *
- * A request whose first copy names a job's table in a write has no verdict. Any other write, such as a trigger's or a cascade's, is
- * only listed as skipped unless `isStrict` is set, because released versions exited 0 for it.
- */
-export function listUncomparedWrites(
-  service: ObservedService,
-  isStrict: boolean,
-  once: CleanRun,
-  twice = once,
-): Remarks {
+/** Returns a reason for no verdict for each table, column, or key that a request writes to and that isn't compared. */
+export function listUncomparedWrites(service: ObservedService, once: CleanRun, twice = once): string[] {
   const { tables, columns } = findSharedData(service, once, twice);
   const calls = service.listOwnCalls(once);
-  const isDirect = (table: string): boolean => calls.some((call) => writesTo(call, table));
-  const remarks = createRemarks();
-  const add = (blocksPass: boolean, reason: string) =>
-    remarks[blocksPass || isStrict ? "unknown" : "skipped"].push(reason);
-  for (const table of tables) {
-    const reason = isDirect(table)
-      ? `it writes to ${table}, which also changes with no request. Disable that job, or add --ignore ${table}.COLUMN for each column it updates. Ignoring the whole table hides its bugs too.`
-      : `it may write to ${table} indirectly, as through a trigger or cascade. That table also changes with no request, so it isn't compared. Disable that job, or add --ignore ${table}.`;
-    add(isDirect(table), reason);
-  }
-  for (const { table, column } of columns) {
-    const reason = `it may write to ${column}, which also changes with no request, so it isn't compared. Disable that job, or add --ignore ${column} if a wrong value there is harmless.`;
-    add(isDirect(table), reason);
-  }
-  for (const key of listWorkerKeys(service, once)) {
-    const reason = `it writes to the Redis key ${key}, which isn't compared because queue workers use that name. Rename the key, or add --ignore ${tableOfKey(key)}.`;
-    add(false, reason);
-  }
-  return remarks;
+  return [
+    ...tables.map((table) =>
+      calls.some((call) => writesTo(call, table))
+        ? `it writes to ${table}, which also changes with no request. Disable that job, or add --ignore ${table}.COLUMN for each column it updates. Ignoring the whole table hides its bugs too.`
+        : `it may write to ${table} indirectly, as through a trigger or cascade. That table also changes with no request, so it isn't compared. Disable that job, or add --ignore ${table}.`,
+    ),
+    ...columns.map(
+      (column) =>
+        `it may write to ${column}, which also changes with no request, so it isn't compared. Disable that job, or add --ignore ${column} if a wrong value there is harmless.`,
+    ),
+    ...listWorkerKeys(service, once).map(
+      (key) =>
+        `it writes to the Redis key ${key}, which isn't compared because queue workers use that name. Rename the key, or add --ignore ${tableOfKey(key)}.`,
+    ),
+  ];
 }

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { chmodSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -26,7 +27,7 @@ describe.skipIf(!hasProgram("postgres") || !hasProgram("psql"))("a migration com
   }, 90_000);
   afterAll(() => own.stop());
 
-  it("keeps its relative paths, hoisted binaries, .env values, and output files", async () => {
+  it("keeps its relative paths, hoisted binaries, .env values, and output files without isolation", async () => {
     const root = createProject({
       "node_modules/.bin/migrate": migrateScript,
       "shared/schema.sql": "create table from_parent ();",
@@ -36,17 +37,34 @@ describe.skipIf(!hasProgram("postgres") || !hasProgram("psql"))("a migration com
     chmodSync(join(root, "node_modules/.bin/migrate"), 0o755);
     const migrate = `npm run migrate && . ./.env && psql "$DATABASE_URL" -f ../shared/schema.sql && createdb extra &&
       psql extra -c "" && psql -Atc "select $TABLE.* from $TABLE, from_parent" -c "select to_tsvector('ducks')" > output`;
-    const db = await postgres({ migrate, cwd: join(root, "app") });
+    const db = await postgres({ migrate, isolation: false, cwd: join(root, "app") });
     onTestFinished(() => db.stop());
     expect(readFileSync(join(root, "app/output"), "utf8")).toBe("'duck':1\n");
   });
 
+  it("reaches the private database, and has its changes to files discarded", async () => {
+    const { cwd } = createProject({ "migrate.cjs": migrateScript, ".env": "TABLE=from_env\n", "dev.db": "mine" });
+    const migrate = 'node migrate.cjs && psql "$DATABASE_URL" -c "table from_env" > dev.db';
+    const warning = once(process, "warning");
+    const db = await postgres({ migrate, cwd });
+    onTestFinished(() => db.stop());
+    expect(readFileSync(join(cwd, "dev.db"), "utf8")).toBe("mine");
+    expect(String(await warning)).toMatch(/discarded the migration's changes to .*dev.db/);
+  });
+
   it.each([
-    ["node migrate.cjs", "Fieldbook blocked a connection to 127.0.0.1"],
-    ['. ./.env && psql "$DATABASE_URL" -c "create table $TABLE ()"', "fieldbook_only_migrates_its_private_database"],
-  ])("can't change the database in .env with %s", async (migrate, reason) => {
+    ["node migrate.cjs", "Fieldbook blocked a connection to 127.0.0.1", true],
+    ['. ./.env && PGOPTIONS= psql "$DATABASE_URL" -c "create table $TABLE ()"', "Connection refused", true],
+    [
+      '. ./.env && psql "$DATABASE_URL" -c "create table $TABLE ()"',
+      "fieldbook_only_migrates_its_private_database",
+      false,
+    ],
+  ])("can't change the database in .env with %s", async (migrate, reason, isolation) => {
     const { cwd } = createProject({ "migrate.cjs": migrateScript, ".env": `DATABASE_URL=${ownUrl}\nTABLE=oops\n` });
-    await expect(postgres({ migrate, cwd })).rejects.toThrow(new RegExp(`${reason}[^]*only connect to the private`));
+    await expect(postgres({ migrate, isolation, cwd })).rejects.toThrow(
+      new RegExp(`${reason}[^]*only connect to the private`),
+    );
     const client = new Client(ownUrl);
     await client.connect();
     onTestFinished(() => client.end());

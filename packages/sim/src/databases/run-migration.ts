@@ -1,8 +1,12 @@
 // A migration command is the only user code that runs on the real network, so it's kept away from real databases.
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { Supervisor } from "@fieldbook/harness";
+import { findNamespaces, readNamespaceIds } from "@fieldbook/probe/isolation";
 import { createGuard } from "./migration-guard.ts";
+import { describeUnisolatedMigration, discardedPrefix, relay } from "./migration-isolation.ts";
+import type { IsolatedCommand } from "./migration-isolation.ts";
 
 export interface Migration {
   readonly command: string;
@@ -15,6 +19,8 @@ export interface Migration {
    * on the private port. Without it, the command's connections to that port are left as they are.
    */
   readonly envFile?: string;
+  /** Whether it gets its own namespaces. The probe's migrations already share the service's. */
+  readonly needsNamespaces: boolean;
   /** The end of the error message if the command fails. */
   readonly advice: string;
 }
@@ -22,7 +28,7 @@ export interface Migration {
 const timeoutMs = 600_000;
 
 /**
- * Guards programs that aren't Node. libpq and most other drivers send PGOPTIONS when they connect, and a server rejects
+ * Guards programs that aren't Node, if the user opted out of isolation. libpq and most other drivers send PGOPTIONS when they connect, and a server rejects
  * a session that selects a text search configuration it doesn't have. Only the private server has this one.
  */
 const marker = "pg_catalog.fieldbook_only_migrates_its_private_database";
@@ -58,12 +64,25 @@ async function startScratchRedis(supervisor: Supervisor): Promise<Record<string,
   return { 6379: socket };
 }
 
+/** Returns the words that run a command in its own namespaces. */
+function isolateCommand(settings: Omit<IsolatedCommand, "outerIds">): string[] {
+  const namespaces = findNamespaces();
+  if ("problem" in namespaces) {
+    const subject = `"${settings.command}"`;
+    throw new Error(describeUnisolatedMigration(subject, namespaces.problem, '"schema"', '"isolation: false"'));
+  }
+  const worker = fileURLToPath(new URL("./migration-worker.ts", import.meta.url));
+  const isolated: IsolatedCommand = { ...settings, outerIds: readNamespaceIds() };
+  return [...namespaces.prefix, process.execPath, worker, JSON.stringify(isolated)];
+}
+
 /** @param supervisor Owns the command's processes and files. Close it afterward. */
 export async function runGuardedMigration(supervisor: Supervisor, migration: Migration): Promise<void> {
-  const { command, url, cwd, env, envFile, advice } = migration;
+  const { command, url, cwd, env, envFile, needsNamespaces, advice } = migration;
   await markServer(url);
   const { dir = "" } = (await queryOnce(url, "select current_setting('unix_socket_directories') as dir")) ?? {};
-  const socket = join(dir, `.s.PGSQL.${url.port}`);
+  // The server's directory may belong to a user that the command's namespace doesn't have.
+  const socket = join(supervisor.dir, "pg.sock");
   const guard = join(supervisor.dir, "guard.cjs");
   writeFileSync(
     guard,
@@ -80,11 +99,20 @@ export async function runGuardedMigration(supervisor: Supervisor, migration: Mig
     PGOPTIONS: `${env["PGOPTIONS"] ?? ""} -c default_text_search_config=${marker}`.trim(),
     npm_config_update_notifier: "false",
   };
-  const child = supervisor.start("/bin/sh", ["-c", command], {
+  const [program, ...args] = needsNamespaces
+    ? isolateCommand({ command, socket, port: Number(url.port), env: guards })
+    : ["/bin/sh", "-c", command];
+  const server = await relay({ path: socket }, join(dir, `.s.PGSQL.${url.port}`));
+  const child = supervisor.start(program!, args, {
     cwd,
-    env: { ...env, HOME: process.env["HOME"], ...guards },
+    env: { ...env, HOME: process.env["HOME"], ...(!needsNamespaces && guards) },
   });
   const timer = setTimeout(() => void child.kill(), timeoutMs);
-  const { code, description } = await child.exited.finally(() => clearTimeout(timer));
+  const { code, description } = await child.exited;
+  clearTimeout(timer);
+  server.close();
   if (code !== 0) throw new Error(`"${command}" ${description}:\n${child.log(20)}\n${advice}`);
+  const lastLine = child.log(1);
+  if (lastLine.startsWith(discardedPrefix))
+    process.emitWarning(`${lastLine}. If the test needs them, create them in a step before it.`);
 }

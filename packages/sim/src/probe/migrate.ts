@@ -76,7 +76,15 @@ export async function runMigration(
     const advice =
       "It may only connect to the private database, which is in DATABASE_URL, DB_HOST, and the PG* variables. " +
       "Make it read those, or use --schema.";
-    await runGuardedMigration(supervisor, { command, url: new URL(url), cwd, env: { ...env, PATH }, envFile, advice });
+    await runGuardedMigration(supervisor, {
+      command,
+      url: new URL(url),
+      cwd,
+      env: { ...env, PATH },
+      envFile,
+      needsNamespaces: false,
+      advice,
+    });
   } finally {
     await supervisor.close();
   }

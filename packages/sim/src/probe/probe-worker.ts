@@ -1,7 +1,7 @@
 // The process that runs the simulator, which patches Node's globals as it loads.
 import { assertUsable } from "../internals/install.ts";
 import type { Database, PostgresDatabase } from "../api.ts";
-import { outside } from "../context.ts";
+import { outside, storage } from "../context.ts";
 import { startPostgres } from "../databases/postgres-setup.ts";
 import { startRedis } from "../databases/redis-setup.ts";
 import { isPortable } from "../databases/launch.ts";
@@ -13,21 +13,26 @@ import { installChildren } from "./children.ts";
 import { dropDatagrams } from "./datagrams.ts";
 import { answerLookups } from "./lookups.ts";
 import { runMigration } from "./migrate.ts";
+import { listLoadedSettings } from "./processes.ts";
+import { protectFiles } from "./protect-files.ts";
+import type { WorkerPlan, WorkerResult } from "./run-probe.ts";
 import { SimulatedOutside } from "./simulated-outside.ts";
 import { readReason } from "./run-results.ts";
 import { seedLateExtensions } from "./stores.ts";
 import { isolateTracers } from "./telemetry.ts";
 import { explore, loadFakes } from "@fieldbook/probe";
 import type { Plan, Result, WorkerMessage } from "@fieldbook/probe";
+import { IsolationError } from "@fieldbook/probe/isolation";
 
-const report = (message: WorkerMessage): Promise<unknown> => new Promise((done) => process.send!(message, done));
+const report = (message: WorkerMessage<WorkerResult>): Promise<unknown> =>
+  new Promise((done) => process.send!(message, done));
 
 async function probe(plan: Plan): Promise<Result> {
   assertUsable();
   interceptExit();
   const { migrate, cwd } = plan;
   const schema = [seedLateExtensions, ...(plan.schema === undefined ? [] : [plan.schema])];
-  const services = new SimulatedOutside(await loadFakes(plan));
+  const services = new SimulatedOutside(await storage.run(undefined, loadFakes, plan));
   const { wanted } = services.router;
   if (plan.postgres) wanted.add("db");
   if (plan.redis) wanted.add("redis");
@@ -62,16 +67,29 @@ async function probe(plan: Plan): Promise<Result> {
   }
 }
 
-async function main(plan: Plan): Promise<void> {
-  const result = await probe(plan).catch((error: unknown) => ({
+async function probeSafely(plan: WorkerPlan): Promise<WorkerResult> {
+  const summarizeFiles = protectFiles(plan);
+  const result: Result = await probe(plan).catch((error: unknown) => ({
     findings: [],
     coverage: [],
     notes: [],
     unknown: [readReason(error, plan)],
   }));
+  const { notes, unknown } = summarizeFiles();
+  return {
+    result: { ...result, notes: [...result.notes, ...notes], unknown: [...result.unknown, ...unknown] },
+    loaded: listLoadedSettings(),
+  };
+}
+
+async function main(plan: WorkerPlan): Promise<void> {
+  const result = await probeSafely(plan).catch((error: unknown) => {
+    if (error instanceof IsolationError) return { problem: error.reason };
+    throw error;
+  });
   await report({ result });
   process.exit(0);
 }
 
-process.once("message", (plan: Plan) => void outside(() => main(plan)));
+process.once("message", (plan: WorkerPlan) => void outside(() => main(plan)));
 process.once("disconnect", () => process.exit(2));

@@ -8,7 +8,7 @@ import type { SimProcess } from "../model.ts";
 import { Service } from "../world/service.ts";
 import type { SimWorld } from "../world/sim-world.ts";
 import { createProgram } from "../world/start-host.ts";
-import type { Plan } from "@fieldbook/probe";
+import type { Plan, Setting, Variables } from "@fieldbook/probe";
 
 const maxStartupMs = 120_000;
 /** Some services listen before they finish starting, or open a metrics port first. */
@@ -30,10 +30,24 @@ interface Launch extends Pick<HostOptions, "args" | "env" | "cwd"> {
   readonly preloads?: readonly string[];
 }
 
+/** Each process's variables at its start, and the object that it can change. */
+const environments: (readonly [initial: Variables, current: SimProcess["env"]])[] = [];
+
+/** Lists the variables that the service set for itself, from whichever files, so that the report can hide them. */
+export function listLoadedSettings(): Setting[] {
+  const loaded = environments.flatMap(([initial, current]) =>
+    Object.entries(current).flatMap(([name, value = ""]): Setting[] =>
+      value === initial[name] ? [] : [[name, value]],
+    ),
+  );
+  return [...new Map(loaded.map((setting) => [setting[1], setting])).values()];
+}
+
 export function startProcess(world: SimWorld, name: string, entry: string, launch: Launch): Service {
   const { preloads = [], ...options } = launch;
   const program = createProgram(entry, options);
   const main = async (proc: SimProcess): Promise<void> => {
+    environments.push([program.env as Variables, proc.env]);
     const registry = new ModuleRegistry(proc);
     const require = proc.require!;
     proc.require = (request, parent) => {

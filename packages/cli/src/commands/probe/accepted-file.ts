@@ -32,10 +32,10 @@ function append(path: string, lines: readonly string[]): void {
  * Appends the keys that the file doesn't accept yet, and returns a message that lists them. It never removes a line,
  * because this run may have left out the case that the line is for.
  */
-export function acceptFindings(result: Result, options: AcceptedOptions): string {
+export function acceptFindings(result: Result, options: AcceptedOptions, hideSecrets = (key: string) => key): string {
   const path = options.accepted ?? acceptedFile;
   // The user may have edited the file during the run.
-  const keys = buildReport(result, readAccepted(options), [])
+  const keys = buildReport(result, readAccepted(options).map(hideSecrets), [])
     .findings.flatMap((finding) => (finding.status === "accepted" ? [] : [finding, ...finding.related]))
     .map(({ key }) => key)
     .sort();

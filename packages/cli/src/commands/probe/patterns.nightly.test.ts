@@ -43,9 +43,9 @@ describe("correct services (needs postgres and redis-server)", { skip, timeout: 
       `# @setup\n# @name login\n${post("login")}${order(token)}POST /logout\n${token}`,
       ["review race POST /logout with itself (responses)"],
     ],
-  ])("passes %s", async (name, requests, reviews) => {
+  ])("finds no failure in %s", async (name, requests, reviews) => {
     const { exitCode, keys, stdout } = await probe(name, requests);
-    expect([exitCode, keys], stdout).toEqual([0, reviews]);
+    expect([exitCode, keys], stdout).toEqual([reviews.length > 0 ? 2 : 0, reviews]);
   });
 });
 
@@ -60,26 +60,15 @@ describe("verdicts (needs postgres and redis-server)", { skip, timeout: 290_000 
     ["# @strict", "intent", "count"],
   ])("settles an item for review either way, with its key or %s", async (line, name, path) => {
     const { exitCode, stdout, report } = await probe(name, post(path));
-    expect([exitCode, readOffer(stdout, "fail")], stdout).toEqual([0, line]);
+    expect([exitCode, readOffer(stdout, "fail")], stdout).toEqual([2, line]);
     const only = ["--case", report.findings[0]!.causes[0]!.case];
     const failed = await probe(name, `${line}\n${post(path)}`, {}, ...only);
     expect([failed.exitCode, failed.report.findings.map(({ status }) => status)], failed.stdout).toEqual([
       1,
       ["failed"],
     ]);
-    const passed = await probe(
-      name,
-      post(path),
-      { "probe-accepted.txt": readOffer(stdout, "pass") },
-      "--strict",
-      ...only,
-    );
+    const passed = await probe(name, post(path), { "probe-accepted.txt": readOffer(stdout, "pass") }, ...only);
     expect([passed.exitCode, passed.report.findings[0]!.status], passed.stdout).toEqual([0, "accepted"]);
-  });
-
-  it("fails on an item for review with --strict", async () => {
-    const { exitCode, keys } = await probe("intent", post("close"), {}, "--strict");
-    expect([exitCode, keys]).toEqual([1, ["failed race POST /close with itself (responses)"]]);
   });
 
   it("fails a unique value that an earlier request also got", async () => {

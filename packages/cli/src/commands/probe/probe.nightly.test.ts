@@ -146,7 +146,7 @@ describe.skipIf(spawnSync("postgres", ["--version"]).status !== 0)(
       ]);
       // A count of attempts looks like a repeated increment.
       const reviews = ["review duplicate POST /job (jobs)", "review lost POST /job (jobs)"];
-      expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([0, reviews]);
+      expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([2, reviews]);
     });
 
     it("handles a slow scheduler, an expiring session, a rate limit, and an accepted finding", async () => {

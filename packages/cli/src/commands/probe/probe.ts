@@ -1,4 +1,6 @@
 import { whichTool } from "../../which-tool.ts";
+import { dirname } from "node:path";
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import * as probe from "@fieldbook/probe";
 import { inferProject, runProbe } from "@fieldbook/sim/probe";
 import type { Command } from "commander";
@@ -21,7 +23,6 @@ interface ProbeOptions extends RunOptions, AcceptedOptions {
   readonly ignore?: string[];
   readonly budget?: string;
   readonly quick?: true;
-  readonly strict?: true;
   readonly json?: true | string;
   readonly junit?: true | string;
 }
@@ -66,7 +67,6 @@ export function addProbe(program: Command, terminal: Terminal, exitStatus: ExitS
       "--budget <seconds>",
       "CPU time for each request (default: 600), or elapsed time with --run (default: 3600)",
     )
-    .option("--strict", "fail on any finding that's left to review, and on a write that isn't compared")
     .option("--quick", "only try the cases that are likeliest to find a bug")
     .option("--case <id>", "rerun one case, and print its sequence diagram")
     .option("--accepted <file>", `findings that don't fail the command (default: ${acceptedFile})`)
@@ -103,21 +103,77 @@ function parseFake(text: string): [host: string, file: string] {
   throw new UserError(`--fake takes HOST=FILE, such as api.stripe.com=fake.mjs; got "${text}".`);
 }
 
+interface Backend {
+  readonly inferred: readonly string[];
+  /** The variables that the service is given, or may load. */
+  readonly settings: readonly probe.Setting[];
+  start(onProgress: probe.ProgressListener): Promise<{ result: probe.Result; loaded?: readonly probe.Setting[] }>;
+}
+
 function chooseBackend(
-  entry: string | undefined,
+  files: readonly string[],
   args: readonly string[],
-  options: ProbeOptions & { readonly envText: string | undefined },
+  options: ProbeOptions,
   shared: Pick<probe.Plan, "steps" | "redis" | "workers" | "fakes" | "ignore" | "budgetMs" | "only" | "isQuick">,
-): { inferred: string[]; start: (onProgress: probe.ProgressListener) => Promise<probe.Result> } {
+): Backend {
   const cwd = process.cwd();
+  const envText = options.env === undefined ? undefined : readTextFile(options.env);
+  const commands = [options.run ?? "", options.migrate ?? "", ...shared.workers];
+  const found = [
+    ...probe.parseSettings(envText ?? ""),
+    ...probe.findSettings(
+      cwd,
+      files.map((file) => dirname(file)),
+      commands,
+    ),
+  ];
   if (options.run === undefined) {
     rejectRunOptions(options);
-    const { project, inferred } = inferProject({ ...options, cwd, entry, args });
-    return { inferred, start: (onProgress) => runProbe({ ...project, ...shared }, onProgress) };
+    const { project, inferred } = inferProject({ ...options, envText, cwd, entry: files.at(-2), args });
+    const start: Backend["start"] = (onProgress) => runProbe({ ...project, ...shared }, options.isolation, onProgress);
+    return { inferred, settings: [...found, ...Object.entries(project.env)], start };
   }
-  const env = probe.parseDotenv(options.envText ?? "");
+  const env = probe.parseDotenv(envText ?? "");
   const plan = { ...shared, ...readRunOptions(options.run, options), cwd, env, migrate: options.migrate };
-  return { inferred: [], start: (onProgress) => probe.probeCommand(plan, onProgress) };
+  return {
+    inferred: [],
+    settings: found,
+    start: async (onProgress) => ({ result: await probe.probeCommand(plan, onProgress) }),
+  };
+}
+
+/** Runs the probe, and prints its progress and each new finding. */
+async function startWithProgress(
+  backend: Backend,
+  redactor: probe.Redactor,
+  listNews: (partial: probe.Result) => string,
+  terminal: Terminal,
+): ReturnType<Backend["start"]> {
+  const line = createProgressLine(terminal);
+  let loggedAt = Date.now();
+  try {
+    return await backend.start((progress, partial) => {
+      const found = partial === undefined ? "" : listNews(partial);
+      if (found !== "") {
+        line.clear();
+        terminal.err(found);
+      }
+      const text = redactor.hideInText(progress);
+      line.show(text.slice(0, 79));
+      if (canRedraw(terminal) || Date.now() - loggedAt < logIntervalMs) return;
+      loggedAt = Date.now();
+      terminal.err(`${text}\n`);
+    });
+  } catch (error) {
+    // It may quote the probing process's output.
+    if (error instanceof Error) {
+      error.stack = redactor.hideInText(error.stack ?? "");
+      error.message = redactor.hideInText(error.message);
+    }
+    throw error;
+  } finally {
+    line.clear();
+  }
 }
 
 async function run(
@@ -136,13 +192,13 @@ async function run(
     throw new UserError(
       "Pass a file of requests, after the optional entry file: fieldbook probe server.js requests.http",
     );
-  const steps = probe
-    .parseRequests(readTextFile(requests), requests, options.run === undefined ? undefined : Date.now())
-    .map((step) => (options.strict ? { ...step, isStrict: true } : step));
+  const steps = probe.parseRequests(
+    readTextFile(requests),
+    requests,
+    options.run === undefined ? undefined : Date.now(),
+  );
   const accepted = readAccepted(options);
-  const envText = options.env === undefined ? undefined : readTextFile(options.env);
-  const settings = { ...options, envText };
-  const { inferred, start } = chooseBackend(files.at(-2), args, settings, {
+  const backend = chooseBackend(files, args, options, {
     steps,
     redis: options.redis === true,
     workers: options.worker ?? [],
@@ -153,33 +209,27 @@ async function run(
     only: options.case,
     isQuick: options.quick === true && options.case === undefined,
   });
+  const early = new probe.Redactor(steps, backend.settings);
+  const inferred = backend.inferred.map(early.hideInName);
   if (inferred.length > 0) terminal.err(`${inferred.join("\n")}\n\n`);
-  const line = createProgressLine(terminal);
-  let loggedAt = Date.now();
   const announce = probe.createAnnouncer();
-  const showProgress: probe.ProgressListener = (text, partial) => {
-    const found = partial && options.case === undefined ? announce(probe.buildReport(partial, accepted, inferred)) : "";
-    if (found !== "") {
-      line.clear();
-      terminal.err(found);
-    }
-    line.show(text.slice(0, 79));
-    if (canRedraw(terminal) || Date.now() - loggedAt < logIntervalMs) return;
-    loggedAt = Date.now();
-    terminal.err(`${text}\n`);
-  };
-  const raw = await start(showProgress).finally(() => line.clear());
-  const result = probe.addUnreadDeclarations(probe.redactReasons(raw, steps, probe.parseDotenv(envText ?? "")), steps);
-  let report = probe.buildReport(result, accepted, inferred);
+  const listNews = (partial: probe.Result): string =>
+    options.case === undefined
+      ? announce(probe.buildReport(early.hideInResult(partial), accepted.map(early.hideInName), inferred))
+      : "";
+  const { result: raw, loaded = [] } = await startWithProgress(backend, early, listNews, terminal);
+  const redactor = new probe.Redactor(steps, [...backend.settings, ...loaded]);
+  const result = redactor.hideInResult(probe.addUnreadDeclarations(raw, steps));
+  let report = probe.buildReport(result, accepted.map(redactor.hideInName), inferred);
   try {
     if (options.writeAccepted) {
-      terminal.err(acceptFindings(result, options));
-      report = probe.buildReport(result, readAccepted(options), inferred);
+      terminal.err(acceptFindings(result, options, redactor.hideInName));
+      report = probe.buildReport(result, readAccepted(options).map(redactor.hideInName), inferred);
     }
   } finally {
     writeReports(report, options, terminal);
   }
-  return ({ passed: 0, failed: 1, unknown: 2 } as const)[report.verdict];
+  return toExitCode(report.verdict);
 }
 
 /** Prints first, so that a file that can't be written doesn't lose a long run's report. */

@@ -25,12 +25,10 @@ export const addRunOptions = (command: Command): Command =>
       "with --run: cases to run at once, each with its own servers (default: 2 per core, up to 8)",
     )
     .option("--settle <seconds>", "with --run: idle time to wait for background work (default: 2)")
-    .option("--no-isolation", "with --run: let the service reach your real network and files");
+    .option("--no-isolation", "let the service and --migrate reach your real files and network");
 
 export function rejectRunOptions(options: RunOptions): void {
-  const name = options.isolation
-    ? (["database", "instances", "jobs", "settle"] as const).find((key) => options[key] !== undefined)
-    : "no-isolation";
+  const name = (["database", "instances", "jobs", "settle"] as const).find((key) => options[key] !== undefined);
   if (name !== undefined) throw new UserError(`--${name} only works with --run. Add --run 'COMMAND'.`);
 }
 

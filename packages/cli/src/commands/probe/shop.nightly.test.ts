@@ -16,8 +16,8 @@ const files = {
   swallowed: post("import"),
   hook: post("hook"),
   conflict: post("take"),
-  mixed: post("import", "hook") + [1, 1].map((sold) => `curl localhost/count --json '{"sold":${sold}}'\n`).join(""),
   late: [2, 1].map((sold) => `curl localhost/count --json '{"sold":${sold}}'\n`).join(""),
+  declared: [2, 1].map((sold) => `curl localhost/count --json '{"sold":${sold}}'\n`).join("# @read\n"),
 };
 const oversold = "failed race POST /pay with another POST /pay (stock)";
 
@@ -38,36 +38,36 @@ describe.skipIf(isMissing)("a shop (needs postgres and redis-server)", { timeout
     const buggy = await run(name, "", "--case", id, service);
     expect(buggy.keys, buggy.stdout).toEqual([key]);
     const fixed = await run(name, "FIXED=1", "--case", id, service);
-    expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([0, left]);
+    expect([fixed.exitCode, fixed.keys], fixed.stdout).toEqual([left.length > 0 ? 2 : 0, left]);
   });
 
-  it("passes a late event that's ignored, and says that it changed nothing", async () => {
+  it("has no verdict for a late event that changes nothing, until it's declared", async () => {
     const { exitCode, stdout } = await run("late", "FIXED=1", "--quick", service);
-    expect(stdout).toContain("Skipped for POST /count: it changed nothing");
-    expect(lastLine(stdout)).toContain("POST /count (requests.http:2) changed nothing");
-    expect(exitCode, stdout).toBe(0);
+    expect(stdout).toMatch(/No verdict for POST \/count: it changed nothing.*"# @read".*requests.http:2/);
+    expect(exitCode, stdout).toBe(2);
+    expect((await run("declared", "FIXED=1", "--quick", service)).exitCode).toBe(0);
   });
 
   it.each([
     ["hook", ["--quick", service]],
-    ["hook", ["--quick", "--strict", service]],
     ["hook", ["--case", "1.1", ...realProcess]],
     ["conflict", ["--quick", service]],
-  ] as const)("passes a lost write behind an error body, and names it last: %s %j", async (name, args) => {
-    const { exitCode, keys, stdout } = await run(name, "", ...args);
-    expect([exitCode, keys], stdout).toEqual([0, []]);
-    expect(lastLine(stdout)).toMatch(/POST \/\w+ \(requests.http:1\) lost a write behind a 2xx/);
+  ] as const)("has no verdict for a lost write behind an error body: %s %j", async (name, args) => {
+    const { exitCode, report, stdout } = await run(name, "", ...args);
+    expect([exitCode, report.findings.map(({ status }) => status)], stdout).toEqual([2, ["review"]]);
+    expect(stdout).toContain("responds with a 2xx and an error in its body");
   });
 
-  it("has no such line if the error gets a 500", async () => {
+  it("reaches a verdict with either line that a finding for review offers", async () => {
+    const { key, toFail } = (await run("hook", "", "--quick", service)).report.findings[0]!;
+    const settle = async (name: string, project: Record<string, string>) =>
+      (await probe(name, project, "--schema", "schema.sql", "--quick", service)).exitCode;
+    expect(await settle("accepted", { "requests.http": files.hook, "probe-accepted.txt": key })).toBe(0);
+    expect(await settle("strict", { "requests.http": `${toFail}\n${files.hook}` })).toBe(1);
+  });
+
+  it("passes if the error gets a 500", async () => {
     expect(lastLine((await run("hook", "FIXED=1", "--quick", service)).stdout)).toContain("isn't proof");
-  });
-
-  it("names both kinds on the last line of a failed run", async () => {
-    const { exitCode, stdout } = await run("mixed", "", "--quick", "--strict", service);
-    expect(exitCode, stdout).toBe(1);
-    expect(lastLine(stdout)).toMatch(/POST \/count \(requests.http:4\) changed nothing.*POST \/hook .* lost a write/);
-    expect(lastLine(stdout)).not.toContain("/import");
   });
 
   it("sends a real process the real time, and both orders before the payments overlap", async () => {

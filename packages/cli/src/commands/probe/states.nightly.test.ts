@@ -55,13 +55,12 @@ describe.skipIf(isMissing)("states beyond the samples (needs postgres and redis-
   it.each([
     ["early", "1.6001"],
     ["cache", "1.5002"],
-  ] as const)("fails the %s bug with the line that it offers, or with --strict", async (name, id) => {
+  ] as const)("fails the %s bug with the line that it offers", async (name, id) => {
     const plain = await runCase(name, id, "");
     const [, line, declaration] = /To fail, add above requests\.http:(\d+): (.*)/.exec(plain.stdout)!;
     const requests = files[name].split("\n").toSpliced(Number(line) - 1, 0, declaration!);
     const declared = await runCase(name, id, "", [service], requests.join("\n"));
-    const strict = await runCase(name, id, "", ["--strict", service]);
-    expect([plain, declared, strict].map(({ exitCode }) => exitCode)).toEqual([0, 1, 1]);
+    expect([plain, declared].map(({ exitCode }) => exitCode)).toEqual([2, 1]);
   });
 
   it("leaves a lost update to a key with a short TTL for review", async () => {

@@ -90,7 +90,7 @@ describe.skipIf(isMissing)("textbook bugs (needs postgres and redis-server)", { 
   ])("lists a stale cache fill for review: %s", async (env, expected) => {
     const files = { "requests.http": `curl localhost/seat\n${post("take")}`, ".env.example": env };
     const { keys, exitCode, stdout } = await probe(`cache-${expected.length}`, files, ...withDatabase, service);
-    expect([exitCode, keys], stdout).toEqual([0, expected]);
+    expect([exitCode, keys], stdout).toEqual([expected.length > 0 ? 2 : 0, expected]);
   });
 
   it.each([

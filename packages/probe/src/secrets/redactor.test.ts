@@ -1,0 +1,116 @@
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { createHash } from "node:crypto";
+import { expect, it, onTestFinished } from "vitest";
+import { createStep } from "../checks/runs.fixture.ts";
+import type { Finding, Result } from "../types.ts";
+import { findSettings, parseSettings } from "./env-files.ts";
+import { Redactor } from "./redactor.ts";
+
+const createRedactor = (env: string, route = "POST /orders") => new Redactor([createStep(route)], parseSettings(env));
+const base64 = (text: string): string => Buffer.from(text).toString("base64");
+
+function createResult(key: string, text: string): Result {
+  const replay = { reads: [text], commands: [`curl --data-raw '${text}'`], staggered: [] };
+  const finding: Finding = {
+    key,
+    check: "lost",
+    route: key.split(" ").slice(1, 3).join(" "),
+    summary: text,
+    needsReview: false,
+    formerKeys: [key],
+    states: [{ label: "With the fault", changes: [text], bodies: [text] }],
+    diagram: text,
+    causes: [{ case: "1.1", when: text, error: text, replay }],
+  };
+  return { findings: [finding], coverage: [], notes: [text], unknown: [text] };
+}
+
+it.each([
+  ["KEY=made-up-key-0123456789", 'api_key="made-up-key-0123456789"', 'api_key="$KEY"'],
+  ["KEY=made-up-key-0123456789", '"made-up... and ...-key-0123456789"', '"$KEY... and ...$KEY"'],
+  ["export PIN='4821' # The door.", "pin 4821, total 148210", "pin $PIN, total 148210"],
+  ["WORD=swordfish", "got swordfish\\nswordfish", "got $WORD\\n$WORD"],
+  ["WORD=abc#defghijk", "abc#defghijk", "$WORD"],
+  ["WORD=first-one\nWORD=second-one", "first-one second-one", "$WORD $WORD"],
+  ["WORD='open \"sesame\" now'", 'open \\"sesame\\" now, open+%22sesame%22+now', "$WORD, $WORD"],
+  [
+    'PEM="-----BEGIN KEY-----\nabcdefghijklmnop\nqrstuvwxyzabcdef\n-----END KEY-----"',
+    "< qrstuvwxyzabcdef >",
+    "<$PEM>",
+  ],
+  ["HOOK=https://chat.example/hooks/abc/def", "chat.example POST /hooks/abc/def", "chat.example POST /$HOOK"],
+  ["HOOK=https://chat.example/?a=1&token=x7y8", "GET /?token=x7y8", "GET /?token=$HOOK"],
+  ["DB=postgres://me:p%40ss@db.example/orders", "bad p@ss for db.example/orders", "bad $DB for db.example/orders"],
+  ["BASE=https://a.example\nHOOK=${BASE}/hooks/abcdef", "POST /hooks/abcdef", "POST $HOOK"],
+  ["DSN=host=db password=x7y8z", "rejected x7y8z", "rejected $DSN"],
+  [
+    "",
+    "amqp://me:hunter2@mq/ GET /a?access_token=abcdefgh&page=2",
+    "amqp://me:HIDDEN@mq/ GET /a?access_token=HIDDEN&page=2",
+  ],
+])("with %j, hides %j", (env, text, hidden) => {
+  expect(
+    createRedactor(env)
+      .hideInText(text)
+      .replaceAll(/ ?(\$PEM) ?/g, "$1"),
+  ).toBe(hidden);
+});
+
+it("leaves a report alone if its settings are short values, common words, or its own names", () => {
+  const env = `A=1\nB=true\nPORT=3000\nC=\nDRIVER=database\nQUEUE=orders\nPASSWORD=password\nDSN=$DATABASE_URL
+    AUTH_HOST=auth.payments.example\nSELF=http://localhost/api/v1/orders`;
+  const text =
+    "case 1.1: true, 3000 orders in the database at auth.payments.example. Use $DATABASE_URL and a password.";
+  const result = createResult("lost POST /api/v1/orders @1a2b3c (auth.payments.example, orders)", text);
+  expect(createRedactor(env, "POST /api/v1/orders").hideInResult(result)).toEqual(result);
+});
+
+it("gives a route with a secret the same key after the secret changes, and still matches its old key", () => {
+  for (const token of ["tok4f9a01bc77", "hunter2"]) {
+    const [redactor, key] = [createRedactor(`TOKEN=${token}`), `lost POST /hooks/${token} @hook (events)`];
+    const result = redactor.hideInResult(createResult(key, token));
+    expect(JSON.stringify(result)).not.toContain(token);
+    expect([result.findings[0]!.key, redactor.hideInName(key)]).toEqual(
+      Array.from({ length: 2 }, () => "lost POST /hooks/$TOKEN @hook (events)"),
+    );
+    expect(result.findings[0]!.causes[0]!.replay!.commands).toEqual(["curl --data-raw 'HIDDEN_TOKEN'"]);
+  }
+});
+
+it("hides a request's own placeholders in its route and in a reason, and leaves case IDs alone", () => {
+  const secrets = Object.entries({ "{{$dotenv ROOM}}": "blue-room", "{{$dotenv ID}}": "1" });
+  const redactor = new Redactor([{ ...createStep("POST /blue-room"), secrets }], []);
+  expect(redactor.hideInName("lost POST /blue-room")).toBe("lost POST /{{$dotenv ROOM}}");
+  expect(redactor.hideInText("case 1.1: no blue-room")).toBe("case 1.1: no {{$dotenv ROOM}}");
+});
+
+it("never shows 12 characters of a secret, however it's encoded and wherever it's cut", () => {
+  for (let seed = 0; seed < 40; seed++) {
+    const bytes = createHash("sha256").update(String(seed)).digest();
+    const value = `s${[...bytes].map((byte) => String.fromCodePoint(33 + (byte % 94))).join("")}`.replaceAll("$", "é");
+    const redactor = new Redactor([], [["VALUE", value]]);
+    const forms = [value, JSON.stringify(value), encodeURIComponent(value), base64(`${"u".repeat(seed % 3)}:${value}`)];
+    for (const form of forms) {
+      const hidden = redactor.hideInText(`<${form.slice(seed % 7, form.length - (seed % 5))}>`);
+      expect(hidden.replace("$VALUE", "").length, form).toBeLessThan(12);
+    }
+  }
+});
+
+it("finds .env files above and below the project, and those that a command names", () => {
+  const root = mkdtempSync(join(tmpdir(), "fieldbook-env-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const found = [".env", "app/.env.local", "app/.envrc", "app/config/prod.env", "app/secrets.txt", "app/set.sh"];
+  for (const path of [...found, "app/node_modules/a/.env", "app/notes.txt"]) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), `FIELDBOOK_FILE=${path}`);
+  }
+  symlinkSync(".env", join(root, "app/.env"));
+  const command = "source set.sh && FIELDBOOK_FILE='in line' node --env-file=secrets.txt app.js";
+  const values = findSettings(join(root, "app"), [], [command]).flatMap(([name, value]) =>
+    name === "FIELDBOOK_FILE" ? value : [],
+  );
+  expect(new Set(values)).toEqual(new Set([...found, "in line"]));
+});
