@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { getAccountDatabase } from "../accounts/account-tables.ts";
 import type { Actor, Role } from "../accounts/actor.ts";
 import { readTables } from "../data/copy-tables.ts";
 import { listTables } from "../data/list-tables.ts";
 import { describeEachStore } from "../data/each-store.fixture.ts";
 import type { Store } from "../data/store.ts";
+import { createBackupDir } from "../journal/journal.fixture.ts";
 import { backUp, restore } from "../journal/journaled-backups.ts";
 import { openFieldbookStore } from "../open-fieldbook-store.ts";
 import { updateThread } from "./update-thread.ts";
@@ -18,8 +17,6 @@ import { editPost, reply, startThread } from "./write-threads.ts";
 const createActor = (role: Role): Actor => ({ id: `p-${role}`, name: role, role });
 const ben = createActor("contributor");
 const editor = createActor("editor");
-const dir = mkdtempSync(join(tmpdir(), "fieldbook-erasures-"));
-afterAll(() => rmSync(dir, { recursive: true }));
 
 async function populate(store: Store) {
   const spam = await startThread(store, ben, { kind: "question", chapter: "", title: "Spam", body: "Buy @editor" });
@@ -58,7 +55,7 @@ describe("a thread", () => {
     });
 
     it("is deleted again after a restore, as is a single post", async () => {
-      const store = await open();
+      const [store, dir] = [await open(), createBackupDir()];
       const { spam, version, privateThread } = await populate(store);
       await backUp(store, join(dir, "before"));
       await deleteThread(store, editor, spam.threadId, version);
