@@ -4,6 +4,7 @@ import type { Code, Nodes, RootContent } from "mdast";
 import { basename } from "node:path";
 import { parseDocument } from "yaml";
 import { ContentError } from "../content-error.ts";
+import { removeHiddenText } from "../pages/hidden-text.ts";
 import { repairHeadingSpace } from "../parse/heading-space.ts";
 import { readMarkdown } from "../parse/markdown.ts";
 import { assertNoUnreadScript, readIncidentScripts } from "./incident-scripts.ts";
@@ -77,9 +78,16 @@ function readHints(nodes: readonly RootContent[]): readonly IncidentHint[] {
 
 const frontMatterPattern = /^---\n(.*?\n)---\n/su;
 
-/** Parses a file. Blank lines replace its front matter, so that line numbers stay the same. */
+/** Removes the text that the file's page doesn't show, apart from its line breaks. */
+const blankHiddenText = (text: string): string =>
+  removeHiddenText(text).spans.reduceRight(
+    (rest, { start, end }) => rest.slice(0, start) + rest.slice(start, end).replaceAll(/[^\n]/gu, "") + rest.slice(end),
+    text,
+  );
+
+/** Parses a file. Blank lines replace its front matter and hidden text, so that line numbers stay the same. */
 function readBody(text: string): MarkdownFile {
-  const body = text.replace(frontMatterPattern, (block) => block.replaceAll(/./gu, ""));
+  const body = blankHiddenText(text.replace(frontMatterPattern, (block) => block.replaceAll(/./gu, "")));
   const tree = readMarkdown(body);
   const lines = body.split("\n");
   // A script's comments start with "#" too, so only paragraphs are repaired.

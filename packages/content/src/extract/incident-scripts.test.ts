@@ -52,9 +52,11 @@ it.each([
   expect(() => parseIncidentFile(playable + text, "a.md")).toThrow(new RegExp(`^a\\.md:${line}: .*never run`, "u"));
 });
 
-it.each(["<!--\n```sh fault check\nfalse\n```\n-->", "````md\n```sh fault check\nfalse\n```\n````"])(
-  "ignores a block that's commented out or quoted: %j",
-  (text) => {
-    expect(parseIncidentFile(playable + text, "a.md").check).toBeUndefined();
-  },
-);
+it.each([
+  "%%\n```sh fault check\nfalse\n```\n%%",
+  "<div hidden>\n\n```sh fault check\nfalse\n```\n\n</div>",
+  "<!--\n```sh fault check\nfalse\n```\n-->",
+  "````md\n```sh fault check\nfalse\n```\n````",
+])("ignores a block that's commented out or quoted: %j", (text) => {
+  expect(parseIncidentFile(playable + text, "a.md").check).toBeUndefined();
+});

@@ -1,5 +1,5 @@
 /** Reads the steps that a rehearsal runs from a runbook's Markdown. These names can change in any release. */
-import type { Code, Nodes, Paragraph, PhrasingContent, RootContent } from "mdast";
+import type { Code, Nodes, RootContent } from "mdast";
 import { createHash } from "node:crypto";
 import { parseFenceAttributes } from "../parse/fence-attributes.ts";
 import type { Timeline } from "./rehearsal-timeline.ts";
@@ -12,9 +12,15 @@ export type { Timeline, TimelineCommand } from "./rehearsal-timeline.ts";
 
 /** A code block in a runbook. */
 export interface RunbookStep {
-  /** A `sh settings` block describes real servers, so a rehearsal replaces it. "other" can't be run. */
-  readonly kind: "step" | "settings" | "other";
+  /** A `sh settings` block describes real servers, so a rehearsal replaces it. "other" may have commands, but can't be run. */
+  readonly kind: "step" | "settings" | "data" | "other";
   readonly language: string;
+  /** A `manual` block is skipped, and a `may-fail` block's failure doesn't affect the verdict. */
+  readonly mark?: "manual" | "may-fail" | undefined;
+  /** The attributes that mean nothing to a rehearsal or a page, such as another tool's `cwd=/tmp`. */
+  readonly unknownAttributes?: readonly string[];
+  /** Set if this isn't a code block on the page, but may stand for one. */
+  readonly unreadable?: "include" | "fence" | undefined;
   /** The name in `sh id=NAME`. Incidents refer to the handbook's steps by it, so that a title can be reworded. */
   readonly id?: string | undefined;
   /** The nearest heading, numbered bold text, or list item above it, without its number. */
@@ -31,6 +37,23 @@ export interface RunbookStep {
 
 const shellLanguages = new Set(["sh", "bash", "shell"]);
 const displayLanguages = new Set(["text", "txt", "mermaid"]);
+/** A person runs these in another tool, so an "Expect" paragraph below one isn't about the step above it. */
+const queryLanguages = new Set(["promql", "logql", "traceql"]);
+const dataLanguages = new Set([
+  ...displayLanguages,
+  ...queryLanguages,
+  ..."plaintext output log csv tsv diff json jsonc json5 yaml yml toml ini xml properties conf nginx".split(" "),
+]);
+
+const marks = ["manual", "may-fail"] as const;
+const knownAttribute =
+  /^(?:(?:manual|may-fail|settings|fault|illustration|showLineNumbers)$|(?:id|file|test|untested|title|filename|caption|linenums|hl_lines)=)/iu;
+
+declare module "mdast" {
+  interface CodeData {
+    unreadable?: RunbookStep["unreadable"];
+  }
+}
 
 /** Whether a block is marked `sh fault`, and so breaks the shop in a team's own incident. */
 export const isFaultBlock = ({ lang, meta }: Code): boolean =>
@@ -48,12 +71,20 @@ const toTitle = (node: Nodes): string =>
     .replace(/^\d+\.\s*/u, "")
     .replace(/[.:]\s*$/u, "");
 
-const listLeaves = (node: PhrasingContent): readonly PhrasingContent[] =>
-  node.type === "strong" || node.type === "emphasis" ? node.children.flatMap(listLeaves) : [node];
+const isElement = (node: Nodes, tagName: string): boolean => node.type === "htmlElement" && node.tagName === tagName;
+
+function listLeaves(node: Nodes): readonly Nodes[] {
+  if (isElement(node, "code")) return [{ type: "inlineCode", value: toText(node) }];
+  const isWrapper = ["paragraph", "strong", "emphasis", "htmlElement"].includes(node.type);
+  return isWrapper && "children" in node ? node.children.flatMap(listLeaves) : [node];
+}
+
+const isExpectation = (node: Nodes): boolean =>
+  (node.type === "paragraph" || isElement(node, "p")) && /^expect(?:ed)?\b/iu.test(toText(node));
 
 /** Splits an "Expect" paragraph after its first sentence. */
-function parseExpectation(paragraph: Paragraph): Pick<RunbookStep, "expected" | "advice"> {
-  const leaves = paragraph.children.flatMap(listLeaves);
+function parseExpectation(paragraph: Nodes): Pick<RunbookStep, "expected" | "advice"> {
+  const leaves = listLeaves(paragraph);
   const expected: string[] = [];
   for (const [index, leaf] of leaves.entries()) {
     if (leaf.type === "inlineCode") expected.push(leaf.value);
@@ -72,60 +103,100 @@ function parseExpectation(paragraph: Paragraph): Pick<RunbookStep, "expected" | 
 }
 
 function getKind({ meta }: Code, language: string): RunbookStep["kind"] {
-  if (!shellLanguages.has(language)) return "other";
+  if (!shellLanguages.has(language)) return dataLanguages.has(language) ? "data" : "other";
   return /^settings\b/iu.test(meta ?? "") ? "settings" : "step";
 }
 
-/** Returns a runbook's code blocks in order, including those in lists. Blocks marked `text` are left out. */
-export function parseRunbookSteps(nodes: readonly RootContent[]): readonly RunbookStep[] {
-  const steps: RunbookStep[] = [];
-  let title = "";
-  let isAfterBlock = false;
-  const startStep = (node: Nodes): void => {
-    title = toTitle(node);
-    isAfterBlock = false;
+function readBlock(node: Code, title: string): RunbookStep {
+  const language = node.lang?.toLowerCase() ?? "";
+  // Quotes and braces keep their words together, so `title='a manual step'` has no mark.
+  const words: readonly string[] = node.meta?.match(/(?:"[^"]*"|'[^']*'|\{[^}]*\}|\S)+/gu) ?? [];
+  return {
+    kind: getKind(node, language),
+    language,
+    id: parseFenceAttributes(node).get("id"),
+    mark: marks.find((mark) => words.some((word) => word.toLowerCase() === mark)),
+    unknownAttributes: words.filter((word) => !knownAttribute.test(word)),
+    unreadable: node.data?.unreadable,
+    ...(isFaultBlock(node) && { isFault: true }),
+    title,
+    line: node.position?.start.line ?? 1,
+    code: node.value,
+    expected: [],
   };
-  const visit = (node: RootContent, isListItemStart = false): void => {
-    if (node.type === "heading") startStep(node);
-    else if (node.type === "code") {
-      const language = node.lang?.toLowerCase() ?? "";
-      if (displayLanguages.has(language)) return;
-      const line = node.position?.start.line ?? 1;
-      const id = parseFenceAttributes(node).get("id");
-      const step = { kind: getKind(node, language), language, id, title, line, code: node.value, expected: [] };
-      steps.push(isFaultBlock(node) ? { ...step, isFault: true } : step);
-      isAfterBlock = true;
-    } else if (node.type === "paragraph") {
-      const [first] = node.children;
-      if (/^expect(?:ed)?\b/iu.test(toText(node))) {
-        if (isAfterBlock) steps.push({ ...steps.pop()!, ...parseExpectation(node) });
-        isAfterBlock = false;
-      } else if (first?.type === "strong" && (isListItemStart || /^\d+\./u.test(toText(first)))) startStep(first);
-      else if (isListItemStart) startStep(node);
-    } else if (node.type === "list") {
-      for (const item of node.children) {
-        for (const [index, child] of item.children.entries()) visit(child, index === 0 && node.ordered === true);
+}
+
+/** Returns the part of a node that names the steps below it, if there is one. */
+function findTitle(node: Nodes, isListItemStart: boolean): Nodes | undefined {
+  if (node.type === "heading" || isElement(node, "summary")) return node;
+  if (node.type !== "paragraph") return undefined;
+  const [first] = node.children;
+  if (first?.type === "strong" && (isListItemStart || /^\d+\./u.test(toText(first)))) return first;
+  return isListItemStart ? node : undefined;
+}
+
+export interface RunbookBlocks {
+  readonly blocks: readonly RunbookStep[];
+  /** The lines of the "Expect" paragraphs that look like checks, but have no step above them, or only a sample below. */
+  readonly uncheckedLines: readonly number[];
+}
+
+/** Returns all of a runbook's code blocks in order, however deeply they're nested. */
+export function readRunbookBlocks(nodes: readonly RootContent[]): RunbookBlocks {
+  const blocks: RunbookStep[] = [];
+  const uncheckedLines: number[] = [];
+  let title = "";
+  /** The index of the block that the next "Expect" paragraph is about. */
+  let subject: number | undefined;
+  const readExpectation = (node: Nodes, next: Nodes | undefined): void => {
+    const expectation = parseExpectation(node);
+    const hasSpans = expectation.expected.length > 0;
+    const hasSample = next?.type === "code" && readBlock(next, title).kind === "data";
+    if (hasSpans ? subject === undefined : hasSample) uncheckedLines.push(node.position?.start.line ?? 1);
+    if (subject !== undefined) blocks[subject] = { ...blocks[subject]!, ...expectation };
+    subject = undefined;
+  };
+  const visit = (siblings: readonly Nodes[], parent?: Nodes, isNumbered = false): void => {
+    for (const [index, node] of siblings.entries()) {
+      const heading = findTitle(node, isNumbered && index === 0 && parent?.type === "listItem");
+      if (node.type === "code") {
+        const block = readBlock(node, title);
+        if (block.kind !== "data" || queryLanguages.has(block.language)) subject = blocks.length;
+        blocks.push(block);
+      } else if (isExpectation(node)) readExpectation(node, siblings[index + 1]);
+      else if (heading !== undefined) {
+        title = toTitle(heading).trim();
+        // A fold, such as one with sample output, can come between a step and its "Expect" paragraph.
+        if (!isElement(node, "summary")) subject = undefined;
       }
-    } else if (node.type === "blockquote" || node.type === "containerDirective") {
-      for (const child of node.children) visit(child);
+      if ("children" in node) visit(node.children, node, node.type === "list" ? node.ordered === true : isNumbered);
     }
   };
-  for (const node of nodes) visit(node);
-  return steps;
+  visit(nodes);
+  return { blocks, uncheckedLines };
 }
+
+/** Like `readRunbookBlocks`, but leaves out sample output and diagrams. */
+export const parseRunbookSteps = (nodes: readonly RootContent[]): readonly RunbookStep[] =>
+  readRunbookBlocks(nodes).blocks.filter(({ language }) => !displayLanguages.has(language));
 
 /** Whether a node tells the reader what to run or check: a numbered step, a block other than settings, or "Expect". */
 export function isStepPart(node: RootContent): boolean {
   if (node.type === "list" && node.ordered === true) return true;
   if (node.type !== "paragraph") return parseRunbookSteps([node]).some(({ kind }) => kind !== "settings");
-  const text = toText(node);
-  return /^expect(?:ed)?\b/iu.test(text) || (node.children[0]?.type === "strong" && /^\d+[a-z]?\./u.test(text));
+  return isExpectation(node) || (node.children[0]?.type === "strong" && /^\d+[a-z]?\./u.test(toText(node)));
 }
 
 /** Returns a digest of what a rehearsal runs and checks, so rewording a step's explanation doesn't change it. */
 export const computeStepsDigest = (steps: readonly RunbookStep[]): string =>
   createHash("sha256")
-    .update(JSON.stringify(steps.flatMap(({ kind, code, expected }) => (kind === "step" ? [[code, expected]] : []))))
+    .update(
+      JSON.stringify(
+        steps.flatMap(({ kind, mark, code, expected }) =>
+          kind === "step" && mark !== "manual" ? [[code, expected]] : [],
+        ),
+      ),
+    )
     .digest("hex")
     .slice(0, 16);
 

@@ -38,7 +38,7 @@ function translateTag(name: string, attributes: string): string | undefined {
 
 /** Matches inline code, which stays as it is, or a GitBook tag. */
 const templateTag = /`[^`]*`|\{%-? *([\w-]+)([^{}]{0,2000}?)%\}/g;
-const fenceLine = /^[\s>]*(?:(?:[-*+]|\d+[.)]) +)?(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
+export const fenceLine = /^[\s>]*(?:(?:[-*+]|\d+[.)]) +)?(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 const admonitionLine = /^(!!!|\?\?\?\+?) *([\w-]+)[\w -]*(?:"(.*)")?$|^=== +"(.*)"$/;
 const containerLine = /^:{3,} *([a-z]+)(?:\[(.*)\]| +(.*))?$/;
 
@@ -79,7 +79,7 @@ class Translator {
     } else {
       this.#fence = marks;
       // Right after a tag, the code would be read as HTML, and its lines would run together.
-      if (/^\s*<[a-z][^<>]*>\s*$/i.test(this.output.at(-1) ?? "")) this.#write("");
+      if (/^\s*<\/?[a-z][\w-]*(?:[\s/].*)?>(?:.*>)?\s*$/i.test(this.output.at(-1) ?? "")) this.#write("");
       this.#write(line);
     }
   }

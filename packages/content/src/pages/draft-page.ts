@@ -15,15 +15,14 @@ import type { Vocabulary } from "../parse/inline.ts";
 import type { ChapterDraft } from "../parse/parse-chapter.ts";
 import { readAlert } from "./callouts.ts";
 import { translateDialects } from "./dialects.ts";
-import { authorIdPrefix, sanitizeHtml, toBlocks } from "./embedded-html.ts";
+import { authorIdPrefix } from "./embedded-html.ts";
 import { removeHiddenMarkup, removeHiddenText, reportHiddenText } from "./hidden-text.ts";
 import { resolveDirectives, toChapterId } from "./page-directives.ts";
 import type { DirectiveContext } from "./page-directives.ts";
 import { isAbsoluteUrl, PageFiles } from "./page-files.ts";
 import { splitPage } from "./page-front-matter.ts";
-import { readPageMarkdown } from "./page-markdown.ts";
 import { htmlElement, PageSource, rewriteNodes } from "./page-source.ts";
-import { inlineReferences } from "./references.ts";
+import { parseBody } from "./parse-body.ts";
 import { UnpublishedFiles } from "./unpublished.ts";
 import { compareRendered } from "./compare-rendered.ts";
 import type { PageFacts } from "./page-front-matter.ts";
@@ -174,34 +173,6 @@ export class PageReader {
     source.warn(image, `The image "${url}" ${result.problem}.`, result.hint);
     return { ...htmlElement("span", { className: ["missing-image"] }, [label]), position };
   }
-}
-
-/** Parses and sanitizes a page. The result is stored with the built site, so it must not have the source's comments. */
-function parseBody(text: string, lines: readonly number[], source: PageSource): Root {
-  const tree = readPageMarkdown(text);
-  mapPositions(tree, lines);
-  inlineReferences(tree, source);
-  sanitizeHtml(tree, source);
-  tree.children = toBlocks(tree.children);
-  return tree;
-}
-
-/**
- * Points each node at its line in the source. Only a directive needs its offsets, so the other nodes on a line share one
- * position, which saves most of a tree's memory.
- */
-export function mapPositions(tree: Root, lines: readonly number[]): void {
-  const shared = new Map<number, Root["position"]>();
-  const map = (node: Nodes): void => {
-    const { start, end } = node.position ?? {};
-    const point = { line: lines[(start?.line ?? 1) - 1] ?? 1, column: 1 };
-    if (!shared.has(point.line)) shared.set(point.line, { start: point, end: point });
-    node.position = node.type.endsWith("Directive")
-      ? { start: { ...start, ...point }, end: end! }
-      : shared.get(point.line);
-    if ("children" in node) node.children.forEach(map);
-  };
-  map(tree);
 }
 
 /** Turns a file or directory name into a title: "on-call_guide" becomes "On call guide". */

@@ -70,8 +70,9 @@ function convertStandardNode(node: Nodes, convertChildren: () => Nodes[], contex
         return [{ type: "image", url: toRelative(node.url), alt: node.alt?.replaceAll(/\s+/g, " ") }];
       return [{ type: "emphasis", children: [textNode(`Figure: ${node.alt ?? ""}`)] }];
     case "code": {
-      // `fieldbook rehearse --runbook` needs this mark to skip the block in a reader's copy of the page.
-      const meta = parseRunbookSteps([node])[0]?.kind === "settings" ? "settings" : null;
+      // `fieldbook rehearse --runbook` needs these marks in a reader's copy of the page.
+      const [step] = parseRunbookSteps([node]);
+      const meta = step?.kind === "settings" ? "settings" : (step?.mark ?? null);
       return [{ type: "code", lang: node.lang ?? null, meta, value: node.value }];
     }
     default:

@@ -1,0 +1,105 @@
+/** Reads a runbook's file with the parser that renders it as a page. */
+import type { Code, Nodes, Root, RootContent } from "mdast";
+import { fenceLine, translateDialects } from "../pages/dialects.ts";
+import { removeHiddenText } from "../pages/hidden-text.ts";
+import type { VisibleText } from "../pages/hidden-text.ts";
+import { splitPage } from "../pages/page-front-matter.ts";
+import { PageSource, rewriteNodes } from "../pages/page-source.ts";
+import { parseBody } from "../pages/parse-body.ts";
+import { readRunbookBlocks, toText } from "./runbook-steps.ts";
+import type { RunbookStep } from "./runbook-steps.ts";
+
+/** Something in a runbook that its author may expect to have an effect. */
+export interface RunbookNote {
+  readonly line: number;
+  readonly text: string;
+}
+
+export interface RunbookPage {
+  readonly blocks: readonly RunbookStep[];
+  readonly notes: readonly RunbookNote[];
+}
+
+/** The ways that MkDocs, mdBook, Jekyll, GitBook, Hugo, Obsidian, VitePress, DocFX, and MDX pull in another file. */
+const includePattern = new RegExp(
+  [
+    /^\s*(?:-+8<-+|[!@#]include\b|include::|<<< |\{!.*!\}|import .*\.mdx?["'])/,
+    /(?:\{\{[<%]?|\{%-?)\s*#?\w*(?:include|readfile|snippet|render\b)/,
+    /!\[\[(?![^\]]*\.(?:png|jpe?g|gif|svg|webp)\b)|\[!include\b|<(?:include|snippet)\b/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "iu",
+);
+
+const getLine = (node: Nodes): number => node.position?.start.line ?? 1;
+
+function createUnreadable(unreadable: RunbookStep["unreadable"], line: number): Code {
+  const point = { line, column: 1 };
+  return { type: "code", value: "", data: { unreadable }, position: { start: point, end: point } };
+}
+
+/** A `<pre>` with markup inside, or a `<code>` with line breaks, looks like a code block, but isn't parsed as one. */
+const isHtmlCode = (node: Nodes): boolean =>
+  node.type === "htmlElement" &&
+  (node.tagName === "pre" ||
+    (node.tagName === "code" && node.children.some((child) => child.type === "htmlElement" && child.tagName === "br")));
+
+/** Adds a code block for everything else that shows commands or pulls them in, so that none can go unnoticed. */
+function exposeCommands(tree: Root): void {
+  // The recipes below a runbook's `::runbook` line are its attachments, and not its steps.
+  const basis = tree.children.find((node) => node.type === "leafDirective" && node.name === "runbook");
+  const isIncludeDirective = (node: Nodes): boolean =>
+    node.type === "leafDirective" &&
+    (node.name === "answer" || (node.name === "recipe" && (basis === undefined || getLine(node) < getLine(basis))));
+  rewriteNodes(tree, (node): readonly RootContent[] => {
+    if (isHtmlCode(node)) return [{ type: "code", value: toText(node), position: node.position }];
+    if (isIncludeDirective(node)) return [createUnreadable("include", getLine(node))];
+    if (node.type !== "text") return [node];
+    const lines = node.value.split("\n").flatMap((text, index) => (includePattern.test(text) ? index : []));
+    return [node, ...lines.map((index) => createUnreadable("include", getLine(node) + index))];
+  });
+}
+
+/** Lists the lines that open a fence that's shown as prose, such as one in the middle of an HTML block. */
+function listUnreadFences({ text, lines }: VisibleText, blocks: readonly RunbookStep[]): readonly number[] {
+  const isInBlock = (line: number): boolean =>
+    blocks.some(
+      (block) =>
+        block.unreadable === undefined && line >= block.line && line <= block.line + block.code.split("\n").length + 1,
+    );
+  const unread: number[] = [];
+  let isOpen = false;
+  for (const [index, lineText] of text.split("\n").entries()) {
+    const [, marks, info = ""] = fenceLine.exec(lineText.replace(/^.*>(?=\s*(?:```|~~~))/u, "")) ?? [];
+    if (marks === undefined || isInBlock(lines[index]!)) continue;
+    isOpen = !isOpen || info.trim() !== "";
+    if (isOpen) unread.push(lines[index]!);
+  }
+  return unread;
+}
+
+export function readRunbookPage(markdown: string, path: string): RunbookPage {
+  // A page's other warnings are about how it looks, which `fieldbook edition status` reports.
+  const source = new PageSource(path, path, []);
+  const visible = removeHiddenText(splitPage(markdown, source).body);
+  const { text, lines } = translateDialects(visible.text, source, visible.lines);
+  const tree = parseBody(text, lines, source);
+  exposeCommands(tree);
+  const { blocks, uncheckedLines } = readRunbookBlocks(tree.children);
+  const withFences = [...blocks];
+  for (const line of listUnreadFences(visible, blocks)) {
+    const next = withFences.findIndex((block) => block.line > line);
+    withFences.splice(
+      next < 0 ? withFences.length : next,
+      0,
+      ...readRunbookBlocks([createUnreadable("fence", line)]).blocks,
+    );
+  }
+  const unchecked = `This expectation isn't checked. Put it right below its step, with the expected text in backticks in its first sentence.`;
+  const notes = [
+    ...uncheckedLines.map((line) => ({ line, text: unchecked })),
+    ...visible.spans.flatMap(({ line, warning }) => (warning === undefined ? [] : { line, text: warning.problem })),
+  ];
+  return { blocks: withFences, notes };
+}

@@ -1,0 +1,33 @@
+import type { Nodes, Root } from "mdast";
+import { sanitizeHtml, toBlocks } from "./embedded-html.ts";
+import { readPageMarkdown } from "./page-markdown.ts";
+import type { PageSource } from "./page-source.ts";
+import { inlineReferences } from "./references.ts";
+
+/** Parses and sanitizes a page. The result is stored with the built site, so it must not have the source's comments. */
+export function parseBody(text: string, lines: readonly number[], source: PageSource): Root {
+  const tree = readPageMarkdown(text);
+  mapPositions(tree, lines);
+  inlineReferences(tree, source);
+  sanitizeHtml(tree, source);
+  tree.children = toBlocks(tree.children);
+  return tree;
+}
+
+/**
+ * Points each node at its line in the source. Only a directive needs its offsets, so the other nodes on a line share one
+ * position, which saves most of a tree's memory.
+ */
+export function mapPositions(tree: Root, lines: readonly number[]): void {
+  const shared = new Map<number, Root["position"]>();
+  const map = (node: Nodes): void => {
+    const { start, end } = node.position ?? {};
+    const point = { line: lines[(start?.line ?? 1) - 1] ?? 1, column: 1 };
+    if (!shared.has(point.line)) shared.set(point.line, { start: point, end: point });
+    node.position = node.type.endsWith("Directive")
+      ? { start: { ...start, ...point }, end: end! }
+      : shared.get(point.line);
+    if ("children" in node) node.children.forEach(map);
+  };
+  map(tree);
+}
