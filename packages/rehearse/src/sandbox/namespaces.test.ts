@@ -16,6 +16,12 @@ it.each([
   );
 });
 
+it("says where to run the sysctl under --container, and leaves out the flags that it already passed", () => {
+  const message = explainNamespaceError("denied", true, true, true);
+  expect(message).toContain("colima ssh -- sudo sysctl");
+  expect(message).not.toContain("--security-opt");
+});
+
 it("suggests the sysctl where it applies, and says what it gives up", () => {
   expect(explainNamespaceError("denied", true, false)).toMatch(/sudo sysctl .* whole machine until it reboots/u);
 });

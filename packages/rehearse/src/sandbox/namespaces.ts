@@ -2,7 +2,7 @@
 import { namespaceFixes, tryNamespaces } from "@fieldbook/harness/internal";
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { UnsupportedMachineError } from "../machine.ts";
+import { getUserShell, isInOurContainer, UnsupportedMachineError } from "../machine.ts";
 
 export const namespaces = ["--user", "--mount", "--net", "--pid", "--ipc", "--uts"];
 export const unshareFlags = [
@@ -31,11 +31,26 @@ const containerFlagsAdvice =
 
 const appArmorAdvice = `AppArmor restricts user namespaces here, with or without a container. \`${namespaceFixes.ubuntu}\` lifts that for the whole machine until it reboots.`;
 
-/** Returns one line with the reason that the namespaces failed, and what to do. */
-export function explainNamespaceError(reason: string, isRestrictedByAppArmor: boolean, isInContainer: boolean): string {
+const virtualMachineAdvice = `If your containers run in a virtual machine, as on a Mac, run that there, as in \`colima ssh -- ${namespaceFixes.ubuntu}\`.`;
+
+/**
+ * Returns one line with the reason that the namespaces failed, and what to do.
+ *
+ * @param hasFlags Whether `--container` started this container, and so has already passed the flags that it needs.
+ */
+export function explainNamespaceError(
+  reason: string,
+  isRestrictedByAppArmor: boolean,
+  isInContainer: boolean,
+  hasFlags = false,
+): string {
   // The kernel won't mount a new /proc while part of the old one is covered, as it is in any kind of container.
-  const needsFlags = isInContainer || reason.includes("mount /proc");
-  const advice = [...(needsFlags ? [containerFlagsAdvice] : []), ...(isRestrictedByAppArmor ? [appArmorAdvice] : [])];
+  const needsFlags = !hasFlags && (isInContainer || reason.includes("mount /proc"));
+  const advice = [
+    ...(needsFlags ? [containerFlagsAdvice] : []),
+    ...(isRestrictedByAppArmor ? [appArmorAdvice] : []),
+    ...(isRestrictedByAppArmor && isInContainer ? [virtualMachineAdvice] : []),
+  ];
   return [`A rehearsal can't create its sandbox (${reason.split("\n")[0]}).`, ...advice].join(" ");
 }
 
@@ -52,5 +67,12 @@ export function assertNamespaces(): void {
   }
   const isRestricted = existsSync(appArmorSetting) && readFileSync(appArmorSetting, "utf8").trim() === "1";
   const isInContainer = ["/.dockerenv", "/run/.containerenv"].some((file) => existsSync(file));
-  throw new UnsupportedMachineError(explainNamespaceError(reason, isRestricted, isInContainer));
+  throw new UnsupportedMachineError(
+    explainNamespaceError(
+      reason,
+      isRestricted,
+      isInContainer || isInOurContainer(),
+      getUserShell().command.includes("--container"),
+    ),
+  );
 }

@@ -22,3 +22,9 @@ it("gives each stopped engine's message", async () => {
     "`podman images` exited with 125:\nCannot connect\n`docker images` exited with 1:\nNo daemon",
   );
 });
+
+it("doesn't let DOCKER_DEFAULT_PLATFORM select an emulated image", async () => {
+  const { environment } = createStandIns({ docker: { images: 'printf %s "$DOCKER_DEFAULT_PLATFORM"' } });
+  const { hasImage } = await findEngine("image", { ...environment, DOCKER_DEFAULT_PLATFORM: "linux/amd64" });
+  expect(hasImage).toBe(false);
+});

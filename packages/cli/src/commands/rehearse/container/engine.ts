@@ -47,8 +47,9 @@ export function startClient(
   const child = spawn(name, args, {
     stdio,
     cwd,
-    // Docker Desktop advertises its other tools after an interactive command.
-    env: { ...environment, DOCKER_CLI_HINTS: "false" },
+    // Docker Desktop advertises its other tools after an interactive command. The image has to be native, because an
+    // emulator such as QEMU can't create the sandbox's namespaces.
+    env: { ...environment, DOCKER_CLI_HINTS: "false", DOCKER_DEFAULT_PLATFORM: undefined },
     // On Windows, a detached process opens another console.
     detached: !isForeground && process.platform !== "win32",
   });
