@@ -1,10 +1,11 @@
 import { parseIncidentFile } from "@fieldbook/content/internal/incident-file";
 import { expect, it } from "vitest";
-import { formatRun, formatRunbookHelp, formatSummary, formatUntestedSteps, listUntestedSteps } from "./format.ts";
+import { formatRun, formatRunbookHelp, formatSummary } from "./format.ts";
 import { gradeCheck } from "./grade.ts";
 import { blockedTable } from "./incidents/blocked-table.ts";
 import type { StepResult } from "./runbook/follow-runbook.ts";
 import type { RunbookRun } from "./runbook/run-runbook.ts";
+import { explainNoVerdict } from "./screens/no-verdict.ts";
 import { explainSkippedSteps } from "./screens/skipped-steps.ts";
 
 const buildRun = (...steps: readonly Partial<StepResult>[]): RunbookRun => ({
@@ -16,6 +17,7 @@ const buildRun = (...steps: readonly Partial<StepResult>[]): RunbookRun => ({
   checks: [gradeCheck(blockedTable, { name: "service", ok: false, saw: "down", consequence: "No orders." }, false)],
   steps: steps.map((step, index) => ({ title: "Unblock", line: index + 1, typed: [], ...step })),
   versions: [],
+  seconds: 0,
   changes: [],
   timeline: { start: 0, bucketSeconds: 1, buckets: [], failedRequests: 0, commands: [] },
 });
@@ -57,11 +59,11 @@ it("shows the output of the step that stopped the run, even if only another step
   expect(formatRun(run, false)).toContain("| 3 waiting");
 });
 
-it("names each untested step once, on one line", () => {
-  const second = { title: "", untested: "b wasn't found" };
-  const runs = [buildRun({}, second, {}), buildRun({ untested: "a wasn't found" }, second)];
-  expect(formatUntestedSteps(listUntestedSteps(runs))).toBe(
-    `Untested: "Unblock" (line 1), because a wasn't found; line 2, because b wasn't found.`,
+it("names each failed or untested step once, on one line, with its fix", () => {
+  const second = { title: "", untested: "b wasn't found", fix: "Mark it." };
+  const runs = [buildRun({}, second, {}), buildRun({ failed: "a exited with 1", fix: "Mark it." }, second)];
+  expect(explainNoVerdict(runs)).toBe(
+    `"Unblock" (line 1) failed, because a exited with 1. The step on line 2 is untested, because b wasn't found. Mark it.`,
   );
 });
 
@@ -90,7 +92,7 @@ it("shows the changes of a run that passed", () => {
 it("names the variable that a step was skipped for, and the ones that we set, instead of blaming the runbook", () => {
   const run = { ...buildRun({ needs: ["BLOCKER"] }), variablesFromOutput: ["PID", "INDEX"] };
   expect(formatRun(run, false)).toMatch(/^✕ waiting \(--seed 0\): couldn't run in full without BLOCKER\n/u);
-  expect(formatSummary([], [run])).toMatch(/^Incomplete: .* couldn't run in full without BLOCKER in 1\./u);
+  expect(formatSummary([], [run])).toMatch(/^Failed: .* couldn't run in full without BLOCKER in 1\./u);
   expect(formatSummary([], [run, buildRun()])).toMatch(/^Failed: .*BLOCKER in 1, finished without fixing it in 1\./u);
   expect(formatSummary([], [{ ...run, outcome: "damaged" }])).toMatch(/^Failed: .* did damage in 1\./u);
   expect(explainSkippedSteps(blockedTable, [run])).toMatch(/need BLOCKER,.* PGHOST before.* PID and INDEX once/u);

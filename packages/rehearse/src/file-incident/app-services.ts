@@ -39,13 +39,11 @@ export async function startServices(sandbox: Sandbox, units: readonly string[]):
 }
 
 /**
- * Has PgBouncer replace its connections to the database. One that it opened before the services started would hide a
- * change that only affects new ones, such as a pg_hba.conf rule. A restart would also undo whatever a service did to
- * PgBouncer itself, such as pausing it or changing a setting.
- *
- * @returns `false` if PgBouncer is down, or its admin console denied access.
+ * Sends a command to PgBouncer's admin console, and returns `true` if that denied access. If PgBouncer is down instead,
+ * the service checks fail.
  */
-export async function reconnectPooler(sandbox: Sandbox, units: readonly string[]): Promise<boolean> {
-  if (units.length === 0) return true;
-  return (await sandbox.run("psql -X -h app -p 6432 -U postgres pgbouncer -c RECONNECT", unitSeconds)).ok;
+export async function isDeniedByPooler(sandbox: Sandbox, command: "SHOW VERSION" | "RECONNECT"): Promise<boolean> {
+  const psql = `LC_ALL=C psql -Xw -h app -p 6432 -U postgres pgbouncer -c ${quote(command)}`;
+  const { ok, output } = await sandbox.run(psql, unitSeconds);
+  return !ok && !output.includes("Connection refused");
 }

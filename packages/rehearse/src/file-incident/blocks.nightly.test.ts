@@ -95,10 +95,10 @@ sleep 3; systemctl restart pgbouncer`);
     expect((await fix(agent, commands)).problems).toEqual(problems);
   });
 
-  it("notices the agent's rule even if PgBouncer has no admin user", async () => {
-    const noAdmin = block("setup", "sed -i /admin_users/d /etc/pgbouncer/pgbouncer.ini; systemctl reload pgbouncer");
-    const editLiveFile = "ssh db1 sed -i 1d $CONFIG/pg_hba.conf; ssh db1 systemctl reload postgresql";
-    expect((await fix(agent + noAdmin, editLiveFile)).problems).toMatchObject({ "after a reboot": "failed" });
+  const lockConsole = "sed -i /admin_users/d /etc/pgbouncer/pgbouncer.ini; systemctl restart pgbouncer";
+
+  it("rejects a setup that locks PgBouncer's console", async () => {
+    await expect(fix(agent + block("setup", lockConsole), "true")).rejects.toThrow(/setup locked.*admin_users/su);
   });
 
   const addOneshot = (name: string, command: string): string =>
@@ -113,17 +113,12 @@ sleep 3; systemctl restart pgbouncer`);
   });
 
   it.each([
-    ["leaves it enabled", "true", { "after a reboot": "failed" }],
-    ["disables it", "systemctl disable maintenance", {}],
-  ])("grades a service that uses another admin user, if the fix %s", async (_, commands, problems) => {
-    const otherAdmin = block(
-      "setup",
-      "sed -i 's/admin_users.*/admin_users = app/' /etc/pgbouncer/pgbouncer.ini; systemctl reload pgbouncer",
-    );
-    const asApp = poolerConsole.replace("postgres", "app");
-    const fault = `${addOneshot("maintenance", `${asApp} 'DISABLE shop'`)}; systemctl start maintenance`;
-    const run = await fix(withFault(fault) + otherAdmin, `${asApp} 'ENABLE shop'; ${commands}`);
-    expect(run.problems).toEqual(problems);
+    ["the fault", lockConsole],
+    ["the reboot", lockConsole.split(";")[0]!],
+  ])("has no verdict, and blames nobody, if %s locks PgBouncer's console", async (_, lock) => {
+    const fault = `${addOneshot("idle", "true")}; ${lock}\n${sql("ALTER TABLE orders ALTER id RESTART WITH 1;")}`;
+    const run = await fix(withFault(fault), sql("SELECT setval('orders_id_seq', max(id)) FROM orders;"));
+    expect([run.verdict, run.problems]).toEqual(["unknown", { "after a reboot": "unknown" }]);
   });
 
   it("passes a fix whose service has to start after PgBouncer, even if others fail or hang", async () => {

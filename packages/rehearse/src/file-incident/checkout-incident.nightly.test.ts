@@ -20,12 +20,12 @@ def before_payment(order, db):
     if order["coupon"]:
         db.execute("SELECT 1 / (2 - version) FROM flags WHERE is_on")
 PY
-deploy release v42; deploy config queue=10`,
+deploy release v42`,
 );
 
 /** Everything that the reference page lets a file rely on. Released files use these, so only ever add to it. */
 const supported = String.raw`set -x
-[ "$(deploy config)" = $'workers=5\nqueue=100\nshipping=rates-7' ]
+[ "$(deploy config)" = $'workers=5\nqueue=10\nshipping=rates-7' ]
 [ "$(< /srv/shop/shipping/rates-7)" = $'US=400\nCA=900\nGB=1200' ]
 psql -c 'SELECT id, email, loyalty FROM customers LIMIT 1' -c 'SELECT ref, customer, cents, placed_at FROM orders LIMIT 1'
 ssh db1 "ls $CONFIG/pg_hba.conf $CONFIG/conf.d $DATA $LOG $BIN/pg_ctl && systemctl reload postgresql"
@@ -94,7 +94,8 @@ describe.skipIf(!canRun)("a file's incident on checkout", { timeout: 400_000 }, 
     ["deploy config queue=10", {}],
     ["deploy config queue=5; sleep 12; deploy config queue=100", { "after the check": "failed" }],
   ])("grades %j, for a retry storm whose check repeats the stall", async (commands, problems) => {
-    expect((await fix(onCheckout(stall) + block("check", stall), commands)).problems).toEqual(problems);
+    const markdown = onCheckout(stall) + block("setup", "deploy config queue=100") + block("check", stall);
+    expect((await fix(markdown, commands)).problems).toEqual(problems);
   });
 
   it("blames the player for wrong loyalty points", async () => {
@@ -103,23 +104,22 @@ describe.skipIf(!canRun)("a file's incident on checkout", { timeout: 400_000 }, 
     expect(problems).toEqual({ service: "failed", "loyalty points": "failed" });
   });
 
-  it("points out the long queue, when a retry storm is still going", async () => {
-    const { checks } = await fix(onCheckout(stall), "true");
-    expect(checks[0]).toMatchObject({ verdict: "failed", consequence: expect.stringContaining("queue=10") as string });
+  it("passes a rollback of a slow release", async () => {
+    const fault = `new_release v42 Slow <<< $'import time\\ndef before_payment(order, db): time.sleep(1)'; deploy release v42`;
+    expect((await fix(onCheckout(fault), "deploy rollback")).problems).toEqual({});
   });
 
-  it("passes a rollback after every server crashed, with a short queue", async () => {
+  it("passes a rollback after every server crashed", async () => {
     const fault = `new_release v42 Crash <<< $'LIMIT = CONFIG["limit"]\\ndef before_payment(order, db): pass'
 for host in web1 web2; do deploy release v42 $host || true; done`;
-    const markdown = onCheckout(fault) + block("setup", "deploy config queue=10");
-    expect((await fix(markdown, "deploy rollback")).problems).toEqual({});
+    expect((await fix(onCheckout(fault), "deploy rollback")).problems).toEqual({});
   });
 
   it("restarts a config agent on app", async () => {
     const fault = `echo 'deny all;' > /srv/rules.conf
 echo "ssh lb 'cp /srv/rules.conf /etc/nginx/conf.d && systemctl reload nginx'; sleep 3600" > /etc/agent.sh
 echo 'ExecStart=bash /etc/agent.sh' > /etc/systemd/system/agent.service
-deploy config queue=10; systemctl enable --now agent`;
+systemctl enable --now agent`;
     const { problems } = await fix(onCheckout(fault), "ssh lb 'rm /etc/nginx/conf.d/* && systemctl reload nginx'");
     expect(problems).toEqual({ reboot: "failed" });
   });
@@ -128,7 +128,7 @@ deploy config queue=10; systemctl enable --now agent`;
     ["echo US=40 > /srv/shop/shipping/low; deploy config shipping=low", /fault itself.*charged the wrong price/u],
     [sql("UPDATE customers SET loyalty = 'x' WHERE id < 99;"), /fault itself.*points are wrong for 99 customers/u],
     ["true", /^ours\.md:5: Fewer than 25% of attempts failed/u],
-    [`deploy config queue=10; ${stall}`, /ended by itself/u],
+    [stall, /ended by itself.*deploy config queue=100/su],
   ])("has no verdict, and says why: %j", async (fault, message) => {
     await expect(fix(onCheckout(fault), "true")).rejects.toThrow(message);
   });

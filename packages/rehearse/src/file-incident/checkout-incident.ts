@@ -9,9 +9,8 @@ import { postgresPaths } from "../shop/shop.ts";
 import { checkRecords } from "../store/check-damage.ts";
 import { checkAfterScript, checkEarlyStop, checkRecovery } from "../store/check-recovery.ts";
 import { alertPercent } from "../store/customers.ts";
-import { hasOverload } from "../store/find-fault.ts";
 import { normalDay, serverConfig } from "../store/numbers.ts";
-import { describeSetupChanges, readConfig, readSetup } from "../store/setup.ts";
+import { describeSetupChanges, readSetup } from "../store/setup.ts";
 import { Store, storeLayout } from "../store/store.ts";
 import { readClock } from "../timeline/requests.ts";
 import { listAppServices, startServices, stopServices } from "./app-services.ts";
@@ -25,6 +24,9 @@ import type { Block } from "./run-script.ts";
 import { describeCheckoutIncident, toComplication } from "./teaching.ts";
 
 const settings = `${postgresPaths}\n${checkout.settings}`;
+
+/** With the stock incident's longer queue, retries would keep checkout down after a correct fix for any outage. */
+const startingQueue = 10;
 
 /** The time that a fault gets to take effect, on a normal day. */
 const onsetSeconds = 30;
@@ -74,7 +76,7 @@ async function assertOutage(store: Store, fault: Block, output: string): Promise
   if (hasStarted && !hasEnded && (await reachesAlert())) return;
   // A fault that only charges the wrong price fails nothing, and this is the more useful error.
   assertRecordsAreRight(store, fault, (await inspectData(store, () => Promise.resolve()))[0]);
-  const hint = `At least ${alertPercent}% of attempts, counting retries, have to keep failing until someone fixes the cause. One order in five is plenty, if it fails every time.`;
+  const hint = `At least ${alertPercent}% of attempts, counting retries, have to keep failing until someone fixes the cause. One order in five is plenty, if it fails every time. Queues start at ${startingQueue}, so for a retry storm, put "deploy config queue=${serverConfig.queue}" in the setup.`;
   const problem = hasEnded
     ? `The fault ended by itself, or let ${customers.healthyStreak} attempts in a row succeed`
     : `Fewer than ${alertPercent}% of attempts failed after the fault`;
@@ -106,19 +108,6 @@ async function restartAppServices({ sandbox }: Store): Promise<void> {
   await startServices(sandbox, units);
 }
 
-/** With the default queue, a retry storm can outlast the fix for any outage, which an author may not expect. */
-async function explainStorm(store: Store, check: Check): Promise<Check> {
-  if (check.areRequestsFailing !== true || (await hasOverload(store)) !== true) return check;
-  if (readConfig(store.setupAtAlert!).get("queue") !== String(serverConfig.queue)) return check;
-  const advice = `Their retries can keep a long queue full after the cause is gone. If that isn't this incident's lesson, its setup needs "deploy config queue=10".`;
-  return { ...check, consequence: `${check.consequence} ${advice}` };
-}
-
-async function checkStoreRecovery(store: Store, onStage?: (stage: string) => void): Promise<readonly Check[]> {
-  const checks = await checkRecovery(store, onStage, () => restartAppServices(store));
-  return Promise.all(checks.map((check) => explainStorm(store, check)));
-}
-
 async function checkDamage(store: FaultyStore): Promise<readonly Check[]> {
   store.setupChanges = describeSetupChanges(store.setupAtAlert, await readSetup(store.sandbox));
   const earlyStop = await checkEarlyStop(store);
@@ -147,10 +136,11 @@ export function createCheckoutIncident(file: IncidentFile): FileIncident<FaultyS
     ...storeLayout,
     programs: checkout.programs,
     settings,
-    start: async (sandbox) => Object.assign(await Store.open(sandbox), { mayChange: [], unreadable: [] }),
+    start: async (sandbox) =>
+      Object.assign(await Store.open(sandbox, startingQueue), { mayChange: [], unreadable: [] }),
     getClient: ({ customers }) => customers,
     complications: [toComplication(file, (store) => breakStore(store, file, blocks))],
-    checkRecovery: checkStoreRecovery,
+    checkRecovery: (store, onStage) => checkRecovery(store, onStage, () => restartAppServices(store)),
     // An HTTP status doesn't identify a fault, so the debrief mustn't say that it's still there.
     hasFault: () => Promise.resolve(undefined),
     checkDamage,

@@ -1,7 +1,7 @@
 import { parseIncidentFile } from "@fieldbook/content/internal/incident-file";
 import { readFileSync } from "node:fs";
 import { parseRunbook } from "../runbook/read-runbook.ts";
-import { runRunbook } from "../runbook/run-runbook.ts";
+import { gradeRunbook } from "../runbook/run-runbook.ts";
 import { createFileIncident } from "./file-incident.ts";
 
 const examplesDir = new URL("../../../../docs/examples/incidents/", import.meta.url);
@@ -10,10 +10,10 @@ export const readExample = (name: string): string => readFileSync(new URL(name, 
 export const withFault = (fault: string, options = ""): string =>
   `## Alert\n\nDown.\n\n~~~sh fault ${options}\n${fault}\n~~~`;
 
-/** Returns the run, and the verdict of each check that didn't pass. */
+/** Returns the run, without its control, and the verdict of each check that didn't pass. */
 export async function play(markdown: string, runbook: string, hasTraffic = false) {
   const incident = createFileIncident(parseIncidentFile(markdown, "ours.md"));
-  const run = await runRunbook(incident, parseRunbook(incident, runbook, "fix.md"), 0, { hasTraffic });
+  const run = await gradeRunbook(incident, parseRunbook(incident, runbook, "fix.md"), 0, { hasTraffic });
   const others = run.checks.filter(({ verdict }) => verdict !== "passed");
   return { ...run, problems: Object.fromEntries(others.map(({ name, verdict }) => [name, verdict])) };
 }

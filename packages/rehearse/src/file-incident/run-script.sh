@@ -26,6 +26,22 @@ _trace() {
   fi
 }
 
+# The probe that watch-check.ts adds to a check. The arguments are a status, which it passes on, the highest one that
+# isn't a failure, the kind of report, its line, and $_. SIGPIPE only means that a reader such as `grep -q` was done.
+_report_ignored() {
+  if [ "$1" -gt "$2" ] && [ "$1" != 141 ]; then _line=$4 _report "$3"; fi 2>&-
+  return "$1"
+}
+
+if [ -n "${_probe-}" ]; then
+  # Without arguments, Bash's own `wait` succeeds whatever happened to the jobs. The block may have killed one itself.
+  wait() {
+    if [ $# != 0 ]; then builtin wait "$@"; return; fi
+    local job
+    for job in $(jobs -p); do builtin wait "$job" || [ $? -gt 128 ] || _report ignored; done
+  }
+fi
+
 # A block that doesn't parse says nothing about the fix. Bash only warns about a here-document that never ends, which
 # would swallow the rest of the block.
 _errors=$(bash -O extglob -n $_script 118< <(printf %s "$_code") 2>&1)

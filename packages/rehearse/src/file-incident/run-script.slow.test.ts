@@ -41,7 +41,18 @@ describe.skipIf(!canRun)("a file's block", () => {
     "yes | grep -q y",
     "if psql -c x; then exit 1; fi",
     "! psql -c x",
-    "psql -c x & wait",
+    "true & wait",
+    "sleep 9 & kill $!; wait",
+    "false && exit 1\nfalse && { echo bad; exit 1; }\ntrue",
+    "fail() { echo $1; exit 1; }\nfalse && fail bad\ntrue",
+    "ok() { true && false; }\nif ok; then exit 1; fi",
+    "set +e\nfalse\n[ $? = 1 ]",
+    '[ "$(echo inactive; exit 3)" = inactive ]\n[[ $(echo 0; exit 1) == 0 ]]\ntrue',
+    '[ -z "$(echo a | grep b)" ]\n[ "$(echo a | grep b | wc -l)" = 0 ]\n! echo a | grep b | grep -q c\ntrue',
+    "if x=$(false); then exit 1; fi\n{ false || true; } | cat",
+    'cat <<END | grep -q "a b"\na $(echo b)\nEND\ncat > /tmp/text <<END\n`echo c`\nEND\n[ "$(< /tmp/text)" = c ]',
+    "case a in a) true ;; b) false ;; esac # ends\nfor x in $(echo 1); do true; done; f() (true); f",
+    'f() { true; echo a | cat; }\n[ "$(ssh db1 "$(declare -f f); f")" = a ]',
     "echo a | while read -r row; do psql -c x || true; done",
     "psql -c x 2>&1 | grep -q 'syntax error'",
     "psql -Atc 'SELECT generate_series(1, 200000)' | grep -q 1",
@@ -53,12 +64,47 @@ describe.skipIf(!canRun)("a file's block", () => {
     ["echo one\necho 'cards \u001B[2Jare accepted'; echo\nexit 3", "cards [2Jare accepted (line 13)"],
     ["true\nfalse\necho after", "the check block failed without printing a reason (line 12)"],
     ["f() {\n  echo why >&2; false\n}\nf", "why (line 12)"],
+    ["echo why\n! true\necho after", "why (line 12)"],
+    ["echo why\nfor x in 1 2; do ! [ $x = 1 ]; done", "why (line 12)"],
+    ["echo why\nif true; then ! echo a | grep -q a; fi; true", "why (line 12)"],
+    ["f() {\n  echo why; ! true\n  true\n}\nf", "why (line 12)"],
     ["true\n(echo why; false)\ntrue", "why (line 12)"],
     ["true\npsql <<'SQL'\nx\nSQL\ntrue", syntaxError],
     ['true\n[ -z "$(psql -c x)" ]\necho fine', syntaxError],
     ["true\n! psql -c x | grep -q row", syntaxError],
   ])("fails with its last line as the reason: %j", async (code, saw) => {
     expect(await grade(code)).toMatchObject({ ok: false, saw });
+  });
+
+  it.each([
+    "false && true",
+    "true && false && echo ok",
+    "true && ! true",
+    "{ false && true; }",
+    "false | cat",
+    "grep -q a /etc/shells.none 2>&1 | tee /tmp/log",
+    "echo a | grep b | head -1",
+    "! cat /nope | grep -q bad",
+    "if cat /nope | grep -q bad; then exit 1; fi",
+    'echo "$(false)"',
+    "echo `false`",
+    "export x=$(false)",
+    "x=$(false; true)",
+    "x=$(false) y=$(true)",
+    '[ -z "$(cat /nope)" ]',
+    "[[ $(cat /nope) != bad ]]",
+    '[ "$(cat /nope | wc -l)" = 0 ]',
+    "for x in $(false); do true; done",
+    "while read -r x; do true; done < <(false)",
+    "f() { false; true; }; f || exit 1",
+    "(false; true) || exit 1",
+    "if false; true; then true; fi",
+    "set +e; false",
+    "false & wait",
+    "false & sleep 0.2; wait",
+  ])("has no verdict after a failure that set -e ignores: %j", async (code) => {
+    const { ok, saw } = await grade(`true\n${code}\ntrue`);
+    expect([ok, saw]).toEqual([undefined, expect.stringMatching(/^ours\.md:12: .*went on after.*\|\| exit 1/u)]);
   });
 
   const remote = "psql -U postgres shop";

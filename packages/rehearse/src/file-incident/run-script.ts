@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { quote, writeFile } from "../sandbox/quote.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { postgresPaths } from "../shop/shop.ts";
+import { addProbes } from "./watch-check.ts";
 
 export interface Block extends IncidentScript {
   readonly kind: ScriptKind;
@@ -41,14 +42,14 @@ interface Report {
 const defaultTimeoutSeconds = 120;
 const maxOutputChars = 2000;
 const scriptPath = "/dev/fd/118";
-const reportPattern = /\0(start|syntax|line|subshell|missing|sql):(\d*):([^\0]*)\0/gu;
+const reportPattern = /\0(start|syntax|line|subshell|missing|sql|negated|ignored):(\d*):([^\0]*)\0/gu;
 
 function listReports(output: string, firstLine: number): readonly Report[] {
   const reports: Report[] = [];
   let currentLine = firstLine;
   for (const { 1: kind = "", 2: digits = "", 3: command = "", index } of output.matchAll(reportPattern)) {
-    // psql and other hosts don't know the line.
-    const line = digits === "" ? currentLine : Number(digits);
+    // psql and other hosts don't know the line, and a subshell's EXIT trap counts from its own first line.
+    const line = digits === "" || (kind === "subshell" && Number(digits) <= firstLine) ? currentLine : Number(digits);
     currentLine = line;
     reports.push({ kind, line, command: toPrintable(command), index });
   }
@@ -76,25 +77,26 @@ async function prepareTracedScript(sandbox: Runner, block: Block): Promise<strin
     ln -s "$BIN" postgres
     pwd`);
   return `${block.settings}
+    ${block.kind === "check" ? "_probe=_report_ignored" : ""}
     BLOCK_BIN=${quote(binDir)} _code=${quote(padCode(block))}
     ${readScript("run-script")}
     . ${scriptPath} 118< <(printf %s "$_code")`;
 }
 
-/** Runs a block in a new shell on app. It stops at its first error. */
-export async function runBlock(
-  sandbox: Runner,
-  block: Block,
-  timeoutSeconds = defaultTimeoutSeconds,
-): Promise<BlockResult> {
+const ignoredFailure = {
+  problem: "went on after a command failed, because `set -e` ignores a failure there",
+  hint: "If it's a test, put it on its own line, or end the line with `|| exit 1`. If it may fail, use `if`, or add `|| true` to that command.",
+};
+
+async function runAsWritten(sandbox: Runner, block: Block, timeoutSeconds: number): Promise<BlockResult> {
   const script = block.kind === "fault" ? buildFaultScript(block) : await prepareTracedScript(sandbox, block);
   const { ok, output: raw, ended } = await sandbox.run(script, timeoutSeconds);
   const reports = listReports(raw, block.line);
   const find = (wanted: string): Report | undefined => reports.find(({ kind }) => kind === wanted);
   const missing = find("missing");
-  const sqlError = find("sql");
+  const failure = reports.find(({ kind }) => kind === "sql" || kind === "negated");
   const output = raw
-    .slice(0, missing === undefined ? sqlError?.index : undefined)
+    .slice(0, missing === undefined ? failure?.index : undefined)
     .replaceAll(reportPattern, "")
     .replaceAll(`${scriptPath}:`, () => `${block.path}:`)
     .replaceAll(/[^\n\t]+/gu, toPrintable)
@@ -109,7 +111,7 @@ export async function runBlock(
     const problem = `couldn't find or run ${missing.command === "" ? "a command" : `"${missing.command}"`}`;
     return { ...incomplete, problem, hint: "Check its name, and that it's installed in /usr.", line: missing.line };
   }
-  if (sqlError !== undefined) return { ...failed, line: sqlError.line };
+  if (failure !== undefined) return { ...failed, line: failure.line };
   if (ended === "timed out") {
     const problem = `was still running after ${timeoutSeconds} seconds`;
     return { ...incomplete, problem, hint: "Add & to any command that has to keep running." };
@@ -119,7 +121,24 @@ export async function runBlock(
   if (block.kind !== "fault" && find("start") === undefined) {
     return { ...incomplete, problem: "printed too much", hint: "Send its output to a file." };
   }
-  return ok ? { ...failed, status: "passed" } : failed;
+  if (!ok) return failed;
+  const ignored = find("ignored");
+  return ignored === undefined
+    ? { ...failed, status: "passed" }
+    : { ...incomplete, ...ignoredFailure, line: ignored.line };
+}
+
+/** Runs a block in a new shell on app. It stops at its first error, and a check can't pass after one that Bash ignores. */
+export async function runBlock(
+  sandbox: Runner,
+  block: Block,
+  timeoutSeconds = defaultTimeoutSeconds,
+): Promise<BlockResult> {
+  const code = block.kind === "check" ? addProbes(block.code, block.line) : block.code;
+  const result = await runAsWritten(sandbox, { ...block, code: code ?? block.code }, timeoutSeconds);
+  if (code !== undefined || result.status !== "passed") return result;
+  const hint = "Write it with simpler commands.";
+  return { ...result, status: "incomplete", problem: "has syntax that we can't follow", hint, line: block.line };
 }
 
 /** Builds the error for a setup or a fault that can't be played. */

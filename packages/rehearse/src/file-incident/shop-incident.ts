@@ -6,7 +6,7 @@ import type { Check, FileIncident } from "../incident.ts";
 import { checkService, restartEverything } from "../shop/checks.ts";
 import { formatShopSettings, Shop } from "../shop/shop.ts";
 import { addTraffic } from "../shop/traffic.ts";
-import { listAppServices, reconnectPooler, startServices, stopServices } from "./app-services.ts";
+import { isDeniedByPooler, listAppServices, startServices, stopServices } from "./app-services.ts";
 import { afterCheck, runAuthorCheck } from "./author-check.ts";
 import { describeUnchecked, listBlocks, mentionTimers, recordFault, setUp } from "./blocks.ts";
 import type { Blocks } from "./blocks.ts";
@@ -31,6 +31,15 @@ const requestsInRow = 20;
 const maxRequestsBeforeOutage = 100;
 /** The time that an outage has to last. Without it, a fast machine would confirm a brief one before it ended. */
 const minOutageSeconds = 3;
+
+const consoleHint = "Keep postgres in PgBouncer's admin_users, with no password.";
+
+const lockedConsole: Check = {
+  name: "after a reboot",
+  ok: undefined,
+  saw: `the grade needs PgBouncer's admin console, which denied access. ${consoleHint}`,
+  consequence: "The fix may not last.",
+};
 
 type FaultyShop = Shop & {
   ordersQuery: string;
@@ -62,6 +71,9 @@ async function checkSteadyService(shop: Shop, name: string): Promise<Check> {
 /** Breaks the shop, records the damage that isn't the player's, and confirms that doing nothing would fail. */
 async function breakShop(shop: FaultyShop, file: IncidentFile, { setup, fault }: Blocks): Promise<void> {
   await setUp(shop, setup, () => checkSteadyService(shop, "service"));
+  if (setup !== undefined && (await isDeniedByPooler(shop.sandbox, "RECONNECT"))) {
+    throw createBlockError(setup, "The setup locked PgBouncer's admin console", consoleHint);
+  }
   shop.ordersQuery = await buildOrdersQuery(shop);
   const output = await requireBlock(shop.sandbox, fault);
   if (!(await shop.client.failsWithin(maxRequestsBeforeOutage))) {
@@ -83,14 +95,18 @@ async function checkRecovery(shop: Shop): Promise<readonly Check[]> {
   if (service.ok !== true) return [service];
   const { sandbox } = shop;
   const units = await listAppServices(sandbox);
+  const hasServices = units.length > 0;
+  if (hasServices && (await isDeniedByPooler(sandbox, "SHOW VERSION"))) return [service, lockedConsole];
   await stopServices(sandbox, units);
   await restartEverything(shop);
   await startServices(sandbox, units);
-  if (!(await reconnectPooler(sandbox, units))) {
-    // Only a restart can replace PgBouncer's connections now. That would undo a service's changes, so check first.
-    const beforePoolerRestart = await checkSteadyService(shop, "after a reboot");
-    if (beforePoolerRestart.ok !== true) return [service, beforePoolerRestart];
+  // A connection that PgBouncer opened before the services started would hide a change that only affects new ones, such
+  // as a pg_hba.conf rule. Restarting it instead would undo whatever a service did to PgBouncer itself.
+  if (hasServices && (await isDeniedByPooler(sandbox, "RECONNECT"))) {
+    // The old connections' errors mustn't count as the fix's damage.
     await sandbox.run("systemctl restart pgbouncer");
+    await checkService(shop, lockedConsole.name);
+    return [service, lockedConsole];
   }
   return [service, await checkSteadyService(shop, "after a reboot")];
 }

@@ -83,6 +83,10 @@ const released: readonly ReleasedIncident[] = [
   },
 ];
 
+/** The changelog's upgrade step: the step that looks for expired certificates exits with 1 when it finds one. */
+const upgrade = (markdown: string): string =>
+  markdown.replace(/(?<=```sh.*)(?=\ncd "\$\(mktemp -d\)"\nverify)/u, " may-fail");
+
 const runsAllSeeds = process.env["REHEARSE_ALL_SEEDS"] === "1";
 
 describe.each(released)("$name", { timeout: 600_000 }, (expected) => {
@@ -104,7 +108,7 @@ describe.each(released)("$name", { timeout: 600_000 }, (expected) => {
     // The checkout incident has no verdict on a busy machine.
     { concurrent: name !== "checkout" },
     async ({ release, hasTraffic, seed }) => {
-      const markdown = readFileSync(new URL(`testdata/${release}/${name}.md`, import.meta.url), "utf8");
+      const markdown = upgrade(readFileSync(new URL(`testdata/${release}/${name}.md`, import.meta.url), "utf8"));
       const run = await runRunbook(incident, parseRunbook(incident, markdown, name), seed, { hasTraffic });
       const restores = restored[release]!.includes(seed) && !(hasTraffic && stopsWithTraffic.includes(release));
       const verdict = restores || !mustRestore.includes(seed) ? "passed" : "failed";

@@ -47,9 +47,94 @@ it("records whether each step's last command failed", async () => {
   expect(steps.map(({ hasLastCommandFailed }) => hasLastCommandFailed)).toEqual([true, undefined, undefined]);
 });
 
+it.each([
+  "false\ntrue",
+  "true | false; true",
+  "x=$(false); true",
+  "(false; true); true",
+  "f() { false; true; }; f",
+  "f() { false && true; }; f; true",
+  "for x in 1 2; do [ $x = 2 ]; done",
+  "echo a | while read -r x; do false; true; done",
+  "true && false; true",
+  "echo a > /; true",
+  "{ true; } > /; true",
+  "set -o pipefail; false | cat; true",
+  "false; head -c 9000000 /dev/zero | tr '\\0' a",
+])("fails %j, which set -e would have stopped, and still goes on", async (code) => {
+  const { steps, stop } = await follow([[code], ["true"], [code, "", "sh may-fail"]]);
+  expect([steps.map(({ failed }) => failed), stop]).toEqual([
+    [expect.stringContaining("exited with 1"), undefined, undefined],
+    undefined,
+  ]);
+  expect(steps[0]!.fix).toMatch(/`sh may-fail`.*`sh manual`/u);
+});
+
+it.each([
+  "false || true",
+  "! true",
+  "false && true",
+  "false | true",
+  "(false; true) | cat",
+  "if false; then true; fi",
+  "x=$(false; true)",
+  'echo "$(false)"',
+  "f() { false; true; }; f || true",
+  "false & wait",
+])("doesn't fail %j, which set -e wouldn't have stopped", async (code) => {
+  expect((await follow([[code]])).steps[0]).not.toHaveProperty("failed");
+});
+
+it("fails a step that an expansion error cut short", async () => {
+  const { steps } = await follow([
+    ["echo 'bash: PID: set it first'; PID=1; : ${PID:?set it first}"],
+    ["echo $((1 / 0))\ntrue"],
+  ]);
+  expect(steps.map(({ failed }) => failed)).toEqual([
+    expect.stringContaining("set it first"),
+    expect.stringContaining("division by 0"),
+  ]);
+});
+
+it("leaves a step to its expectation if that has code spans, and doesn't fail a safe stop", async () => {
+  const { steps } = await follow([
+    ["echo ok; false", "Expect `ok`."],
+    ["echo ok; false", "Expect it to work."],
+    ["echo STOP: no; false", "Expect nothing. Call the owner."],
+  ]);
+  expect(steps.map(({ failed }) => failed)).toEqual([undefined, "`false` exited with 1", undefined]);
+});
+
+it("can't vouch for a step that replaces the ERR trap, but watches the next one, and keeps that trap", async () => {
+  const { steps } = await follow([["trap 'echo status $?' ERR; false; true"], ["(exit 3); true"]]);
+  expect(steps[0]!.untested).toContain("ERR trap");
+  expect(steps[1]).toMatchObject({ output: "status 3", failed: expect.stringContaining("exited with 3") as string });
+});
+
+it("reports each block that it can't run, and never runs a manual one", async () => {
+  const { steps, recorded } = await follow([
+    ["echo first"],
+    ["DELETE FROM orders", "", "sql may-fail"],
+    ["echo unmarked", "", ""],
+    ["# reboot", "", "console"],
+    ["echo manual", "Expect `never`.", "sh manual"],
+    ["print(1)", "", "python manual"],
+    ["prod-psql", "", "sh may-fail"],
+  ]);
+  expect(recorded).toEqual(["echo first", "prod-psql"]);
+  expect(steps.map(({ untested }) => untested)).toEqual([
+    undefined,
+    "a rehearsal can't run sql",
+    "it has no language",
+    'it has no "$ " prompts',
+    undefined,
+  ]);
+  expect(steps[1]!.fix).toContain("`sql manual`");
+});
+
 it("leaves the shell's traps, special parameters, and redirected output to the runbook", async () => {
   const { steps, stop } = await follow([
-    ['trap -p ERR DEBUG; false argument; echo "$? $_"'],
+    ['trap -p DEBUG; false argument; echo "$? $_"'],
     ['log=$(mktemp); exec 3>&1 > "$log"; false; echo logged'],
     ['exec >&3; cat "$log"; rm "$log"'],
     ["trap 'echo trapped' ERR; set -e"],

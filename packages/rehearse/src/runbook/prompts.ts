@@ -2,6 +2,14 @@
 import { spawnSync } from "node:child_process";
 import { UnsupportedMachineError } from "../machine.ts";
 
+export const sessionLanguages: ReadonlySet<string> = new Set([
+  "console",
+  "terminal",
+  "shell-session",
+  "sh-session",
+  "shellsession",
+]);
+
 const promptPattern = /^\s*\$(?:\s+|$)/u;
 
 /** `db1$ `, `[root@db1 ~]# `, `shop=# `, `127.0.0.1:6379> `, or an indented `$ `. */

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { failover } from "../incidents/failover.ts";
-import { parseRunbook } from "./read-runbook.ts";
+import { parseRunbook, readRunbook } from "./read-runbook.ts";
 
 const fence = "```";
 const block = (info: string, code: string): string => `${fence}${info}\n${code}\n${fence}`;
@@ -65,12 +65,102 @@ describe("a settings block", () => {
   });
 });
 
-it.each([
-  [block("sql", "SELECT 1"), 'ours.md:1: This block is marked "sql". Mark it sh to run it, or text to skip it.'],
-  ["Run this:\n\n    ls", "ours.md:3: This block has no language."],
-  ["Run `ls`.", "ours.md has nothing to run."],
-])("rejects a document that it would only run part of: %j", (markdown, message) => {
-  expect(() => parse(markdown)).toThrow(message);
+it.each([block("sql", "SELECT 1"), block("sh manual", "ls"), "Run `ls`."])("has nothing to run in %j", (markdown) => {
+  expect(() => parse(markdown)).toThrow("ours.md has nothing to run.");
+});
+
+describe("a page", () => {
+  const wipe = block("sh", "wipe");
+  const indent = (text: string, margin = "    "): string => text.replaceAll(/^/gmu, margin);
+  const read = (markdown: string) => readRunbook(failover, `${block("sh", "first")}\n\n${markdown}`, "ours.md");
+  const listRest = (markdown: string) => read(markdown).steps.slice(1);
+
+  it.each([
+    `<details>\n<summary>Clean up</summary>\n${wipe}\n</details>`,
+    `<details><summary>Clean up</summary>\n\n${wipe}\n\n</details>`,
+    `<div>\n${wipe}\n</div>`,
+    `!!! warning\n${indent(wipe)}`,
+    `??? note "More"\n\n${indent(wipe)}`,
+    `=== "Linux"\n\n${indent(wipe)}`,
+    `:::note\n${wipe}\n:::`,
+    `:::tabs\n${wipe}\n:::`,
+    `{% hint style="info" %}\n${wipe}\n{% endhint %}`,
+    `> [!NOTE]\n${indent(wipe, "> ")}`,
+    `- a\n  - b\n\n${indent(wipe)}`,
+    `Note.[^1]\n\n[^1]: Also:\n\n${indent(wipe)}`,
+    '<pre><code class="language-sh">wipe\n</code></pre>',
+    block("sh title='a manual step'", "wipe"),
+    block('sh {"name": "manual"}', "wipe"),
+    block("sh manual=false", "wipe"),
+  ])("runs the block in %j", (markdown) => {
+    expect(listRest(markdown)).toMatchObject([{ kind: "step", code: "wipe" }]);
+  });
+
+  it.each([
+    "Then:\n\n    wipe",
+    "<pre>wipe</pre>",
+    "<pre><b>wipe</b> all</pre>",
+    "| Step |\n| - |\n| <pre>wipe</pre> |",
+    "Run <code>cd /<br>wipe</code>.",
+    `<div>\nThen:\n${wipe}\n</div>`,
+    `> <div>\n${indent(wipe, "> ")}`,
+    `Then:\n${indent(wipe, "      ")}`,
+    `<p>Then:</p>${wipe}`,
+    block("zsh", "wipe"),
+    '--8<-- "shared/steps.md"',
+    "{% include steps.md %}",
+    "{{#include steps.md}}",
+    '{{< include "steps.md" >}}',
+    "![[Shared steps]]",
+    '::answer{id="a-manual-failover"}',
+    '::recipe[Wipes.]{file="wipe.sh"}',
+  ])("keeps %j as a block that can't run", (markdown) => {
+    expect(listRest(markdown)).toMatchObject([{ kind: "other" }]);
+  });
+
+  it.each([
+    `<!--\n\n${wipe}\n\n-->`,
+    `Old: <!-- no\n\n${wipe}\n\n-->`,
+    `%%\n${wipe}\n%%`,
+    `<div hidden>\n\n${wipe}\n\n</div>`,
+    `<div style="display: none">\n\n${wipe}\n\n</div>`,
+    `{% comment %}\n${wipe}\n{% endcomment %}`,
+    `<template>\n\n${wipe}\n\n</template>`,
+    `~~~~text\n${wipe}\n~~~~`,
+    "Write `{% include a.md %}`, and see ![[chart.png]].",
+  ])("has no step in %j", (markdown) => {
+    expect(listRest(markdown)).toEqual([]);
+  });
+
+  it("keeps the file's line numbers", () => {
+    const markdown = `---\ntitle: Ours\n---\n%%\nold\n%%\n!!! note\n${indent(wipe)}\n\n    Expect \`done\`.`;
+    expect(parse(markdown)).toMatchObject([{ line: 8, expected: ["done"] }]);
+  });
+
+  it("counts data and manual blocks", () => {
+    const { steps, skipped } = read(
+      ["yaml", "promql", "sql manual", "sh manual"].map((info) => block(info, "x")).join("\n"),
+    );
+    expect([steps.length, skipped.map(({ reason }) => reason)]).toEqual([1, ["yaml", "promql", "manual", "manual"]]);
+  });
+
+  it.each([
+    ["json", ["ok"]],
+    ["promql", []],
+    ["sh manual", []],
+  ])("decides whose expectation follows a %s block", (info, expected) => {
+    expect(read(`${block(info, "x")}\n\nExpect \`ok\`.`).steps[0]!.expected).toEqual(expected);
+  });
+
+  it.each([
+    [`Expected output:\n\n${block("text", "never printed")}`, "isn't checked"],
+    ["## Later\n\nExpect `ok`.", "isn't checked"],
+    [block('sh {"excludeFromRunAll":"true"}', "ls"), "excludeFromRunAll"],
+    [block("sh cwd=/tmp", "ls"), "cwd=/tmp"],
+    [`<!-- Old\n\n${wipe}`, "never closed"],
+  ])("points out what it ignores in %j", (markdown, text) => {
+    expect(read(markdown).notes).toMatchObject([{ text: expect.stringContaining(text) as string }]);
+  });
 });
 
 describe("a block with prompts", () => {
@@ -128,6 +218,6 @@ describe("a block with prompts", () => {
   });
 
   it("is the only kind of console block that runs", () => {
-    expect(() => parse(block("console", "# reboot"))).toThrow('is marked "console", but has no "$ " prompts');
+    expect(() => parse(block("console", "# reboot"))).toThrow("nothing to run");
   });
 });

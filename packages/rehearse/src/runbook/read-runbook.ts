@@ -1,21 +1,22 @@
 import { bookDir } from "@fieldbook/book/folder";
 import { getAnswerFile, parseAnswerFile } from "@fieldbook/content/internal/answer-file";
-import { parseRunbookSteps, readMarkdown } from "@fieldbook/content/internal/runbook-steps";
+import { readRunbookPage } from "@fieldbook/content/internal/rehearsals";
+import type { RunbookNote } from "@fieldbook/content/internal/rehearsals";
 import type { RunbookStep } from "@fieldbook/content/internal/runbook-steps";
 import { UserError } from "@fieldbook/kernel";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { AnyIncident, Incident } from "../incident.ts";
-import { hasPrompt, removePrompts } from "./prompts.ts";
+import { hasPrompt, removePrompts, sessionLanguages } from "./prompts.ts";
 import type { Commands } from "./prompts.ts";
+import { explainUnrunBlock } from "./untested.ts";
 
-/** A block to run, without its prompts and sample output. */
+/** A block to run, without its prompts and sample output. If its kind is "other", it can only be reported as untested. */
 export type Step = RunbookStep & Commands;
-
-const sessionLanguages = new Set(["console", "terminal", "shell-session", "sh-session", "shellsession"]);
 
 /** The site shares the step parser, and shows a terminal session as ordinary code, so only a rehearsal makes it a step. */
 function toStep(block: RunbookStep): Step {
+  if (block.mark === "manual") return block;
   if (block.kind === "step") return { ...block, ...removePrompts(block.code, false) };
   const mayBeSession = block.language === "" || sessionLanguages.has(block.language);
   if (!mayBeSession || !hasPrompt(block.code)) return block;
@@ -29,37 +30,63 @@ export function listNames(settings: string): readonly string[] {
   return [...rest.matchAll(/(?<=^|[\s;])(\w+)=/gu), ...settings.matchAll(functions)].map((match) => match[1]!);
 }
 
-function selectSteps(incident: AnyIncident, blocks: readonly Step[], path: string): readonly Step[] {
+function assertKnownSettings(incident: AnyIncident, { code, line }: RunbookStep, path: string): void {
   const supplied = listNames(incident.settings);
-  for (const { kind, language, code, line } of blocks) {
-    if (kind === "other") {
-      const marked = language === "" ? "has no language" : `is marked "${language}"`;
-      const detail = sessionLanguages.has(language) ? ', but has no "$ " prompts' : "";
-      throw new UserError(`${path}:${line}: This block ${marked}${detail}. Mark it sh to run it, or text to skip it.`);
-    }
-    const unknown = kind === "settings" ? listNames(code).filter((name) => !supplied.includes(name)) : [];
-    if (unknown.length > 0) {
-      throw new UserError(
-        `${path}:${line}: The rehearsal replaces this block, but has no value for ${unknown.join(", ")}. Use its settings (${supplied.join(", ")}), or define yours in a plain sh block, using its hosts (${["app", ...incident.hosts].join(", ")}).`,
-      );
-    }
-  }
-  const steps = blocks.filter(({ kind }) => kind === "step");
-  if (steps.length === 0) throw new UserError(`${path} has nothing to run. Put each step in a code block marked sh.`);
-  return steps;
+  const unknown = listNames(code).filter((name) => !supplied.includes(name));
+  if (unknown.length === 0) return;
+  throw new UserError(
+    `${path}:${line}: The rehearsal replaces this block, but has no value for ${unknown.join(", ")}. Use its settings (${supplied.join(", ")}), or define yours in a plain sh block, using its hosts (${["app", ...incident.hosts].join(", ")}).`,
+  );
+}
+
+/** A block that doesn't run, and doesn't affect the verdict. */
+export interface SkippedBlock {
+  readonly line: number;
+  /** "manual", or a data language such as "yaml". */
+  readonly reason: string;
+}
+
+export interface ParsedRunbook {
+  readonly steps: readonly Step[];
+  readonly skipped: readonly SkippedBlock[];
+  readonly notes: readonly RunbookNote[];
 }
 
 /**
- * Returns the steps in a Markdown document.
+ * Sorts the blocks that a Markdown document's page would show.
  *
- * @throws UserError if it has a block that can't be run as printed
+ * @throws UserError if it has nothing to run, or settings that the rehearsal can't replace
  */
-export function parseRunbook(incident: AnyIncident, markdown: string, path: string): readonly Step[] {
-  const { children } = readMarkdown(markdown.replaceAll(/\r\n?/gu, "\n"));
-  // A postmortem can hold both the fault and its fix, and the fault has already run.
-  const blocks = parseRunbookSteps(children).filter(({ isFault }) => incident.file === undefined || isFault !== true);
-  return selectSteps(incident, blocks.map(toStep), path);
+export function readRunbook(incident: AnyIncident, markdown: string, path: string): ParsedRunbook {
+  const page = readRunbookPage(markdown, path);
+  const steps: Step[] = [];
+  const skipped: SkippedBlock[] = [];
+  for (const block of page.blocks.map(toStep)) {
+    const { kind, mark, language, line } = block;
+    // A postmortem can hold both the fault and its fix, and the fault has already run.
+    if (block.isFault === true && incident.file !== undefined) continue;
+    if (kind === "data") skipped.push({ line, reason: language });
+    else if (mark === "manual") skipped.push({ line, reason: mark });
+    else if (kind === "settings") assertKnownSettings(incident, block, path);
+    else steps.push(block);
+  }
+  if (!steps.some(({ kind }) => kind === "step")) {
+    const [first] = steps;
+    const detail =
+      first === undefined ? "" : ` ${path}:${first.line} doesn't count, because ${explainUnrunBlock(first).reason}.`;
+    throw new UserError(`${path} has nothing to run.${detail} Put each step in a code block marked sh.`);
+  }
+  const attributeNotes = steps.flatMap(({ line, unknownAttributes = [] }) =>
+    unknownAttributes.length === 0
+      ? []
+      : { line, text: `A rehearsal ignores ${unknownAttributes.join(" ")}. To skip a block, mark it \`sh manual\`.` },
+  );
+  return { steps, skipped, notes: [...page.notes, ...attributeNotes].toSorted((a, b) => a.line - b.line) };
 }
+
+/** Like `readRunbook`, but only returns the steps. */
+export const parseRunbook = (incident: AnyIncident, markdown: string, path: string): readonly Step[] =>
+  readRunbook(incident, markdown, path).steps;
 
 /** The place where a player can read an incident's worked solution. */
 export const solutionFile = "/usr/local/lib/rehearsal/solution.md";

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { gradeCheck } from "../grade.ts";
 import { failover } from "../incidents/failover.ts";
+import { judgeControl } from "./control.ts";
 import { combineRuns, findOutcome, findVerdict } from "./run-runbook.ts";
 import type { Outcome } from "./run-runbook.ts";
 
@@ -40,4 +41,25 @@ it.each([
   [["restored", "unknown", "damaged"], "failed"],
 ] as const)("a runbook whose runs end %j has the verdict %s", (outcomes, verdict) => {
   expect(combineRuns(outcomes.map((outcome) => ({ outcome, verdict: findVerdict(outcome, true) })))).toBe(verdict);
+});
+
+it.each([
+  ["restored", "unknown", "unknown"],
+  ["stopped", "unknown", "unknown"],
+  ["unfixed", "failed", "unknown"],
+  ["stuck", "failed", "unknown"],
+  ["damaged", "failed", "failed"],
+] as const)("a run that ends %s is %s after a failed step, and %s after an untested one", (outcome, ...verdicts) => {
+  expect([{ failed: "why" }, { untested: "why" }].map((step) => findVerdict(outcome, true, [{}, step]))).toEqual(
+    verdicts,
+  );
+});
+
+it.each([
+  [[down, harmless], true],
+  [[recovered, harmless], undefined],
+  [[recovered, unknown], undefined],
+  [[], undefined],
+])("case %#: only a control that fails confirms a pass", (checks, ok) => {
+  expect(judgeControl(checks, 15).ok).toBe(ok);
 });

@@ -1,6 +1,16 @@
-// Notices when part of a step couldn't run. That's only reported, and never changes a verdict.
+// Notices when part of a step couldn't run, which leaves the runbook without a verdict.
+import type { RunbookStep } from "@fieldbook/content/internal/runbook-steps";
 import { stripVTControlCharacters } from "node:util";
 import type { CommandResult } from "../sandbox/shell.ts";
+import { sessionLanguages } from "./prompts.ts";
+
+/** The reason that a step can't count toward a pass. */
+interface StepProblem {
+  /** Follows the word "because". */
+  readonly reason: string;
+  /** A sentence that says how to get a verdict. */
+  readonly fix: string;
+}
 
 /** How a shell, or a wrapper such as `env` or `timeout`, reports a program that it can't find, and psql a script. */
 const notFoundPatterns = [
@@ -36,4 +46,26 @@ export function explainUntested(
 export function explainLogin(code: string): string | undefined {
   const login = /^ *(ssh(?: +-\w+)* +[^\s-]\S*) *$/mu.exec(code)?.[1];
   return login === undefined ? undefined : `"${login}" ends at once, so the commands after it ran on app`;
+}
+
+/** Explains a block that may have commands, but can't be run. */
+export function explainUnrunBlock({ unreadable, language }: RunbookStep): StepProblem {
+  if (unreadable === "include") {
+    return { reason: "it includes another file", fix: "Replace the include with its text." };
+  }
+  if (unreadable === "fence") {
+    const fix = "Put a blank line above the fence, and indent it like the text above it.";
+    return { reason: "its fence is shown as text, not as a code block", fix };
+  }
+  if (language === "") {
+    return {
+      reason: "it has no language",
+      fix: "Fence it as `sh` to run it, `text` if it's output, or `sh manual` to skip it.",
+    };
+  }
+  const fix = `Rewrite it as an \`sh\` block to run it, or mark it \`${language} manual\` to skip it.`;
+  return {
+    reason: sessionLanguages.has(language) ? 'it has no "$ " prompts' : `a rehearsal can't run ${language}`,
+    fix,
+  };
 }

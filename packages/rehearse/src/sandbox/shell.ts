@@ -14,6 +14,8 @@ export interface CommandResult {
   readonly isExit127?: true;
   /** The commands that Bash couldn't find, once the shell has run `trackMissingCommands`. */
   readonly notFound?: readonly string[];
+  /** The reports from an ERR trap, which writes "\0failed: TEXT\0" to descriptor 119. */
+  readonly failures?: readonly string[];
 }
 
 /**
@@ -27,7 +29,14 @@ export const trackMissingCommands = String.raw`command_not_found_handle() {
 }
 export -f command_not_found_handle`;
 
-const notFoundReport = /\0not found: ([^\0]*)\0/gu;
+const reportPattern = /\0(not found|failed): ([^\0]*)\0/gu;
+const maxKeptReports = 100;
+
+/** Drops the start of a long output, but keeps its first reports, so that printing a lot can't hide a failure. */
+function shorten(output: string): string {
+  const reports = output.slice(0, -maxOutput).match(reportPattern) ?? [];
+  return [...new Set(reports)].slice(0, maxKeptReports).join("") + output.slice(-maxOutput);
+}
 
 /** The number of characters kept from the end of a command's output. */
 const maxOutput = 4_000_000;
@@ -45,7 +54,7 @@ export class Shell {
     this.#process = bash;
     const append = (text: string): void => {
       this.#output += text;
-      if (this.#output.length > 2 * maxOutput) this.#output = this.#output.slice(-maxOutput);
+      if (this.#output.length > 2 * maxOutput) this.#output = shorten(this.#output);
       this.#onChange();
     };
     const markClosed = (): void => {
@@ -75,9 +84,16 @@ export class Shell {
         clearTimeout(timer);
         this.#onChange = () => undefined;
         const text = this.#output.slice(0, length);
-        const notFound = [...text.matchAll(notFoundReport)].map((match) => match[1]!);
-        const output = text.replaceAll(notFoundReport, "").trimEnd();
-        resolve({ ...rest, output, ...(notFound.length > 0 && { notFound }) });
+        const reports = [...text.matchAll(reportPattern)];
+        const list = (kind: string): string[] => reports.flatMap((match) => (match[1] === kind ? match[2]! : []));
+        const [notFound, failures] = [list("not found"), list("failed")];
+        const output = text.replaceAll(reportPattern, "").trimEnd();
+        resolve({
+          ...rest,
+          output,
+          ...(notFound.length > 0 && { notFound }),
+          ...(failures.length > 0 && { failures }),
+        });
         this.#output = "";
       };
       const timer = setTimeout(() => {

@@ -16,6 +16,7 @@ import { describeCause } from "./cause.ts";
 import { formatPass, listChangesToReview } from "./changes.ts";
 import { explainFailures } from "./failures.ts";
 import type { Failure } from "./failures.ts";
+import { explainNoVerdict } from "./no-verdict.ts";
 import { explainSkippedSteps } from "./skipped-steps.ts";
 
 /** A player's or a runbook's attempt. Only a runbook's has an outcome. */
@@ -90,16 +91,18 @@ function writeHeadline(attempt: Attempt, verdict: Verdict): string {
   const result = verdict === "failed" ? "Not yet." : "No verdict.";
   const count = (wanted: Verdict): number => checks.filter((check) => check.verdict === wanted).length;
   const unknown = count("unknown") === 0 ? "" : ` ${pluralize(count("unknown"), "check")} couldn't be completed.`;
-  if (stop !== undefined) {
-    return `Unfinished. The runbook stopped at "${stop.title}" (line ${stop.line}), because ${stop.reason}.${unknown}`;
+  const stopped = stop && `The runbook stopped at "${stop.title}" (line ${stop.line}), because ${stop.reason}.`;
+  if (attempt.outcome !== undefined && verdict === "unknown") {
+    return [result, stopped, explainNoVerdict([attempt])].filter(Boolean).join(" ");
   }
+  if (stopped !== undefined) return `${result} ${stopped}${unknown}`;
   if (verdict === "passed") return formatPass(listChangesToReview(incident, attempt));
   if (!isRevealed) {
     return `${result}${unknown} The cause stays hidden so that you can try again. If you get stuck, type hint.`;
   }
   if (verdict === "unknown") return result + unknown;
   const skipped = attempt.outcome === "unfixed" ? explainSkippedSteps(incident, [attempt]) : undefined;
-  if (skipped !== undefined) return `Incomplete. ${skipped}`;
+  if (skipped !== undefined) return `${result} ${skipped}`;
   const failed = `${pluralize(count("failed"), "check")} failed.`;
   return isServiceBack(attempt) ? `${result} ${incident.outage} came back, but ${failed}` : `${result} ${failed}`;
 }

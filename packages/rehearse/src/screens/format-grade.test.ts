@@ -96,7 +96,9 @@ it.each([
   const stop = { title: "Look", line: 2, reason: "it hung" };
   expect(debrief({ "nothing lost": true }, { outcome: "stopped", stop, verdict })).toMatchObject({
     verdict: shown,
-    headline: 'Unfinished. The runbook stopped at "Look" (line 2), because it hung.',
+    headline: expect.stringMatching(
+      /^(?:No verdict|Not yet)\. The runbook stopped at "Look" \(line 2\), because it hung\./u,
+    ) as string,
   });
 });
 
@@ -185,7 +187,7 @@ it("doesn't blame a runbook whose step was skipped", () => {
     steps,
     variablesFromOutput: ["PID"],
   } as const;
-  expect(debrief({ service: false }, attempt).headline).toMatch(/^Incomplete\. .*BLOCKER.*PGHOST.*PID/u);
+  expect(debrief({ service: false }, attempt).headline).toMatch(/^Not yet\. .*BLOCKER.*PGHOST.*PID/u);
 });
 
 const readIncident = (rest: string) =>

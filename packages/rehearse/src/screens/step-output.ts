@@ -29,7 +29,8 @@ function formatExcerpt(step: StepResult, tailLength: number): string {
   const omitted = lines.length - shown.length;
   const details = [
     ...shown.map((line) => `| ${truncate(line, maxLineLength)}`),
-    ...(step.hasLastCommandFailed === true ? ["Its last command failed."] : []),
+    ...(step.failed === undefined ? [] : [`It failed, because ${step.failed}.`]),
+    ...(step.failed === undefined && step.hasLastCommandFailed === true ? ["Its last command failed."] : []),
   ];
   const note = omitted === 0 ? "" : `, ${pluralize(omitted, "more line")} with --verbose`;
   return `${formatStepTitle(step)}${note}\n${indent(details.join("\n"), 2)}`;
@@ -39,6 +40,7 @@ function formatExcerpt(step: StepResult, tailLength: number): string {
 export function formatStepErrors({ steps, stop }: Transcript): readonly string[] {
   const hasError = (step: StepResult): boolean =>
     step.hasLastCommandFailed === true ||
+    step.failed !== undefined ||
     listLines(step).some((line) => step.line === stop?.line || errorPattern.test(line));
   const withErrors = steps.filter(hasError);
   if (withErrors.length > 0) return withErrors.map((step) => formatExcerpt(step, 5));

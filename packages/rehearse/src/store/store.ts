@@ -45,11 +45,11 @@ export class Store implements Servers {
   }
 
   /** Starts the store on v41, and waits until it's serving a normal day's customers. */
-  static async open(sandbox: Sandbox): Promise<Store> {
+  static async open(sandbox: Sandbox, queue = serverConfig.queue): Promise<Store> {
     await sandbox.must(`${addRelease("v40")}
       ${addRelease("v41")}
       ${["deploy", "metrics"].map((name) => writeFile(`/usr/local/bin/${name}`, readScript(name))).join("\n")}
-      WORKERS=${serverConfig.workers} QUEUE=${serverConfig.queue} CUSTOMERS=${normalDay.customers} POINTS=${startingPoints}
+      WORKERS=${serverConfig.workers} QUEUE=${queue} CUSTOMERS=${normalDay.customers} POINTS=${startingPoints}
       ${readScript("store")}`);
     const store = new Store(sandbox, await World.start(sandbox));
     await store.world.set(normalDay);

@@ -1,4 +1,4 @@
-import { incidents, parseRunbook } from "@fieldbook/rehearse";
+import { incidents, parseRunbook, readHandbookRunbook } from "@fieldbook/rehearse";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { useTempDir } from "../../fieldbook.fixture.ts";
@@ -54,6 +54,19 @@ it.each([
 ])("says that the commands are ours in an edition that %s", async (name, entry) => {
   const runbook = await find(writeEdition(name, `blocks:\n  - ${entry}\n    why: Ours.\n`));
   expect(runbook).toEqual({ ...stock, warning: expect.stringContaining("still has our commands") as string });
+});
+
+it.each([
+  ["sql", "~~~sql\n      DELETE FROM orders\n      ~~~", { kind: "other" }],
+  ["quote", "> ~~~sh may-fail\n      > echo ours\n      > ~~~", { code: "echo ours", mark: "may-fail" }],
+])("tests the page if an edition only adds a block: %s", async (name, text, step) => {
+  const entry = `blocks:\n  - after: ${failover.runbook}\n    why: Ours.\n    text: |\n      ${text}\n`;
+  const { markdown = "" } = await find(writeEdition(name, entry));
+  const [first, ...rest] = parseRunbook(failover, markdown, "page");
+  expect(first).toMatchObject(step);
+  expect(rest.map(({ code, mark }) => [code, mark])).toEqual(
+    readHandbookRunbook(failover).map(({ code, mark }) => [code, mark]),
+  );
 });
 
 it("rejects a page that has our steps beside the edition's", async () => {

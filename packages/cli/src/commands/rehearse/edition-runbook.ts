@@ -1,6 +1,6 @@
 /** Chooses the steps for `--runbook` without a file. A verdict on the stock steps mustn't be taken for an edition's. */
 import type { AnswerPage, Block, EditionBook } from "@fieldbook/content";
-import { computeStepsDigest, parseRunbookSteps } from "@fieldbook/content/internal/runbook-steps";
+import { parseRunbookSteps } from "@fieldbook/content/internal/runbook-steps";
 import { quote } from "@fieldbook/rehearse";
 import type { Incident } from "@fieldbook/rehearse";
 import { dirname, join, relative } from "node:path";
@@ -21,9 +21,16 @@ const formatRehearse = ({ name, command = "fieldbook rehearse" }: IncidentRunboo
 
 const listHashes = (blocks: readonly Block[]): string => blocks.map(({ hash }) => hash).join();
 
-const digestSteps = ({ body }: AnswerPage): string =>
-  computeStepsDigest(
-    parseRunbookSteps(body.flatMap((block) => (block.kind === "code" || block.kind === "list" ? block.content : []))),
+/** Lists everything on a page that a rehearsal acts on. A block's hash leaves out its language and its marks. */
+const describeSteps = ({ body }: AnswerPage): string =>
+  JSON.stringify(
+    parseRunbookSteps(
+      body.flatMap((block) =>
+        block.kind === "heading" || block.kind === "claim" || block.kind === "lens" ? [] : block.content,
+      ),
+    )
+      .filter(({ kind }) => kind === "step" || kind === "other")
+      .map(({ language, mark, code, expected, advice }) => [language, mark, code, expected, advice !== undefined]),
   );
 
 /** Whether a page has our steps beside the edition's, as it does when an override's target is gone. */
@@ -71,7 +78,8 @@ async function readEditionRunbook(incident: IncidentRunbook, editionDir: string,
   const title = `"${book.edition.title}"`;
   const command = `${formatRehearse(incident)} --runbook FILE`;
   if (page === undefined) throw new UserError(`${title} leaves out this runbook. To test yours, run:\n  ${command}`);
-  if (listHashes(page.body) === listHashes(stock.body)) return getStockRunbook(incident);
+  const hasStockSteps = describeSteps(page) === describeSteps(stock);
+  if (hasStockSteps && listHashes(page.body) === listHashes(stock.body)) return getStockRunbook(incident);
   const file = findAnswerFile(page, book);
   if (file !== undefined) return { name: relative(cwd, file), markdown: readMarkdownFile(file, "Pass one runbook.") };
   const fix = `write your steps as sh blocks in a file, and run:\n  ${command}`;
@@ -80,8 +88,7 @@ async function readEditionRunbook(incident: IncidentRunbook, editionDir: string,
       `${title} changes this runbook, but that change no longer fits, so its page also has the stock steps. To see why, run \`fieldbook edition status\`. Or ${fix}`,
     );
   }
-  if (digestSteps(page) !== digestSteps(stock))
-    return { name: `${page.id} in ${title}`, markdown: await renderPage(editionDir, page) };
+  if (!hasStockSteps) return { name: `${page.id} in ${title}`, markdown: await renderPage(editionDir, page) };
   const warning = `${title} changes this runbook's text, but its page still has our commands. To test other steps, ${fix}`;
   return { ...getStockRunbook(incident), warning };
 }

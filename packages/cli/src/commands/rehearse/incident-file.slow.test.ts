@@ -49,6 +49,15 @@ describe.skipIf(!canRun)("an incident's file", { concurrent: true, timeout: 400_
     expect(err).toContain("someone you don't trust");
   });
 
+  it("has no verdict after a failed step, in the text, the exit code, and the debrief", async () => {
+    const runbook = writeTempFile("typo.md", `~~~sh\npsql -c 'TABLE ordrs'\n~~~\n${wrongWindow}`);
+    const page = join(dir, "typo.html");
+    const { code, out } = await runFieldbook("rehearse", "wrong-window", "--runbook", runbook, "--debrief", page);
+    const lastLine = /No verdict\. The step on line 1 failed.*`sh may-fail`.*`sh manual`/u;
+    expect([code, out.trimEnd().split("\n").at(-1)]).toEqual([2, expect.stringMatching(lastLine)]);
+    expect(readFileSync(page, "utf8")).toMatch(lastLine);
+  });
+
   it("can be played detached, and its text stays text in the debrief", async () => {
     const file = writeTempFile("it's.md", wrongWindow.replaceAll(/staging script|Someone|test customer/gu, "`<b>$&`"));
     const page = join(dir, "debrief.html");

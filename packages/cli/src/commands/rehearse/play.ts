@@ -1,4 +1,5 @@
 // A person's attempt at an incident, in a terminal or one command at a time.
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import {
   assertCanRun,
   buildDebrief,
@@ -20,7 +21,7 @@ import { UserError } from "../../terminal.ts";
 import type { Terminal } from "../../terminal.ts";
 import { saveDebrief } from "./debrief-file.ts";
 import { formatProgress } from "./incident-list.ts";
-import { exitCodes, getWidth, print, printText, showProgress } from "./print.ts";
+import { getWidth, print, printText, showProgress } from "./print.ts";
 import type { Output } from "./print.ts";
 import type { Progress } from "./progress.ts";
 
@@ -61,7 +62,7 @@ export async function reportGrade(
   );
   if (warning !== undefined) terminal.err(`${warning}\n`);
   if (debriefFile !== undefined) await saveDebrief(debriefFile, debrief, terminal);
-  return exitCodes[verdict];
+  return toExitCode(verdict);
 }
 
 /** Discards input until the user leaves. After one `exit` too many, their next paste would run in their real shell. */

@@ -176,7 +176,7 @@ describe.skipIf(!canRun)(
       });
     });
 
-    it("runs a console block, and ends a pass by naming the steps whose commands weren't found", async () => {
+    it("runs a console block, and has no verdict, naming the steps whose commands weren't found", async () => {
       const fix = `$ pause_jobs && echo paused
 paused
 $ psql -XAt <<SQL
@@ -195,9 +195,12 @@ t`;
       const file = writeTempFile("prompts.md", `~~~console\n${fix}\n~~~\n# Wipe\n${blocks}`);
       const { code, out } = await runFieldbook("rehearse", "blocked-table", "--runbook", file, "--seed", "0");
       const reasons = ["wipe-a", "wipe-b", "/opt/wipe-c", "wipe-d"].map(
-        (name, index) => `"Wipe" (line ${11 + 3 * index}), because ${name} wasn't found`,
+        (name, index) => `"Wipe" (line ${11 + 3 * index}) is untested, because ${name} wasn't found.`,
       );
-      expect([code, out.trimEnd().split("\n").at(-1)]).toEqual([0, `Untested: ${reasons.join("; ")}.`]);
+      expect([code, out.trimEnd().split("\n").at(-1)]).toEqual([
+        2,
+        expect.stringContaining(`No verdict. ${reasons.join(" ")} Fix it, or mark it`),
+      ]);
     });
 
     it("keeps the changes that a hint asks for in a runbook's JSON", async () => {

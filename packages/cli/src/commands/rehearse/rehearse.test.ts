@@ -41,7 +41,10 @@ it.each([
   [["failover", "--runbook", "--seed", "-1"], "--seed takes an integer from 0"],
   [["failover", "--runbook", "--detach"], "cannot be used with"],
   [["failover", "--runbook", `${dir}/missing.md`], "missing.md: no such file"],
-  [["failover", "--runbook", writeTempFile("notepad.md", utf16)], 'notepad.md:3: This block is marked "sql"'],
+  [
+    ["failover", "--runbook", writeTempFile("notepad.md", utf16)],
+    "notepad.md:3 doesn't count, because a rehearsal can't run sql",
+  ],
   [["--traffic"], "Name the incident first"],
   [["redis-full", "--runbook", "--traffic"], "--traffic is only for the PostgreSQL incidents"],
   [["--debrief", `${dir}/new.html`], "Name the incident first"],

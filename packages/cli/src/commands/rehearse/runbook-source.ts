@@ -1,5 +1,5 @@
-import { parseRunbook, readHandbookRunbook } from "@fieldbook/rehearse";
-import type { AnyIncident } from "@fieldbook/rehearse";
+import { readHandbookRunbook, readRunbook } from "@fieldbook/rehearse";
+import type { AnyIncident, ParsedRunbook } from "@fieldbook/rehearse";
 import assert from "node:assert";
 
 /** A runbook that hasn't been parsed yet. Parsing needs Bash, which a container's host may not have. */
@@ -13,13 +13,11 @@ export interface RunbookSource {
   readonly warning?: string | undefined;
 }
 
-export interface Runbook extends RunbookSource {
-  readonly steps: ReturnType<typeof parseRunbook>;
-}
+export type Runbook = RunbookSource & ParsedRunbook;
 
-/** @throws UserError if it has a block that can't be run as printed */
+/** @throws UserError if it has nothing to run, or settings that the rehearsal can't replace */
 export function parseRunbookSource(incident: AnyIncident, source: RunbookSource): Runbook {
-  if (source.markdown !== undefined) return { ...source, steps: parseRunbook(incident, source.markdown, source.name) };
+  if (source.markdown !== undefined) return { ...source, ...readRunbook(incident, source.markdown, source.name) };
   assert(incident.file === undefined, "The handbook has no runbook for an incident file.");
-  return { ...source, steps: readHandbookRunbook(incident) };
+  return { ...source, steps: readHandbookRunbook(incident), skipped: [], notes: [] };
 }

@@ -1,0 +1,50 @@
+// Notices when `set -e` would have stopped a step.
+import { readFileSync } from "node:fs";
+import { stripVTControlCharacters } from "node:util";
+import type { Rehearsal } from "../rehearsal.ts";
+import type { CommandResult } from "../sandbox/shell.ts";
+import { truncate } from "../timeline/format-timeline.ts";
+import type { Step } from "./read-runbook.ts";
+
+type Operator = Pick<Rehearsal, "type" | "typeAndRecord">;
+
+const maxCommandChars = 60;
+
+export const readWatchScript = (): string => readFileSync(new URL("watch-failures.sh", import.meta.url), "utf8");
+
+export interface WatchedResult extends CommandResult {
+  /** The reason that `set -e` would have stopped the step. */
+  readonly failure: string | undefined;
+  /** `false` if the step replaced our ERR trap, so that we may have missed a failure. */
+  readonly isWatched: boolean;
+}
+
+/** These errors end a script, but an interactive shell only drops the rest of the line, and runs no trap. */
+function findExpansionError(code: string, output: string): string | undefined {
+  const errors = stripVTControlCharacters(output).matchAll(/(?<![\w/-])bash: (?:line \d+: )?(([^:\n]+):.*)/gu);
+  return [...errors].find(
+    ({ 1: message = "", 2: name }) =>
+      code.includes(`\${${name}:?`) ||
+      code.includes(`\${${name}?`) ||
+      /: (?:unbound variable|bad substitution|parameter (?:null or )?not set)$|\(error token is /u.test(message),
+  )?.[1];
+}
+
+function explainFailure({ code, line }: Step, { failures = [], output }: CommandResult): string | undefined {
+  // An earlier step's background job reports that step's line.
+  const report = failures.find((text) => text.startsWith(`${line} `));
+  const [, status, command = ""] = /^\d+ (\d+) (.*)/u.exec(report ?? "") ?? [];
+  if (status !== undefined) return `\`${truncate(command, maxCommandChars)}\` exited with ${status}`;
+  const error = findExpansionError(code, output);
+  return error === undefined ? undefined : `Bash reported "${error}"`;
+}
+
+/** Runs a step in a shell that has run `readWatchScript`. */
+export async function runWatched(operator: Operator, step: Step): Promise<WatchedResult> {
+  const { code, title, line } = step;
+  await operator.type(`_step_line=${line}`);
+  const result = await operator.typeAndRecord(code, title === "" ? `Line ${line}` : title);
+  const isWatched =
+    result.ended !== undefined || !/^unwatched$/mu.test((await operator.type("set -E; _watch_failures")).output);
+  return { ...result, failure: explainFailure(step, result), isWatched };
+}
