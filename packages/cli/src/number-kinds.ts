@@ -1,16 +1,16 @@
 import { UserError } from "./terminal.ts";
 
-const descriptions = { counters: "counters", counts: "counts per row", rates: "rates per second" } as const;
+const kinds = ["counters", "counts", "rates"] as const;
 
-export type NumberKind = keyof typeof descriptions;
+export type NumberKind = (typeof kinds)[number];
 
-export const numbersHelp = "how to interpret table values: counters, counts, or rates (default: detected)";
+export const numbersHelp = "required for a table of metrics: counters, counts (per row), or rates (per second)";
+
+export const notSummedHelp = "declare that each counter is one instance's, so any drop is a restart";
 
 /** Parses `--numbers`. */
 export function parseNumberKind(text: string | undefined): NumberKind | undefined {
-  if (text === undefined || Object.hasOwn(descriptions, text)) return text as NumberKind | undefined;
-  throw new UserError(`--numbers takes ${Object.keys(descriptions).join(", ")}; got "${text}".`);
+  const kind = kinds.find((candidate) => candidate === text);
+  if (text === undefined || kind !== undefined) return kind;
+  throw new UserError(`--numbers takes ${kinds.join(", ")}; got "${text}".`);
 }
-
-export const describeNumberKind = (kind: NumberKind): string =>
-  `Values were read as ${descriptions[kind]}. Use --numbers to override this.`;

@@ -4,6 +4,12 @@ import { UserError } from "./terminal.ts";
 
 export const skipUnreadHelp = "report a result even if input that couldn't be read might change it";
 
+/** Returns the hint for table cells that have no number, if there are any. */
+export const listBlankHints = (input: readonly Account[]): readonly string[] =>
+  input.some(({ unit }) => unit === "blank cell")
+    ? ["Fill in each blank cell, with 0 if there were no events, or delete its row."]
+    : [];
+
 export interface UnreadOptions {
   readonly skipUnread?: true;
 }

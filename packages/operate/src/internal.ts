@@ -1,3 +1,4 @@
 /** Helpers for other Fieldbook packages. They can change in any release. */
-export { accountForSeries, listTableCaveats } from "./objectives/history-warnings.ts";
+export { accountForSeries, listCounters } from "./objectives/history-warnings.ts";
+export { assertNotSummed, findPartialDrop } from "./objectives/summed-counters.ts";
 export { applyColumnRoles } from "./what-if/column-roles.ts";

@@ -9,4 +9,3 @@ export type { Aggregation, Binary, Expression, Selector } from "./promql/express
 export { getMetricName } from "./promql/selectors.ts";
 export { isContradictory } from "./promql/matchers.ts";
 export { isLimitAssumed, limitAssumption } from "./objectives/rule-limit.ts";
-export { withConstantLabels } from "./rules/value-labels.ts";

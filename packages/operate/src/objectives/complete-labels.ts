@@ -1,7 +1,7 @@
 import type { Labels, ServiceObjective, TimeSeries } from "@fieldbook/slo";
 import { metricsIn, parseQuery } from "@fieldbook/slo";
 import type { NumberKind } from "./number-kinds.ts";
-import { detectKind, findBusiest, toCounter } from "./number-kinds.ts";
+import { requireKind, toCounter } from "./number-kinds.ts";
 
 type Matchers = Extract<ReturnType<typeof parseQuery>, { readonly kind: "selector" }>["matchers"];
 
@@ -23,7 +23,7 @@ export function completeLabels(
   objective: ServiceObjective,
   series: readonly TimeSeries[],
   requested: NumberKind | undefined,
-): { readonly series: readonly TimeSeries[]; readonly numbers: NumberKind } | undefined {
+): readonly TimeSeries[] | undefined {
   if (series.length === 0 || series.some(({ labels }) => labels["__name__"] !== undefined)) return undefined;
   const [first = [], ...others] = collectMatchers(objective);
   const common = first.filter(
@@ -33,9 +33,6 @@ export function completeLabels(
   );
   if (!common.some(({ label }) => label === "__name__")) return undefined;
   const dropped: Labels = Object.fromEntries(common.map(({ label, value }) => [label, value]));
-  const numbers = requested ?? detectKind(findBusiest(series));
-  return {
-    series: series.map((item) => ({ ...toCounter(item, numbers), labels: { ...dropped, ...item.labels } })),
-    numbers,
-  };
+  const numbers = requireKind(requested, series);
+  return series.map((item) => ({ ...toCounter(item, numbers), labels: { ...dropped, ...item.labels } }));
 }

@@ -52,19 +52,19 @@ function parse(file: MetricsFile): readonly unknown[] {
 function extractResponses(
   value: unknown,
   reject: Reject,
-  warn: (warning: string) => void,
+  report: { readonly warn: (warning: string) => void; readonly markPartial: () => void },
 ): readonly (readonly unknown[])[] {
   if (Array.isArray(value)) {
     const isSeries = (item: unknown): boolean => "metric" in asData(item);
-    const nested = value.filter((item) => !isSeries(item)).flatMap((item) => extractResponses(item, reject, warn));
+    const nested = value.filter((item) => !isSeries(item)).flatMap((item) => extractResponses(item, reject, report));
     return [value.filter(isSeries), ...nested];
   }
   const { status, error, data, result, resultType, metric, warnings, isPartial } = asData(value);
   if (metric !== undefined) return [[value]];
   if (status === "error") return reject(`Prometheus returned an error: ${String(error)}.`);
-  for (const warning of asList(warnings)) warn(`The response came with a warning: ${asText(warning)}`);
-  if (isPartial === true) warn("The response is marked as partial, so some series may be missing.");
-  if (data !== undefined) return extractResponses(data, reject, warn);
+  for (const warning of asList(warnings)) report.warn(`The response came with a warning: ${asText(warning)}`);
+  if (isPartial === true) report.markPartial();
+  if (data !== undefined) return extractResponses(data, reject, report);
   if (resultType !== undefined && resultType !== "matrix")
     return reject("This is the result of an instant query, not a range query.");
   return Array.isArray(result) ? [result] : reject("This isn't a Prometheus response.");
@@ -94,7 +94,8 @@ export function readResponses(file: MetricsFile, builder: SeriesBuilder): void {
     }
   };
   const warn = (warning: string): void => builder.warn(location, warning);
-  const responses = parse(file).flatMap((document) => extractResponses(document, reject, warn));
+  const markPartial = (): void => builder.markPartial(file.path);
+  const responses = parse(file).flatMap((document) => extractResponses(document, reject, { warn, markPartial }));
   if (responses.every((results) => results.length === 0)) {
     // An empty response to the query for failures means there were none.
     if (file.as === undefined) warn("The response has no series.");

@@ -1,7 +1,7 @@
 import type { Indicator, TimeSeries } from "@fieldbook/slo";
 import { windowMark } from "@fieldbook/slo";
 import type { NumberKind } from "./number-kinds.ts";
-import { detectKind, toCounter } from "./number-kinds.ts";
+import { requireKind, toCounter } from "./number-kinds.ts";
 
 const formatSumQuery = (name: string): string => `sum(increase(${name}[${windowMark}]))`;
 
@@ -22,7 +22,6 @@ const roles = [
 export interface NamedHistory {
   readonly series: readonly TimeSeries[];
   readonly indicator: Indicator;
-  readonly numbers: NumberKind;
   /** The original series that were given a role. */
   readonly used: readonly TimeSeries[];
   /** Different column names with the same role. Adding them up could count events twice. */
@@ -32,8 +31,9 @@ export interface NamedHistory {
 /**
  * Identifies series by names such as `total`, `errors`, and `good`.
  *
- * @param requested Whether the values are counters, counts, or rates. Default: auto-detected.
+ * @param requested Whether the values are counters, counts, or rates.
  * @returns Undefined if the names aren't enough to compute an error rate.
+ * @throws UserError if they are, but `requested` is missing.
  */
 export function nameSeries(series: readonly TimeSeries[], requested: NumberKind | undefined): NamedHistory | undefined {
   const withRoles = series.flatMap((item) => {
@@ -44,8 +44,8 @@ export function nameSeries(series: readonly TimeSeries[], requested: NumberKind 
   const indicator =
     has("total") && has("bad") ? namedSeries : buildIndicatorFromGood(has("total"), has("bad"), has("good"));
   if (indicator === undefined) return undefined;
-  const baseSeries = withRoles.find(({ role }) => role === (has("total") ? "total" : "good"))!.item;
-  const numbers = requested ?? detectKind(baseSeries);
+  const used = withRoles.map(({ item }) => item);
+  const numbers = requireKind(requested, used);
   const counters = withRoles.map(({ role, item }) => ({
     ...toCounter(item, numbers),
     labels: { ...item.labels, __name__: role },
@@ -54,7 +54,7 @@ export function nameSeries(series: readonly TimeSeries[], requested: NumberKind 
     ...new Set(withRoles.filter(({ role }) => role === expectedRole).map(({ item }) => item.labels["__name__"]!)),
   ];
   const ambiguous = roles.map(([role]) => listNamesForRole(role)).find((names) => names.length > 1) ?? [];
-  return { series: counters, indicator, numbers, used: withRoles.map(({ item }) => item), ambiguous };
+  return { series: counters, indicator, used, ambiguous };
 }
 
 function buildIndicatorFromGood(hasTotal: boolean, hasBad: boolean, hasGood: boolean): Indicator | undefined {

@@ -31,7 +31,6 @@ export function readOpenSlo(document: Entry, lookup: ObjectLookup): readonly Ser
       owner && (owner.at("indicator").exists ? owner.at("indicator") : lookup.find("SLI", owner.at("indicatorRef")));
     const indicator =
       sli === undefined ? parseRatio(alpha, "increase", lookup) : parseIndicator(sli, objective, lookup);
-    const hasCounters = (sli?.at("spec", "ratioMetric") ?? alpha).at("counter").value === true;
     const fullName =
       objectives.length === 1
         ? name
@@ -44,7 +43,6 @@ export function readOpenSlo(document: Entry, lookup: ObjectLookup): readonly Ser
       days,
       indicator: indicator === namedSeries ? indicator : toTimeSlices(indicator, slices),
       ...(slices === undefined ? {} : { slices }),
-      ...(hasCounters && { hasCounters }),
       alerts: parseAlerts(spec, lookup, fullName, target, days),
     };
   });

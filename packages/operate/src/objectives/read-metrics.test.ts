@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { nameSeries } from "./named-series.ts";
+import type { NumberKind } from "./number-kinds.ts";
 import { readMetrics } from "./read-metrics.ts";
 import { readKnownIncidents } from "./known-incidents.ts";
 
@@ -157,7 +158,8 @@ describe("a spreadsheet export", () => {
 describe("columns named for what they count", () => {
   const makeCsv = (values: readonly (readonly [number, number])[]): string =>
     `time,requests,errors\n${values.map(([total, bad], index) => `2026-12-03 14:${10 + index},${total},${bad}\n`).join("")}`;
-  const readNamed = (text: string) => nameSeries(readMetrics([{ path: "h", text, as: undefined }]), undefined)!;
+  const readNamed = (text: string, kind: NumberKind = "counts") =>
+    nameSeries(readMetrics([{ path: "h", text, as: undefined }]), kind)!;
 
   it("can hold per-minute counts or cumulative counters", () => {
     const counts = readNamed(
@@ -168,7 +170,6 @@ describe("columns named for what they count", () => {
         [9, 2],
       ]),
     );
-    expect(counts.numbers).toBe("counts");
     expect(counts.series.map(({ values }) => [...values])).toEqual([
       [0, 10, 18, 30, 39],
       [0, 0, 1, 1, 3],
@@ -180,20 +181,24 @@ describe("columns named for what they count", () => {
         [30, 1],
         [39, 3],
       ]),
+      "counters",
     );
-    expect(counters.numbers).toBe("counters");
+    expect([...counters.series[0]!.values]).toEqual([10, 18, 30, 39]);
   });
 
-  it("can have dashboard formatting, with a unit that marks them as rates", () => {
+  it("can have dashboard formatting", () => {
     const table = readNamed(
       "Time,total,errors\n2026-12-03 14:10,1.20 K req/s,3.26 req/s\n2026-12-03 14:11,2 K req/s,0 req/s\n",
+      "rates",
     );
-    expect(table.numbers).toBe("rates");
     expect(table.series.map(({ values }) => values.at(-1))).toEqual([192_000, 3.26 * 60]);
   });
 
   it("count as zero if they're empty", () => {
-    const { series, indicator } = readNamed("time,total,errors\n2026-12-03 14:10,5,\n2026-12-03 14:11,9,\n");
+    const { series, indicator } = readNamed(
+      "time,total,errors\n2026-12-03 14:10,5,\n2026-12-03 14:11,9,\n",
+      "counters",
+    );
     expect(series.map(({ labels, values }) => [labels["__name__"], values.at(-1)])).toEqual([
       ["total", 9],
       ["bad", 0],

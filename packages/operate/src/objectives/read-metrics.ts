@@ -59,7 +59,7 @@ export function readMetricsHistory(
     if (file.format === "promtool") builder.rangeQuery(() => readPromtoolText(file, builder));
     else if (file.format === "json") readResponses(file, builder);
     else if (file.format === "openmetrics") readMetricsText(file, builder);
-    else builder.rangeQuery(() => readValueTable(file, builder, zone));
+    else builder.rangeQuery(() => readValueTable(file, builder, zone), file.path);
   }
   return builder.build();
 }

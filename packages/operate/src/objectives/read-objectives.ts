@@ -2,7 +2,7 @@ import { suggestNames } from "@fieldbook/schema";
 import { FileError } from "@fieldbook/kernel";
 import type { ServiceObjective } from "@fieldbook/slo";
 import type { TextFile } from "../input/text-file.ts";
-import { readDocuments } from "../input/yaml-documents.ts";
+import { asData, readDocuments } from "../input/yaml-documents.ts";
 import { Entry } from "./entry.ts";
 import { readOpenSlo } from "./open-slo.ts";
 import type { ObjectLookup } from "./open-slo.ts";
@@ -23,14 +23,17 @@ const apiVersions = new Map([
   ["PrometheusServiceLevel", "sloth.slok.dev/v1"],
 ]);
 
-/** Rejects a skipped document whose kind is supported, since only its `apiVersion` can be the reason. */
+/** Rejects an SLO that no reader took, since only its version can be the reason, and skipping it could pass the rest. */
 function rejectApiVersion(document: Entry): void {
+  const { slos, service } = asData(document.value);
+  if (Array.isArray(slos) && typeof service === "string")
+    document.at("version").reject("This Sloth file has no supported version.", "Use version: prometheus/v1.");
   const kind = document.at("kind").text() ?? "";
   const expected = apiVersions.get(kind);
   if (expected === undefined) return;
   const version = document.at("apiVersion").text();
   const problem = version === undefined ? "has no apiVersion" : `has the unsupported apiVersion "${version}"`;
-  document.at("apiVersion").reject(`No SLO was found. This ${kind} ${problem}.`, `Use apiVersion: ${expected}.`);
+  document.at("apiVersion").reject(`This ${kind} ${problem}.`, `Use apiVersion: ${expected}.`);
 }
 
 /**
@@ -74,7 +77,9 @@ export function readObjectives(
     if (is(document, openSlo, "SLO")) return readOpenSlo(document, lookup);
     if (is(document, /^pyrra\.dev\//, "ServiceLevelObjective")) return [readPyrra(document)];
     if (is(document, /^sloth\./, "PrometheusServiceLevel")) return readSloth(document.at("spec"), windows);
-    return document.at("version").text() === "prometheus/v1" ? readSloth(document, windows) : [];
+    if (document.at("version").text() === "prometheus/v1") return readSloth(document, windows);
+    rejectApiVersion(document);
+    return [];
   });
   for (const document of documents) {
     if (document.hasRead("slos")) document.warnAboutUnreadKeys(ignorableKeys);
@@ -87,7 +92,6 @@ export function readObjectives(
     for (const warning of document.warnings) onWarning(warning);
   }
   if (objectives.length > 0 || isOptional) return objectives;
-  for (const document of documents) rejectApiVersion(document);
   const formats = "an OpenSLO SLO, a Sloth prometheus/v1 file, or a Pyrra ServiceLevelObjective";
   const kinds = [...new Set(documents.flatMap((document) => document.at("kind").text() ?? []))];
   const seen = kinds.length === 0 ? "" : ` The input has kind: ${kinds.slice(0, 5).join(", ")}.`;

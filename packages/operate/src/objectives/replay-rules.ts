@@ -13,8 +13,10 @@ import { findGaps, buildGrid, ruleLimit, runRules } from "@fieldbook/slo";
 import { findDetection, isFullyCovered, isLimitAssumed, limitAssumption, overlaps } from "@fieldbook/slo/internal";
 import { createServiceMatcher } from "../input/service-labels.ts";
 import type { ServiceNames } from "../input/service-names.ts";
+import { convertCountedColumns } from "./counted-series.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import { createEmptinessProver } from "./never-fires.ts";
+import type { NumberKind } from "./number-kinds.ts";
 
 /** A period in which an alert fired for any series, and the incident at that time. */
 export interface AlertPage extends Firing {
@@ -31,7 +33,7 @@ export interface AlertResult extends AlertRun {
   readonly pages: readonly AlertPage[];
   /** The reason it can never fire. */
   readonly neverFires: string | undefined;
-  /** Set if only metric names support `neverFires`, which is then a warning. */
+  /** Set if only metric names support `neverFires`, which makes the verdict unknown. */
   readonly isNeverFiresAssumed?: true;
   /** The alert that makes the same check for every series, so that it's harmless that this one can't fire. */
   readonly coveredBy?: string | undefined;
@@ -86,6 +88,7 @@ function mergeFirings(run: AlertRun): readonly (Firing & Pick<AlertPage, "labels
 interface ReplayOptions {
   readonly incidents: readonly ListedIncident[] | undefined;
   readonly names: ServiceNames;
+  readonly numbers?: NumberKind | undefined;
   readonly release: PrometheusRelease;
   readonly skipped?: readonly SkippedSeries[];
   readonly goodValues?: readonly string[];
@@ -106,7 +109,6 @@ function collectWarnings(run: MarkedRun, { gaps }: Coverage): readonly string[] 
   );
   return [
     ...run.warnings,
-    ...(run.isNeverFiresAssumed === true ? [`It may never fire: ${run.neverFires!}.`] : []),
     ...(run.coveredBy === undefined
       ? []
       : [
@@ -193,9 +195,11 @@ function markDeadAlerts(runs: readonly AlertRun[], groups: readonly RuleGroup[])
 /** Runs alerting rules on a history and compares the alerts that fired with the known incidents. */
 export function replayRules(
   groups: readonly RuleGroup[],
-  series: readonly TimeSeries[],
-  { incidents, names, release, skipped, goodValues }: ReplayOptions,
+  recorded: readonly TimeSeries[],
+  { incidents, names, numbers, release, skipped, goodValues }: ReplayOptions,
 ): RuleReplay {
+  const queries = groups.flatMap(({ rules }) => rules.map(({ query }) => query));
+  const series = convertCountedColumns(queries, recorded, numbers);
   const grid = buildGrid(series);
   const to = series.reduce((last, { times }) => Math.max(last, times.at(-1)!), -Infinity);
   const history = { from: grid.start, to, gaps: findGaps(series, grid) };

@@ -38,7 +38,11 @@ const evaluateSlo = (...responses: readonly (readonly Series[])[]) => {
     text: makeResponse(result),
     as: undefined,
   }));
-  const [report] = replay(objectives, readMetrics(files), { incidents: undefined, numbers: undefined, release: "3.0" });
+  const [report] = replay(objectives, readMetrics(files), {
+    incidents: undefined,
+    numbers: "counters",
+    release: "3.0",
+  });
   return report!;
 };
 
@@ -73,7 +77,7 @@ describe("a backtest", () => {
 
   it("gives the same result for an export summed by one label", () => {
     const summed = evaluateSlo([series({ code: "200" }, good), series({ code: "500" }, bad)]);
-    expect(summed).toEqual({ ...baseline, numbers: "counters" });
+    expect({ ...summed, columns: undefined }).toEqual(baseline);
   });
 
   it("evaluates an SLO even if another in the file has no metrics", () => {

@@ -1,4 +1,6 @@
+import { UserError } from "@fieldbook/kernel";
 import type {
+  BacktestProblem,
   BacktestResult,
   Measured,
   MissingEvents,
@@ -12,27 +14,26 @@ import { detectImpossibleCounts, mergeIncidentReports } from "@fieldbook/slo/int
 import { ServiceNames } from "../input/service-names.ts";
 import { formatMinute } from "../input/timestamp.ts";
 import { completeLabels } from "./complete-labels.ts";
+import { convertCountedColumns } from "./counted-series.ts";
 import { partitionIncidents } from "./known-incidents.ts";
 import type { ListedIncident } from "./known-incidents.ts";
 import type { NumberKind } from "./number-kinds.ts";
 import { namedSeries, nameSeries } from "./named-series.ts";
-import type { OtherFailure, OtherReading, Reading, TargetResult } from "./table-readings.ts";
-import { chooseReading } from "./table-readings.ts";
 import { toTimeSlices } from "./time-slices.ts";
+
+/** The backtest result for one target. */
+interface TargetResult {
+  readonly result: BacktestResult;
+  readonly problems: readonly BacktestProblem[];
+}
 
 /** An SLO's backtest results, one per target. */
 export interface Replay {
   readonly name: string;
   readonly service: string | undefined;
   readonly hasIncidents: boolean;
-  /** How the history's numbers were interpreted. Undefined if the SLO's own queries matched the series. */
-  readonly numbers: NumberKind | undefined;
-  /** Whether a drop in only some of a table's columns was taken for a counter reset. */
-  readonly assumesReset?: boolean;
-  /** Set if a table could hold another kind of numbers. */
-  readonly otherReading?: OtherReading;
-  /** Set if the other reading would overturn a pass, which makes the verdict unknown. */
-  readonly otherFailure?: OtherFailure;
+  /** The series that stood in for the SLO's metrics, such as `total` and `errors`. Undefined if its own queries matched. */
+  readonly columns?: readonly TimeSeries[];
   readonly results: readonly TargetResult[];
   /** Error selectors that match no series. */
   readonly emptySelectors: readonly string[];
@@ -52,26 +53,19 @@ export interface ReplayOptions {
 
 interface Measurement {
   readonly measured: readonly Measured[];
-  /** A table's columns, as exported. */
-  readonly columns?: readonly TimeSeries[];
-  readonly numbers: NumberKind | undefined;
+  readonly columns?: Replay["columns"];
   readonly emptySelectors: readonly string[];
   readonly unknownReason: MissingEvents | undefined;
 }
 
-type EvaluatedMeasurement = Measurement & Reading;
+/** For each target, the results of each label set. */
+type Results = readonly (readonly TargetResult[])[];
 
 const createUnknownResult = (message: string, hint: string): Measurement => ({
   measured: [],
-  numbers: undefined,
   emptySelectors: [],
   unknownReason: { says: message, mend: hint, isBlind: false, isExported: true },
 });
-
-const ambiguousTable = createUnknownResult(
-  "The table could hold counters that were reset, or counts per row, and the result depends on which.",
-  "Add --numbers counts, rates, or counters.",
-);
 
 /** Tries the SLO's own queries first, then falls back to series named `total` and `errors`. */
 function measureObjective(
@@ -93,28 +87,18 @@ function measureObjective(
     return createUnknownResult(message, "Remove or rename all but one of them.");
   }
   const adapted = { ...objective, indicator: toTimeSlices(namedHistory.indicator, objective.slices, true) };
-  return measureTable(namedHistory.used, namedHistory.numbers, options, () => {
+  return measureTable(namedHistory.used, () => {
     const { missing } = canJudge(adapted, namedHistory.series, options.release);
-    const common = { numbers: namedHistory.numbers, emptySelectors: [] };
+    const common = { emptySelectors: [] };
     if (missing !== undefined) return { ...common, measured: [], unknownReason: missing };
     return checkEvaluable({ ...common, ...measureChecked(adapted, namedHistory.series, options.release) });
   });
 }
 
-/** Measures a table. If its kind of numbers was guessed, an unknown verdict says so, since that may be the cause. */
-function measureTable(
-  columns: readonly TimeSeries[],
-  numbers: NumberKind,
-  options: ReplayOptions,
-  run: () => Measurement,
-): Measurement {
-  const isGuessed = options.numbers === undefined;
-  const measurement = { ...measureOrUnknown(run), numbers, columns };
-  const { unknownReason } = measurement;
-  if (!isGuessed || unknownReason === undefined) return measurement;
-  const hint = `${unknownReason.mend} Values were read as ${numbers}. Use --numbers to override this.`.trim();
-  return { ...measurement, unknownReason: { ...unknownReason, mend: hint } };
-}
+const measureTable = (columns: readonly TimeSeries[], run: () => Measurement): Measurement => ({
+  ...measureOrUnknown(run),
+  columns,
+});
 
 /** Measures an SLI, unless its counts contradict each other. */
 function measureChecked(
@@ -153,8 +137,8 @@ function queryHistory(
 ): Measurement {
   const completed = completeLabels(objective, history, options.numbers);
   return completed === undefined
-    ? querySeries(objective, history, options)
-    : measureTable(history, completed.numbers, options, () => querySeries(objective, completed.series, options));
+    ? querySeries(objective, convertCountedColumns([objective.indicator.badShare], history, options.numbers), options)
+    : measureTable(history, () => querySeries(objective, completed, options));
 }
 
 function querySeries(objective: ServiceObjective, series: readonly TimeSeries[], options: ReplayOptions): Measurement {
@@ -165,7 +149,7 @@ function querySeries(objective: ServiceObjective, series: readonly TimeSeries[],
     options.skipped,
     options.goodValues,
   );
-  const common = { numbers: undefined, emptySelectors, unknownReason: missing };
+  const common = { emptySelectors, unknownReason: missing };
   if (missing !== undefined) return { ...common, measured: [] };
   // A missing error series means no errors, even if the query returns nothing for it.
   const silenceIsGood = objective.indicator.silenceIsGood || emptySelectors.length > 0;
@@ -186,13 +170,13 @@ function measureOrUnknown(run: () => Measurement): Measurement {
 /** An alert's own windows can show that the numbers are impossible, even if their totals didn't. */
 function judgeOrUnknown(
   measurement: Measurement,
-  judge: (given: Measurement) => Reading["byTarget"],
-): EvaluatedMeasurement {
+  judge: (given: Measurement) => Results,
+): Measurement & { readonly byTarget: Results } {
   try {
     return { ...measurement, byTarget: judge(measurement) };
   } catch (error) {
     if (!(error instanceof QueryError)) throw error;
-    return { ...measurement, ...createUnknownResult(error.message, ""), numbers: measurement.numbers, byTarget: [] };
+    return { ...measurement, ...createUnknownResult(error.message, ""), byTarget: [] };
   }
 }
 
@@ -207,10 +191,24 @@ function judgeTogether(results: readonly BacktestResult[]): readonly TargetResul
   }));
 }
 
+/** Columns such as `total` and `errors` don't say what they count, so they can only stand in for one SLI. */
+function assertOneIndicator(objectives: readonly ServiceObjective[]): void {
+  // The queries of an SLO that doesn't use Prometheus aren't read, so they can't be compared.
+  const indicators = objectives.map((item) => (item.indicator === namedSeries ? item : item.indicator.badShare));
+  if (new Set(indicators).size < 2) return;
+  const choices = objectives.map(({ name }) => `  --slo ${JSON.stringify(name)}`);
+  throw new UserError(
+    [`The history doesn't say which of ${objectives.length} SLOs its columns belong to. Choose one:`, ...choices].join(
+      "\n",
+    ),
+  );
+}
+
 /**
  * Backtests SLOs on a history.
  *
  * @param objectives For each SLO, one copy per target.
+ * @throws UserError if a table needs `numbers`, or could belong to several of the SLOs.
  */
 export function replay(
   objectives: readonly (readonly ServiceObjective[])[],
@@ -219,43 +217,36 @@ export function replay(
 ): readonly Replay[] {
   const names = options.names ?? new ServiceNames();
   const services = objectives.flatMap(([objective]) => objective?.service ?? []);
-  return objectives.flatMap((targets): readonly Replay[] => {
+  const onColumns: ServiceObjective[] = [];
+  const replays = objectives.flatMap((targets): readonly Replay[] => {
     const [objective] = targets;
     if (objective === undefined) return [];
     const { relevant, unmatched } = partitionIncidents(options.incidents ?? [], objective.service, services, names);
-    const judge = ({ measured }: Measurement): readonly (readonly TargetResult[])[] =>
+    const judge = ({ measured }: Measurement): Results =>
       measured.length === 0
         ? []
         : targets.map((target) =>
             judgeTogether(measured.map((item) => backtest(target, item, options.incidents && relevant, unmatched))),
           );
-    const readAs = (numbers: NumberKind | undefined): EvaluatedMeasurement => {
-      const measurement = measureOrUnknown(() => measureObjective(objective, history, { ...options, numbers }));
-      return judgeOrUnknown(measurement, judge);
-    };
-    const first = readAs(options.numbers);
-    const choice =
-      options.numbers === undefined ? chooseReading(first, readAs, objective.hasCounters === true) : { reading: first };
-    const { reading, otherFailures, ...notes } = choice ?? {
-      reading: { ...ambiguousTable, numbers: first.numbers, byTarget: [] },
-    };
-    const { measured, numbers, emptySelectors, unknownReason, byTarget } = reading;
+    const measurement = measureOrUnknown(() => measureObjective(objective, history, options));
+    const { measured, columns, emptySelectors, unknownReason, byTarget } = judgeOrUnknown(measurement, judge);
+    if (columns !== undefined) onColumns.push(objective);
     const common = {
       name: objective.name,
       service: objective.service,
       hasIncidents: options.incidents !== undefined,
-      numbers,
+      columns,
       emptySelectors,
       unknownReason,
-      ...notes,
     };
     if (measured.length === 0) return [{ ...common, results: [] }];
     return measured.map((_, index) => ({
       ...common,
-      otherFailure: otherFailures?.[index],
       results: byTarget.map((results) => results[index]!),
     }));
   });
+  assertOneIndicator(onColumns);
+  return replays;
 }
 
 /** @throws QueryError if an SLO's data source isn't Prometheus. */

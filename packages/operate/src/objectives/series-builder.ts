@@ -1,5 +1,5 @@
 import type { Account, Disposition } from "@fieldbook/schema/internal";
-import { accountFor, omitted, used } from "@fieldbook/schema/internal";
+import { accountFor, omitted, unresolved, used } from "@fieldbook/schema/internal";
 import { FileError, groupBy } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import type { Labels, SkippedSeries, TimeSeries } from "@fieldbook/slo";
@@ -11,6 +11,8 @@ type BlankCell = FileLocation & { readonly time: number };
 export interface RawSeries extends TimeSeries {
   /** Whether its unit marks the values as per-second rates. */
   readonly isRate?: boolean;
+  /** Whether it's from a table, whose format doesn't define what the numbers mean. */
+  readonly isColumn?: boolean;
   /** The table cells that should have had one of its samples, but have no number. */
   readonly blanks?: readonly [BlankCell, ...BlankCell[]];
 }
@@ -24,6 +26,12 @@ export interface SeriesWriter {
   readonly addBlank: (time: number, location: FileLocation) => void;
 }
 
+interface TableLayout {
+  readonly path: string;
+  readonly columns: readonly SeriesBuffer[];
+  readonly times: ReadonlySet<number>;
+}
+
 interface SeriesBuffer {
   readonly labels: Labels;
   readonly times: number[];
@@ -33,6 +41,8 @@ interface SeriesBuffer {
   readonly blanks: Map<number, FileLocation>;
   isExpected: boolean;
   isRate: boolean;
+  /** The tables that it's in. */
+  readonly tables: Set<TableLayout>;
   step: number | undefined;
 }
 
@@ -73,6 +83,7 @@ export class SeriesBuilder {
   readonly #warnings = new Set<string>();
   readonly #rows: Disposition[] = [];
   readonly #columns = new Map<string, Disposition>();
+  readonly #partialFiles = new Set<string>();
   /** During `rangeQuery`, the index of the first new sample in each series. */
   #batch: Map<SeriesBuffer, number> | undefined;
 
@@ -80,7 +91,7 @@ export class SeriesBuilder {
   series(labels: Labels, location: FileLocation): SeriesWriter {
     const key = getKey(labels);
     const empty = { labels, times: [], values: [], location, isExpected: false, isRate: false, step: undefined };
-    const buffer: SeriesBuffer = this.#series.get(key) ?? { ...empty, blanks: new Map() };
+    const buffer: SeriesBuffer = this.#series.get(key) ?? { ...empty, blanks: new Map(), tables: new Set() };
     this.#series.set(key, buffer);
     if (this.#batch?.has(buffer) === false) this.#batch.set(buffer, buffer.times.length);
     return {
@@ -99,13 +110,24 @@ export class SeriesBuilder {
     };
   }
 
-  /** Runs `read` and records the step of the samples it adds if they look like the result of a range query. */
-  rangeQuery(read: () => void): void {
+  /**
+   * Runs `read` and records the step of the samples it adds if they look like the result of a range query.
+   *
+   * @param tablePath The file, if it's a table.
+   */
+  rangeQuery(read: () => void, tablePath?: string): void {
     const batch = new Map<SeriesBuffer, number>();
     this.#batch = batch;
     read();
     this.#batch = undefined;
-    const step = findCommonStep([...batch].map(([{ times }, first]) => times.slice(first)));
+    const parts = [...batch].map(([{ times }, first]) => times.slice(first));
+    if (tablePath !== undefined) {
+      const times = new Set<number>();
+      for (const part of parts) for (const time of part) times.add(time);
+      const table = { path: tablePath, columns: [...batch.keys()], times };
+      for (const column of table.columns) column.tables.add(table);
+    }
+    const step = findCommonStep(parts);
     if (step !== undefined) for (const series of batch.keys()) series.step = Math.max(series.step ?? 0, step);
   }
 
@@ -117,6 +139,11 @@ export class SeriesBuilder {
   /** Records a table column that doesn't become a series. */
   skipColumn(name: string, disposition: Disposition): void {
     this.#columns.set(name, disposition);
+  }
+
+  /** Records a response that its server marked as incomplete. */
+  markPartial(path: string): void {
+    this.#partialFiles.add(path);
   }
 
   skip(labels: Labels, reason: string): void {
@@ -140,16 +167,18 @@ export class SeriesBuilder {
     );
     const series = buffers.flatMap((buffer): readonly RawSeries[] => {
       const { labels, times, location, isRate, step } = buffer;
+      const isColumn = buffer.tables.size > 0;
+      markMissingColumn(buffer);
       // An overlapping file may have the missing value.
       for (const time of times) buffer.blanks.delete(time);
       const [firstBlank, ...otherBlanks] = [...buffer.blanks].map(([time, cell]) => ({ ...cell, time }));
       const blanks = firstBlank && { blanks: [firstBlank, ...otherBlanks] as const };
       if (times.length > 0)
-        return [{ ...sortSamples(buffer), ...blanks, isRate, ...(step === undefined ? {} : { step }) }];
+        return [{ ...sortSamples(buffer), ...blanks, isRate, isColumn, ...(step === undefined ? {} : { step }) }];
       if (!buffer.isExpected || start === Infinity) return [];
       // Exported but empty means that nothing was counted, which isn't the same as not exported.
       this.warn(location, `${seriesText(labels)} is empty, so it's counted as zero.`);
-      return [{ labels, times: Float64Array.of(start), values: Float64Array.of(0), ...blanks }];
+      return [{ labels, times: Float64Array.of(start), values: Float64Array.of(0), ...blanks, isColumn }];
     });
     const skipped = [...this.#skipped.values()];
     const notes = [...groupBy(skipped, ({ reason }) => reason)].map(([reason, [first, ...others]]) => {
@@ -164,8 +193,19 @@ export class SeriesBuilder {
         ([, disposition]) => disposition,
         ([name]) => name,
       ),
+      accountFor("response", this.#partialFiles, () => unresolved("marked as partial, so export it again"), String),
     ].filter(({ total }) => total > 0);
     return { series, skipped, input, warnings: [...notes, ...this.#warnings] };
+  }
+}
+
+/** Treats a column such as `errors` as blank in a table that lacks it, but has a column that's next to it elsewhere. */
+function markMissingColumn({ labels, tables, blanks }: SeriesBuffer): void {
+  // A series with labels, such as one pod's, comes and goes.
+  if (Object.keys(labels).length > 1) return;
+  const related = new Set([...tables].flatMap(({ columns }) => columns.flatMap((column) => [...column.tables])));
+  for (const { path, times } of [...related].filter((table) => !tables.has(table))) {
+    for (const time of times) blanks.set(time, { path, line: 1 });
   }
 }
 

@@ -47,6 +47,7 @@ const statusKeys = [
 ];
 const errorKeys = ["error", "failed"];
 const successKeys = ["success", "ok"];
+const resultKeys = [...statusKeys, ...errorKeys, ...successKeys];
 const attemptKeys = ["attempts", "tries", "retries"];
 
 const hasAny = (rows: readonly Row[], keys: readonly string[]): boolean =>
@@ -62,9 +63,6 @@ function hasFailed({ fields }: Row, unknownStatuses: Set<string>): boolean {
   return /^(?:false|no?|f|0|fail(?:ed|ure)?)$/i.test(findTextAt(fields, successKeys) ?? "");
 }
 
-export const noFailuresWarning =
-  "The history doesn't say which requests failed, so all of them are counted as successful.";
-
 /** Lists the first few names. */
 export const formatSample = (names: readonly string[]): string =>
   `${names.slice(0, 8).join(", ")}${names.length > 8 ? `, and ${names.length - 8} more` : ""}`;
@@ -79,7 +77,6 @@ const toCumulative = (counts: Float64Array): readonly number[] => {
 
 /** @param call The column with a dependency's duration. */
 function accountForColumns(rows: readonly Row[], call: string | undefined): Account {
-  const resultKeys = [...statusKeys, ...errorKeys, ...successKeys];
   const known = new Set([...timeKeys, ...resultKeys, ...attemptKeys, call]);
   const columns = new Set<string>();
   const suspicious = new Set<string>();
@@ -95,19 +92,20 @@ function accountForColumns(rows: readonly Row[], call: string | undefined): Acco
   return accountFor("column", columns, classify, (key) => key);
 }
 
+interface AggregatedEvents {
+  readonly records: readonly TrafficRecord[];
+  readonly dependency: string;
+  readonly columns: Account;
+  /** Whether every file says which requests failed. */
+  readonly hasOutcomes: boolean;
+}
+
 /**
  * Aggregates individual requests by minute.
  *
  * @throws FileError if a line has no timestamp or duration.
  */
-export function readEvents(
-  rows: readonly Row[],
-  warn: (warning: string) => void,
-): {
-  readonly records: readonly TrafficRecord[];
-  readonly dependency: string;
-  readonly columns: Account;
-} {
+export function readEvents(rows: readonly Row[], warn: (warning: string) => void): AggregatedEvents {
   const readTime = createTimeParser(rows, () => 0);
   const keys = Object.keys(Object.assign({}, ...rows.slice(0, 1_000).map(({ fields }) => fields)) as object);
   // Each file may have its own unit.
@@ -151,7 +149,6 @@ export function readEvents(
   }
   if (unknownStatuses.size > 0)
     warn(`Counted these unrecognized statuses as failures: ${formatSample([...unknownStatuses])}.`);
-  if (!hasAny(rows, [...statusKeys, ...errorKeys, ...successKeys])) warn(noFailuresWarning);
   const hasAttempts = hasAny(rows, attemptKeys);
   const records = [...minutes]
     .toSorted(([a], [b]) => a - b)
@@ -168,5 +165,12 @@ export function readEvents(
           : { requests: calls, latencies: { kind: "buckets", bounds, within: toCumulative(callCounts) } },
     }));
   const columns = accountForColumns(rows, call);
-  return { records, columns, dependency: call === undefined ? "dependency" : durationPattern.exec(call)![1]! };
+  const files = [...Map.groupBy(rows, ({ location }) => location.path).values()];
+  const hasOutcomes = files.every((file) => hasAny(file, resultKeys));
+  return {
+    records,
+    columns,
+    hasOutcomes,
+    dependency: call === undefined ? "dependency" : durationPattern.exec(call)![1]!,
+  };
 }

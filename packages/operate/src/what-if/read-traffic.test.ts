@@ -1,7 +1,10 @@
 import { describe, expect, it } from "vitest";
+import type { NumberKind } from "../objectives/number-kinds.ts";
 import { readTraffic } from "./read-traffic.ts";
 
-const read = (text: string, path = "shop.csv") => readTraffic([{ path, text }]);
+const read = (text: string, path = "shop.csv", numbers?: NumberKind) =>
+  readTraffic([{ path, text }], () => {}, numbers);
+const readCounts = (text: string) => read(text, "shop.csv", "counts");
 
 const plain = `time,requests,errors,attempts,p50_ms,p95_ms,instances
 2026-12-01 10:00,600,1,610,40,120,3
@@ -10,7 +13,7 @@ const plain = `time,requests,errors,attempts,p50_ms,p95_ms,instances
 `;
 
 describe("a per-minute table", () => {
-  const expected = read(plain);
+  const expected = readCounts(plain);
 
   it("gives requests, failures, and latencies", () => {
     expect(expected.instances).toEqual({ min: 3, max: 3 });
@@ -42,7 +45,7 @@ describe("a per-minute table", () => {
         .replaceAll(/,(4\d),/g, ",$1000,"),
     ],
   ])("is the same with %s", (_, text) => {
-    expect({ ...read(text), input: [] }).toEqual({ ...expected, input: [] });
+    expect({ ...readCounts(text), input: [] }).toEqual({ ...expected, input: [] });
   });
 
   it("skips gaps in a counter and handles resets", () => {
@@ -52,13 +55,13 @@ describe("a per-minute table", () => {
       const time = new Date(Date.UTC(2026, 11, 1, 10, index)).toISOString();
       return `${time},${100 * (index < 20 ? index : index - 19)},0.1,0.3`;
     });
-    const { records } = read(["time,requests,p50_s,p99_s", ...rows].join("\n"));
+    const { records } = read(["time,requests,p50_s,p99_s", ...rows].join("\n"), "shop.csv", "counters");
     expect(records).toHaveLength(minutes.length - 2);
     expect(new Set(records.map(({ requests }) => requests))).toEqual(new Set([100]));
   });
 
   it("identifies the dependency from its column names", () => {
-    const { dependency, records } = read(
+    const { dependency, records } = readCounts(
       "time,requests,p50_ms,p95_ms,database_p50_ms,database_p95_ms\n2026-12-01,60,9,20,4,8\n",
     );
     expect(dependency).toBe("database");
@@ -125,4 +128,14 @@ describe("individual requests", () => {
     const noDuration = '{"time":"2026-12-01T10:00:05Z","duration_ms":40}\n{"time":"2026-12-01T10:00:05Z"}\n';
     expect(() => read(noDuration, "events.jsonl")).toThrow(/events\.jsonl:2.*no duration/s);
   });
+});
+
+it.each([
+  [true, ["time,duration_ms,status\n2026-12-01,9,200"]],
+  [true, ["time,duration_ms,error\n2026-12-01,9,false"]],
+  [false, ["time,duration_ms\n2026-12-01,9"]],
+  [false, ["time,duration_ms,status\n2026-12-01,9,"]],
+  [false, ["time,duration_ms,status\n2026-12-01,9,200", "time,duration_ms\n2026-12-02,9"]],
+])("hasOutcomes is %s for the logs %j", (expected, texts) => {
+  expect(readTraffic(texts.map((text, index) => ({ path: `${index}.csv`, text }))).hasOutcomes).toBe(expected);
 });

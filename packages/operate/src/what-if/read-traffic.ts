@@ -107,8 +107,11 @@ const withoutInstances = (
   records: readonly TrafficRecord[],
   dependency: string,
   input: readonly Account[],
+  hasOutcomes = true,
 ): Traffic => ({
   input,
+  hasOutcomes,
+  counters: [],
   records,
   dependency,
   instances: undefined,
@@ -119,7 +122,7 @@ const withoutInstances = (
  * Reads a service's traffic from metrics, request logs, or load test results.
  *
  * @param warn Called for everything that's ignored or assumed.
- * @param numbers The kind of values in a table. Default: detected.
+ * @param numbers The kind of values in a table. A table of metrics requires it.
  * @throws FileError with the invalid line or the missing columns.
  */
 export function readTraffic(
@@ -152,10 +155,10 @@ export function readTraffic(
     warn(formatLoadTestWarning("Locust"));
     return withoutInstances(readLocust(rows), "dependency", [account, accountForSchema(rows, locustKeys)]);
   }
-  const { records, dependency, columns } = readEvents(rows, warn);
+  const { records, dependency, columns, hasOutcomes } = readEvents(rows, warn);
   const original = sources.flatMap((source) => (source.kind === "metrics" ? [] : (source.columns ?? [])));
   // Converted rows have generic columns, which are only worth showing if they have a problem.
   const isRedundant =
     original.length === sources.length && columns.entries.every(({ status }) => status !== "unresolved");
-  return withoutInstances(records, dependency, [account, ...original, ...(isRedundant ? [] : [columns])]);
+  return withoutInstances(records, dependency, [account, ...original, ...(isRedundant ? [] : [columns])], hasOutcomes);
 }

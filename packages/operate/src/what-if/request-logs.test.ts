@@ -3,7 +3,8 @@ import { readTraffic } from "./read-traffic.ts";
 
 function read(text: string) {
   const warnings: string[] = [];
-  const { records } = readTraffic([{ path: "results", text }], (warning) => void warnings.push(warning));
+  const numbers = text.startsWith("time,requests") ? "counts" : undefined;
+  const { records } = readTraffic([{ path: "results", text }], (warning) => void warnings.push(warning), numbers);
   return { records, warnings: warnings.join("\n") };
 }
 
@@ -129,13 +130,11 @@ describe("request logs", () => {
 
 describe("anything ignored or assumed", () => {
   it.each([
-    [formatTable("time,duration_ms", ({ time, ms }) => `${time},${ms}`), "all of them are counted as successful"],
     [
       formatTable("time,duration_ms,status", ({ time, ms }) => `${time},${ms},odd`),
       "unrecognized statuses as failures: odd",
     ],
     [formatJsonLines(({ time }) => ({ time, req_time: 0.1, body_bytes_sent: 9 })), "was read as seconds"],
-    [`time,requests,p50_ms,p95_ms\n${start},60,9,20`, "all of them are counted as successful"],
     [`time,requests,errors,timeouts,p50_ms,p95_ms\n${start},60,0,30,9,20`, "Ignored these series: timeouts"],
   ])("gets a warning: %#", (text, warning) => {
     expect(read(text).warnings).toContain(warning);

@@ -4,9 +4,11 @@ import type { Latencies, TrafficRecord } from "@fieldbook/load";
 import type { TimeSeries } from "@fieldbook/slo";
 import { seriesText } from "@fieldbook/slo";
 import { classifyUnusedColumn, mayHoldFailures, suggestsFailure } from "../input/unread.ts";
+import { accountForBlanks } from "../objectives/blank-cells.ts";
 import type { NumberKind } from "../objectives/number-kinds.ts";
-import { detectKind, computeTypicalStep } from "../objectives/number-kinds.ts";
-import { noFailuresWarning, formatSample } from "./read-events.ts";
+import { computeTypicalStep, requireKind } from "../objectives/number-kinds.ts";
+import type { RawSeries } from "../objectives/series-builder.ts";
+import { formatSample } from "./read-events.ts";
 import { isFailureStatus } from "./request-status.ts";
 import type { SeriesRole } from "./series-roles.ts";
 import { countsFailures, inferRole, findStatus } from "./series-roles.ts";
@@ -20,6 +22,10 @@ export interface Traffic {
   /** The range of instance counts, ignoring brief changes. Undefined if they weren't recorded. */
   readonly instances: { readonly min: number; readonly max: number } | undefined;
   readonly countsAttempts: boolean;
+  /** Whether the history says which requests failed. If it doesn't, the records count them all as successful. */
+  readonly hasOutcomes: boolean;
+  /** The series that were read as cumulative counters. */
+  readonly counters: readonly TimeSeries[];
   /** How a table's request counts were read. Undefined if the format defines it. */
   readonly numbers?: NumberKind | undefined;
   /** How each row, column, or series was handled. */
@@ -28,7 +34,7 @@ export interface Traffic {
 
 interface ClassifiedSeries {
   readonly role: SeriesRole;
-  readonly series: TimeSeries;
+  readonly series: RawSeries;
 }
 
 type Reject = (problem: string, hint: string) => never;
@@ -62,10 +68,15 @@ function checkSeries(
   const statuses = [...new Set(direct.flatMap((item) => findStatus(item.series.labels) ?? []))];
   const unknown = statuses.filter((status) => isFailureStatus(status) === undefined);
   if (unknown.length > 0) warn(`Counted these unrecognized statuses as failures: ${formatSample(unknown)}.`);
-  const kinds = new Set(direct.map(({ role }) => role.kind));
-  if (statuses.length === 0 && !kinds.has("failures") && !(kinds.has("requests") && kinds.has("successes")))
-    warn(noFailuresWarning);
 }
+
+function hasOutcomes(direct: readonly ClassifiedSeries[]): boolean {
+  const kinds = new Set(direct.map(({ role }) => role.kind));
+  const hasStatus = direct.some(({ series }) => findStatus(series.labels) !== undefined);
+  return hasStatus || kinds.has("failures") || (kinds.has("requests") && kinds.has("successes"));
+}
+
+const eventKinds = new Set<SeriesRole["kind"]>(["requests", "successes", "failures", "bucket"]);
 
 function accountForRoles(series: readonly TimeSeries[], classified: readonly ClassifiedSeries[]): Account {
   const roles = new Map(classified.map((item) => [item.series, item.role]));
@@ -111,17 +122,21 @@ export function buildTrafficFromMetrics(
     );
   }
   checkSeries(series, classified, reject, warn);
-  const counts = findRequestCounts(direct, requested);
-  if (counts === undefined || !direct.some(({ role }) => role.kind === "percentile" || role.kind === "bucket")) {
-    const missing = counts === undefined ? "request counts" : "latencies";
+  const hasLatencies = direct.some(({ role }) => role.kind === "percentile" || role.kind === "bucket");
+  const counts = hasLatencies ? findRequestCounts(direct, requested) : undefined;
+  if (counts === undefined) {
+    const missing =
+      hasLatencies || !direct.some(({ role }) => role.kind === "requests" || role.kind === "successes")
+        ? "request counts"
+        : "latencies";
     const sampleNames = series.slice(0, 8).map(({ labels }) => seriesText(labels));
     const available = sampleNames.length === 0 ? "The file has no series." : `It has: ${sampleNames.join(", ")}.`;
     return reject(`The history has no ${missing}. ${available}`, formatHint);
   }
-  const latencies = extractLatencies(direct, counts.step);
+  const latencies = extractLatencies(direct, counts);
   const dependencySeries = names.length === 0 ? [] : classified.filter(({ role }) => role.of !== undefined);
   const calls = dependencySeries.length === 0 ? undefined : findRequestCounts(dependencySeries, requested);
-  const callLatencies = extractLatencies(dependencySeries, counts.step);
+  const callLatencies = extractLatencies(dependencySeries, counts);
   const records = [...counts.requests].map(([time, requests]): TrafficRecord => {
     const attempts = counts.attempts?.get(time);
     const dependency = callLatencies(time);
@@ -135,9 +150,13 @@ export function buildTrafficFromMetrics(
       dependency: dependency && { requests: calls?.requests.get(time) ?? requests, latencies: dependency },
     };
   });
+  const events = direct.filter(({ role }) => eventKinds.has(role.kind)).map((item) => item.series);
+  const counters = (counts.numbers ?? "counters") === "counters" ? events : [];
   return {
     records,
-    input: [accountForRoles(series, classified)],
+    hasOutcomes: hasOutcomes(direct),
+    counters,
+    input: [accountForRoles(series, classified), ...accountForBlanks(events, new Set(counters))],
     dependency: names[0] ?? "dependency",
     instances: countInstances(direct),
     countsAttempts: counts.attempts !== undefined,
@@ -193,7 +212,7 @@ function findRequestCounts(
   classified: readonly ClassifiedSeries[],
   requested: NumberKind | undefined,
 ): RequestCounts | undefined {
-  const filterByKind = (kind: SeriesRole["kind"]): readonly TimeSeries[] =>
+  const filterByKind = (kind: SeriesRole["kind"]): readonly RawSeries[] =>
     classified.filter(({ role }) => role.kind === kind).map(({ series }) => series);
   const totals = classified.flatMap(({ role, series }) =>
     role.kind === "bucket" && role.bound === Infinity ? [series] : [],
@@ -202,9 +221,10 @@ function findRequestCounts(
   if (counters === undefined) return undefined;
   const step = computeTypicalStep(counters[0]!);
   // Prometheus metrics are counters. A table can also hold counts or rates.
+  const { labels: first, isColumn } = counters[0]!;
   const isMetric =
-    Object.keys(counters[0]!.labels).length > 1 || /_(?:total|bucket)$/.test(counters[0]!.labels["__name__"] ?? "");
-  const numbers = requested ?? (isMetric ? "counters" : detectKind(counters[0]!));
+    isColumn !== true && (Object.keys(first).length > 1 || /_(?:total|bucket)$/.test(first["__name__"] ?? ""));
+  const numbers = isMetric ? (requested ?? "counters") : requireKind(requested, counters);
   const sumSeries = (series: readonly TimeSeries[]): Amounts =>
     addAmounts(series.map((item) => computeAmounts(item, numbers, step)));
   const requests = sumSeries(filterByKind("requests"));
@@ -226,7 +246,7 @@ function findRequestCounts(
       : retries.size > 0
         ? addAmounts([total, retries])
         : undefined;
-  return { step, numbers: isMetric ? requested : numbers, requests: total, failures: failed, attempts };
+  return { step, numbers: requested, requests: total, failures: failed, attempts };
 }
 
 interface LatencySnapshot {
@@ -241,11 +261,17 @@ const createEmptyLatencies = (quantiles: readonly number[]): Latencies => ({
 });
 
 /** Returns each interval's latencies, from a histogram if there is one, or else from percentiles. */
-function extractLatencies(classified: readonly ClassifiedSeries[], step: number): LatencySnapshot {
+function extractLatencies(
+  classified: readonly ClassifiedSeries[],
+  { step, numbers = "counters" }: RequestCounts,
+): LatencySnapshot {
   const byBound = new Map<number, Amounts[]>();
   for (const { role, series } of classified) {
     if (role.kind !== "bucket") continue;
-    byBound.set(role.bound, [...(byBound.get(role.bound) ?? []), computeAmounts(series, "counters", step)]);
+    byBound.set(role.bound, [
+      ...(byBound.get(role.bound) ?? []),
+      computeAmounts(series, series.isColumn === true ? numbers : "counters", step),
+    ]);
   }
   const buckets = [...byBound]
     .toSorted(([a], [b]) => a - b)

@@ -44,8 +44,6 @@ export interface ServiceObjective extends Objective {
   readonly alerts: readonly BudgetAlert[];
   /** Set if the budget counts time slices rather than events. `indicator` already accounts for it. */
   readonly slices?: TimeSlices;
-  /** Set if the SLO declares that its metrics are counters. An exported table may still hold their increases. */
-  readonly hasCounters?: true;
 }
 
 /** OpenSLO's Timeslices and RatioTimeslices budgeting methods. */

@@ -5,7 +5,7 @@
 import type { Span } from "../objectives/pages.ts";
 import type { Column } from "../promql/time-series.ts";
 import { absent } from "../promql/time-series.ts";
-import type { AlertingRule, RuleGroup } from "./rule.ts";
+import type { AlertingRule } from "./rule.ts";
 
 /** Matches `$value`, `.Value`, and a query's `| value`, but not `$labels.value`. */
 const valueTemplate = /\{\{.*(?:\$value|(?<!\w)\.Value|\|\s*value)\b/s;
@@ -20,21 +20,6 @@ export const printsValue = ({ labels }: AlertingRule): boolean =>
 /** Returns the name of a label that can keep an alert pending. */
 export const findValueLabel = ({ labels, wait }: AlertingRule): string | undefined =>
   wait === 0 ? undefined : Object.keys(labels).find((name) => valueTemplate.test(labels[name]!));
-
-/** Returns the rules with a constant in place of each label that uses the value, or undefined if no alert has such a label. */
-export function withConstantLabels(groups: readonly RuleGroup[]): readonly RuleGroup[] | undefined {
-  if (!groups.some(({ rules }) => rules.some((rule) => rule.kind === "alert" && printsValue(rule)))) return undefined;
-  // The constant is a template too, so a templated `severity` label still isn't read as a known severity.
-  const toConstant = ([name, text]: [string, string]) => [name, valueTemplate.test(text) ? "{{ 0 }}" : text] as const;
-  return groups.map((group) => ({
-    ...group,
-    rules: group.rules.map((rule) =>
-      rule.kind === "alert"
-        ? { ...rule, labels: Object.fromEntries(Object.entries(rule.labels).map(toConstant)) }
-        : rule,
-    ),
-  }));
-}
 
 /**
  * Delays a firing until the value has been the same for all of `for`. A template may round the value, so the alert

@@ -24,12 +24,15 @@ export function addDelivery(program: Command, terminal: Terminal, _exitStatus: E
     .option("--environment <name>", "the production environment (default: the one named production, prod, or live)")
     .option("--path <dir>", "in a monorepo, count only changes in this directory, such as services/{service}")
     .option("--branch <name>", "the deployed branch (default: the current branch)")
-    .option("--tags <pattern>", 'tags that mark deployments, such as "shop-v*"')
+    .option(
+      "--tags <pattern>",
+      'tags that mark deployments, such as "shop-v*" (repeatable)',
+      (pattern: string, previous: readonly string[] | undefined) => [...(previous ?? []), pattern],
+    )
     .option("--pre-releases", "count pre-release tags as deployments too")
     .option("--within <hours>", "attribute an incident to a deployment up to this many hours earlier", "24")
     .option("--zone <name>", "time zone for timestamps that have none, such as Europe/Berlin", "UTC")
     .option("--skip-unread", skipUnreadHelp)
-    .option("--strict", "exit 2 instead of assuming that several tag series are one service")
     .option("--json", "print all metrics as JSON")
     .option("--markdown", "print Markdown, for a pull request or a wiki")
     .action(async (options: DeliveryOptions) => {

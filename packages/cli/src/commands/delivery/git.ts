@@ -200,9 +200,11 @@ export interface Tag {
  *
  * @param pattern A `git tag --list` pattern.
  */
-export function readTags({ dir }: Repository, pattern: string): readonly Tag[] {
+export function readTags({ dir }: Repository, patterns: readonly string[]): readonly Tag[] {
   const format = "%(objectname)%1f%(*objectname)%1f%(creatordate:unix)%1f%(refname:strip=2)";
-  const lines = runGit(dir, ["tag", "--list", "--sort=creatordate", `--format=${format}`, "--", pattern]).split("\n");
+  const lines = runGit(dir, ["tag", "--list", "--sort=creatordate", `--format=${format}`, "--", ...patterns]).split(
+    "\n",
+  );
   return lines.filter(Boolean).map((line) => {
     const [object = "", commit = "", seconds = "", name = ""] = line.split("\u001f");
     return { name, commit: commit === "" ? object : commit, seconds };

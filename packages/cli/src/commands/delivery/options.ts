@@ -11,13 +11,12 @@ export interface DeliveryOptions extends UnreadOptions {
   readonly environment?: string;
   readonly path?: string;
   readonly branch?: string;
-  readonly tags?: string;
+  readonly tags?: readonly string[];
   readonly preReleases?: true;
   readonly since?: string;
   readonly until?: string;
   readonly within: string;
   readonly zone: string;
-  readonly strict?: true;
   readonly json?: true;
   readonly markdown?: true;
 }

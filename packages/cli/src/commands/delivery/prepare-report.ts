@@ -21,7 +21,7 @@ import type { Records } from "./read-records.ts";
 import { readRecords } from "./read-records.ts";
 import type { DeliveryReport, ServiceReport } from "./report.ts";
 import { formatProblem } from "./report.ts";
-import { chooseTagSeries, listPoolingWarnings } from "./tag-series.ts";
+import { findTagPatterns, listPoolingWarnings } from "./tag-series.ts";
 import { assertResolved } from "../../unread-input.ts";
 
 const hour = 3_600_000;
@@ -76,7 +76,7 @@ function findServiceCommits(
   return new Set([...commits].flatMap((commit) => history.indexByHash.get(commit) ?? []));
 }
 
-/** Reads the records, and chooses the period and the tag series. */
+/** Reads the records, and chooses the period. */
 function selectRecords(
   repository: Repository,
   options: DeliveryOptions,
@@ -93,13 +93,7 @@ function selectRecords(
   });
   if (period.from >= period.until) throw new UserError("The period ends before it starts. Correct --since or --until.");
   if (!fromTags) return { records, period, tagPatterns: undefined };
-  if (options.tags !== undefined) return { records, period, tagPatterns: [options.tags] };
-  const { patterns, excluded } = chooseTagSeries(records.releases, period, options);
-  return {
-    records: excluded.size === 0 ? records : readRecords(repository, options, excluded),
-    period,
-    tagPatterns: patterns,
-  };
+  return { records, period, tagPatterns: options.tags ?? findTagPatterns(records.releases) };
 }
 
 /** @throws UserError if the repository or the records are unusable. */
@@ -136,7 +130,7 @@ export function prepareReport(options: DeliveryOptions, withinHours: number): De
       onBranch: (commit) => commits.onBranch.has(commit),
     };
     const report = buildServiceReport(name, service, period, origin, problems);
-    return { ...report, warnings: [...listPoolingWarnings(records.releases, period), ...report.warnings] };
+    return { ...report, warnings: [...listPoolingWarnings(records.releases, options.tags), ...report.warnings] };
   });
   return {
     period,

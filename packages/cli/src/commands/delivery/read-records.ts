@@ -207,13 +207,9 @@ const createScopeFilter =
  *
  * @throws UserError if there's no usable deployment.
  */
-export function readRecords(
-  repository: Repository,
-  options: DeliveryOptions,
-  excludedTags?: ReadonlySet<string>,
-): Records {
+export function readRecords(repository: Repository, options: DeliveryOptions): Records {
   const zone = readZone(options.zone);
-  const tags = options.deploys === undefined ? readTagRows(repository, options, excludedTags) : undefined;
+  const tags = options.deploys === undefined ? readTagRows(repository, options) : undefined;
   const rows = tags?.rows ?? readFiles(options.deploys);
   const incidentRecords = readIncidents(readFiles(options.incidents), zone);
   const parsed = readDeployments(rows, zone, incidentRecords.incidents);

@@ -24,19 +24,25 @@ interface TagRows {
 }
 
 /** Converts a repository's release tags to deployment records. */
-export function readTagRows(repository: Repository, options: DeliveryOptions, excluded?: ReadonlySet<string>): TagRows {
-  const { tags: pattern } = options;
-  const all = readTags(repository, pattern ?? "*");
+export function readTagRows(repository: Repository, options: DeliveryOptions): TagRows {
+  const { tags: patterns } = options;
+  const unmatched = patterns?.find((pattern) => readTags(repository, [pattern]).length === 0);
+  if (unmatched !== undefined) rejectMissingTags(repository, `no tags matching "${unmatched}"`);
+  const all = readTags(repository, patterns ?? ["*"]);
   const ledger = new Ledger("tag", all);
-  const versions = ledger.keep(all, ({ name }) => pattern !== undefined || /\d/.test(name), omitted("with no version"));
+  const versions = ledger.keep(
+    all,
+    ({ name }) => patterns !== undefined || /\d/.test(name),
+    omitted("with no version"),
+  );
   const fixed = ledger.keep(versions, (tag) => !isFloating(tag, versions), omitted("floating"));
   // A word that the pattern spells out is part of the product's name, as in "next@*".
-  const prefix = /^[^\d*?[]*/.exec(pattern ?? "")![0];
-  const isFinal = ({ name }: Tag): boolean => isRelease(name.startsWith(prefix) ? name.slice(prefix.length) : name);
+  const prefixes = ["", ...(patterns ?? []).map((pattern) => /^[^\d*?[]*/.exec(pattern)![0])];
+  const isFinal = ({ name }: Tag): boolean =>
+    prefixes.some((prefix) => name.startsWith(prefix) && isRelease(name.slice(prefix.length)));
   // If a project only has pre-releases, those are what it deploys.
-  const keepsAll = options.preReleases === true || pattern === "*" || !fixed.some(isFinal);
-  const finals = ledger.keep(fixed, (tag) => keepsAll || isFinal(tag), omitted("pre-release"));
-  const releases = ledger.keep(finals, ({ name }) => excluded?.has(name) !== true, omitted("in another series"));
+  const keepsAll = options.preReleases === true || patterns?.includes("*") === true || !fixed.some(isFinal);
+  const releases = ledger.keep(fixed, (tag) => keepsAll || isFinal(tag), omitted("pre-release"));
   // This has to come last, or a beta would hide the release that it was promoted to.
   const byCommit = Map.groupBy(releases, ({ commit }) => commit);
   const tags = ledger.keep(
@@ -53,7 +59,10 @@ export function readTagRows(repository: Repository, options: DeliveryOptions, ex
     const preReleases = fixed.filter((tag) => !keepsAll && !isFinal(tag)).map(({ name }) => name);
     return { rows, releases, preReleases, account: ledger.close(({ name }) => name) };
   }
-  const missing = pattern === undefined ? "no version tags" : `no tags matching "${pattern}"`;
+  return rejectMissingTags(repository, "no version tags");
+}
+
+function rejectMissingTags(repository: Repository, missing: string): never {
   throw new UserError(
     `${repository.dir} has ${missing}, so there are no deployment times. Use --deploys with a file that has a line for each deployment: {"at":"2026-12-03T14:05:00Z","commit":"3f2a91c"}`,
   );

@@ -236,49 +236,25 @@ describe("the input summary", () => {
     expect(out).toContain("6 rows: 6 deployed.");
   });
 
-  it.each([
-    [2, 2, "v1.0 chart-0.1 v1.1 chart-0.2"],
-    [0, 2, "v1.0 v1.1 release-1.2 release-1.3"],
-    [0, 0, "v98 v99 v100 v101"],
-  ])("exits %i, or %i with --strict, for the tags %s", async (code, strictCode, tags) => {
-    const args = ["delivery", "--repo", createTaggedRepo(tags).repo];
-    const result = await runFieldbook(...args);
-    expect([result.code, result.out.includes("4 tags: 4 deployed")]).toEqual([code, code === 0]);
-    expect((await runFieldbook(...args, "--strict")).code).toBe(strictCode);
-    expect((await runFieldbook(...args, "--strict", "--tags", "v*")).code).toBe(0);
-  });
-
-  it("prints each series' pattern, and leaves out other series before the period", async () => {
-    const args = ["delivery", "--repo", createTaggedRepo("v1.0 vault-0.1 vault-0.2 v1.1").repo];
-    expect((await runFieldbook(...args)).err).toContain('--tags "v[0-9]*": 2 tags, such as v1.1');
-    const { out } = await runFieldbook(...args, "--since", "2026-09-04");
-    expect(out).toMatch(/3 changes.*2 in another series.*Tag pattern: "v\[0-9\]\*"/s);
-    expect((await runFieldbook(...args, "--since", "2026-09-02", "--until", "2026-09-03")).code).toBe(2);
-    expect((await runFieldbook(...args, "--skip-unread")).out).toContain("4 tags: 4 deployed");
+  it("counts several tag series only as --tags says", async () => {
+    const args = ["delivery", "--repo", createTaggedRepo("chart-0.1.0 chart-0.2.0 chart-0.3.0 v1.0.0 v1.1.0").repo];
+    for (const flags of [[], ["--skip-unread"], ["--since", "2026-09-05"], ["--until", "2026-09-02"]]) {
+      const { code, err } = await runFieldbook(...args, ...flags);
+      expect([code, err]).toEqual([2, expect.stringContaining('--tags "v*": 2 tags, such as v1.1.0')]);
+    }
+    expect((await runFieldbook(...args, "--tags", "v*")).out).toContain("2 tags: 2 deployed");
+    expect((await runFieldbook(...args, "--tags", "v*", "--tags", "chart-*")).out).toContain("5 tags: 5 deployed");
+    const misspelled = await runFieldbook(...args, "--tags", "v*", "--tags", "chrat-*");
+    expect([misspelled.code, misspelled.err]).toEqual([2, expect.stringContaining('no tags matching "chrat-*"')]);
   });
 
   it.each([
-    [0, "shop-1.0 shop-1.1 v5.0 v5.1"],
-    [2, "chart-0.1 v0.2 v0.3 chart-0.2"],
-  ])("exits %i for the first two of the tags %s", async (code, tags) => {
-    const result = await runFieldbook("delivery", "--repo", createTaggedRepo(tags).repo, "--until", "2026-09-02");
-    expect(result.code).toBe(code);
-  });
-
-  it.each([
-    [true, "chart-0.1.0 v0.2.0", []],
-    [true, "v1.0 chart-1.1 v1.2", ["--markdown"]],
-    [true, "shop-1.0 store-1.1", ["--skip-unread", "--json"]],
-    [true, "chart-0.1 v3.0", ["--since", "2026-09-02"]],
     [true, "v1.0 vault-0.1", ["--tags", "v*"]],
-    [true, "api-1.0,web-1.0 api-1.1", ["--skip-unread"]],
-    [false, "chart-0.1.0 v0.2.0", ["--tags", "v*"]],
-    [false, "shop-1.0 v2.0 v2.1", ["--since", "2026-09-03"]],
-    [false, "1.0 v2.0 v2.1", ["--since", "2026-09-02"]],
+    [false, "v1.0 vault-0.1", ["--tags", "v[0-9]*", "--tags", "vault-*"]],
     [false, "api-1.0,web-1.0 api-1.1,web-1.1", []],
-  ])("states an assumption (%s) for the tags %s with %j", async (isPooled, tags, args) => {
+  ])("warns about a broad pattern (%s) for the tags %s with %j", async (isPooled, tags, args) => {
     const { code, out } = await runFieldbook("delivery", "--repo", createTaggedRepo(tags).repo, ...args);
-    expect([code, /Tags from 2 series .* are assumed/.test(out)]).toEqual([0, isPooled]);
+    expect([code, out.includes("--tags matches 2 series")]).toEqual([0, isPooled]);
   });
 
   it("accepts a single project, and a pipeline's run IDs", async () => {

@@ -3,7 +3,6 @@ import { goodText, minutesText, percentText, seriesText } from "@fieldbook/slo";
 import { computeWindowCoverage } from "@fieldbook/slo/internal";
 import { formatDuration, formatMinute } from "@fieldbook/operate";
 import type { Replay } from "@fieldbook/operate";
-import { describeNumberKind } from "../../number-kinds.ts";
 import { formatTable } from "../../table.ts";
 
 type TargetResult = Replay["results"][number];
@@ -23,17 +22,9 @@ const hasBound = (incidents: BacktestResult["incidents"]): boolean =>
 /** Formats the labels that distinguish multiple results for one SLO. */
 const formatLabels = (labels: Labels): string => (Object.keys(labels).length === 0 ? "" : ` ${seriesText(labels)}`);
 
-/**
- * Formats SLO results for a terminal.
- *
- * @param summary The last line of a result that has no problems.
- */
-export function formatBacktestText(
-  replays: readonly Replay[],
-  release: PrometheusRelease,
-  summary = "No problems found.",
-): string {
-  return replays.map((replay) => `${describe(replay, release, summary)}\n`).join("\n");
+/** Formats SLO results for a terminal. */
+export function formatBacktestText(replays: readonly Replay[], release: PrometheusRelease): string {
+  return replays.map((replay) => `${describe(replay, release)}\n`).join("\n");
 }
 
 /** Explains an unknown verdict and how to fix it. */
@@ -45,32 +36,20 @@ function describeUnknown({ unknownReason }: Replay, title: string): string {
   return [`${title}: unknown`, ...lines.filter((line) => line.trim() !== "")].join("\n");
 }
 
-/** Explains why a table's results, which `--json` still includes, aren't a verdict. */
-function explainAmbiguousTable({ numbers, otherReading, otherFailure }: Replay): string | undefined {
-  if (otherReading === undefined || otherFailure === undefined) return undefined;
-  const { labels, attained, problemKinds } = otherFailure;
-  const scope = Object.keys(labels).length === 0 ? "" : ` for ${seriesText(labels)}`;
-  const details = [`${goodText(attained)} good`, ...problemKinds.map(formatProblemKind)].join(", ");
-  const other = otherReading.numbers;
-  return `The table could hold ${numbers} or ${other}. As ${other}, it would fail${scope} (${details}). Add --numbers ${numbers} or --numbers ${other}.`;
-}
-
-function describe(replay: Replay, release: PrometheusRelease, summary: string): string {
-  const { name, service, results, numbers } = replay;
+function describe(replay: Replay, release: PrometheusRelease): string {
+  const { name, service, results } = replay;
   const owner = service === undefined || service === name ? "" : ` (${service})`;
   const [first] = results;
   if (first === undefined) return describeUnknown(replay, `${name}${owner}`);
   const { result } = first;
-  const ambiguity = explainAmbiguousTable(replay);
-  if (ambiguity !== undefined) return `${name}${owner}${formatLabels(result.labels)}: unknown\n${ambiguity}`;
   const version = release === "3.0" ? "3.0 or later" : release === "2.51" ? "2.51 to 2.55" : "before 2.51";
   const header = [
     `${name}${owner}${formatLabels(result.labels)}`,
     `${formatDuration(result.to - result.from)}, ${formatMinute(result.from)} to ${formatMinute(result.to)} UTC, evaluated every minute like Prometheus ${version}`,
-    ...(numbers === undefined ? [] : [describeNumberKind(numbers)]),
     ...formatGaps(result),
   ];
-  if (results.length > 1) return [...header, "", ...formatComparisonTable(replay)].join("\n");
+  if (results.length > 1)
+    return [...header, "", ...formatComparisonTable(replay), ...listTargetUnknowns(replay)].join("\n");
   return [
     ...header,
     "",
@@ -78,7 +57,7 @@ function describe(replay: Replay, release: PrometheusRelease, summary: string): 
     "",
     ...formatAlertTable(result),
     ...formatPageTable(replay, result),
-    ...formatProblems(first, summary),
+    ...formatProblems(first),
   ].join("\n");
 }
 
@@ -100,6 +79,10 @@ export const listUnknowns = ({ alerts, incidents }: BacktestResult): readonly st
   ...incidents.flatMap(({ incident, reasons }) =>
     reasons === undefined ? [] : `${incident.name}: unknown, because ${reasons.join(" and ")}.`,
   ),
+];
+
+const listTargetUnknowns = ({ results }: Replay): readonly string[] => [
+  ...new Set(results.flatMap(({ result }) => listUnknowns(result).map((text) => `? ${text}`))),
 ];
 
 /** Formats a table with one row per target. */
@@ -270,19 +253,16 @@ function formatPageTable({ hasIncidents }: Replay, { pages, incidents }: Backtes
   ];
 }
 
-function formatProblems({ result, problems: issues }: TargetResult, summary: string): readonly string[] {
+function formatProblems({ result, problems: issues }: TargetResult): readonly string[] {
   const unknowns = listUnknowns(result).map((text) => `? ${text}`);
-  if (issues.length + unknowns.length === 0) return ["", summary];
+  if (issues.length + unknowns.length === 0) return [];
   return ["", ...issues.flatMap(({ says, mend: hint }) => [`✕ ${says}`, `  ${hint}`]), ...unknowns];
 }
 
 const toIsoString = (timestamp: number): string => new Date(timestamp).toISOString();
 
-function explainNoVerdict(replay: Replay): string | undefined {
-  const { unknownReason } = replay;
-  if (unknownReason === undefined) return explainAmbiguousTable(replay);
-  return `${unknownReason.says} ${unknownReason.mend}`.trim();
-}
+const explainNoVerdict = ({ unknownReason }: Replay): string | undefined =>
+  unknownReason && `${unknownReason.says} ${unknownReason.mend}`.trim();
 
 /** Formats the results for `--json`. Increment `format` if a key changes its meaning. */
 export function formatBacktestJson(replays: readonly Replay[], otherKeys: object): string {

@@ -1,22 +1,23 @@
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import type { Account } from "@fieldbook/schema/internal";
 import { formatAccount } from "@fieldbook/schema/internal";
-import type { PrometheusRelease, RuleGroup } from "@fieldbook/slo";
-import { withConstantLabels } from "@fieldbook/slo/internal";
+import type { PrometheusRelease } from "@fieldbook/slo";
 import type { Replay, RuleReplay, ThousandsSeparator } from "@fieldbook/operate";
-import { accountForSeries, listTableCaveats } from "@fieldbook/operate/internal";
-import type { ExitCode, ExitStatus } from "../../command-line.ts";
+import { accountForSeries, assertNotSummed, listCounters } from "@fieldbook/operate/internal";
+import type { ExitStatus } from "../../command-line.ts";
 import { readInputFile } from "../../files.ts";
 import { parseNumberKind } from "../../number-kinds.ts";
 import { readZone } from "../../read-zone.ts";
 import { readServiceAliases, describeUnmatched } from "../../service-names.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
-import { formatBacktestJson, formatBacktestText, listUnknowns } from "./backtest-text.ts";
+import { formatBacktestJson, formatBacktestText } from "./backtest-text.ts";
 import type { SelectionOptions } from "./inputs.ts";
-import { resolveHistoryFiles, readTextFiles, readSelectedObjectives, parseRelease } from "./inputs.ts";
-import { findRuleProblems, serializeRuleReplay, formatRulesText } from "./rules-text.ts";
+import { resolveHistoryFiles, readTextFiles, selectChecks, parseRelease } from "./inputs.ts";
+import { serializeRuleReplay, formatRulesText } from "./rules-text.ts";
 import type { UnreadOptions } from "../../unread-input.ts";
-import { assertResolved } from "../../unread-input.ts";
+import { assertResolved, listBlankHints } from "../../unread-input.ts";
+import { judgeBacktest } from "./verdict.ts";
 
 export interface BacktestOptions extends SelectionOptions, UnreadOptions {
   readonly history?: readonly string[];
@@ -27,16 +28,8 @@ export interface BacktestOptions extends SelectionOptions, UnreadOptions {
   readonly thousands?: ThousandsSeparator;
   readonly zone: string;
   readonly prometheus: string;
-  readonly strict?: true;
+  readonly notSummed?: true;
   readonly json?: true;
-}
-
-/** Keeps the alert with this name (or all alerts), plus every recording rule. */
-function selectRules(groups: readonly RuleGroup[], name: string | undefined): readonly RuleGroup[] {
-  const isSelected = (rule: RuleGroup["rules"][number]): boolean =>
-    name === undefined || rule.kind === "record" || rule.name === name;
-  const selected = groups.map((group) => ({ ...group, rules: group.rules.filter(isSelected) }));
-  return selected.some(({ rules }) => rules.some(({ kind }) => kind === "alert")) ? selected : [];
 }
 
 export async function runBacktest(
@@ -58,14 +51,11 @@ export async function runBacktest(
   const texts = readTextFiles(files);
   const warnings = new Set<string>();
   const warn = (warning: string): void => void warnings.add(warning);
-  const isStrict = options.strict === true;
-  const groups = selectRules(operate.readAlertRules(texts, warn, { skipsUnparsed: !isStrict }), options.slo);
-  const selected = await readSelectedObjectives(texts, options, groups.length > 0, warn).catch((error: unknown) => {
-    // A skipped rule may be the reason that there's nothing to test.
-    if (groups.length === 0) for (const warning of warnings) terminal.err(`Warning: ${warning}\n`);
-    throw error;
-  });
-  if (selected.length === 0 && options.objective !== undefined) {
+  const allGroups = operate.readAlertRules(texts, warn);
+  const hasAlerts = allGroups.some(({ rules }) => rules.some(({ kind }) => kind === "alert"));
+  const selection = await selectChecks(operate.readObjectives(texts, hasAlerts, warn), allGroups, options);
+  const { objectives: selected, groups } = selection;
+  if (selected.length === 0 && groups.length > 0 && options.objective !== undefined) {
     throw new UserError("Alerting rules have their own thresholds. Remove --objective.");
   }
   const input: Account[] = [];
@@ -81,84 +71,49 @@ export async function runBacktest(
   );
   const names = readServiceAliases(options.serviceNames);
   const { series, skipped } = history;
-  const settings = { incidents, names, release, skipped, goodValues: options.notFailure };
-  const replays = replay(selected, operate.keepFiniteSamples(series), { ...settings, numbers });
+  const settings = { incidents, names, numbers, release, skipped, goodValues: options.notFailure };
+  const replays = replay(selected, operate.keepFiniteSamples(series), settings);
   if (groups.length > 0 && series.length === 0) {
     throw new UserError(["The history has no usable series.", ...history.warnings].join(" "));
   }
   const rules = groups.length === 0 ? undefined : operate.replayRules(groups, series, settings);
-  const backtest = { series, objectives: selected.flat(), replays, groups, incidents: incidents ?? [] };
-  input.unshift(...history.input, accountForSeries(backtest, skipped));
-  assertResolved(input, options, ["Metrics need all their failures in errors, and incidents need resolved_at."]);
-  const caveats = listTableCaveats(backtest);
-  const messages = new Set(caveats.map(({ message }) => message));
-  const notes = [...warnings, ...history.warnings, ...operate.collectHistoryWarnings(backtest), ...messages];
-  const failsStrict = isStrict && caveats.some((caveat) => caveat.failsStrict);
-  terminal.out(formatResults({ replays, rules, input, warnings: notes, failsStrict }, release, options));
+  const backtest = { series, objectives: selected.flat(), replays, groups, incidents: incidents ?? [], numbers };
+  input.unshift(...history.input, ...accountForSeries(backtest, skipped));
+  assertResolved(input, options, [
+    ...listBlankHints(input),
+    "Metrics need all their failures in errors, and incidents need resolved_at.",
+  ]);
+  if (options.notSummed !== true) assertNotSummed(listCounters(backtest));
+  const notes = [...warnings, ...history.warnings, ...operate.collectHistoryWarnings(backtest)];
+  const { verdict, summary } = judgeBacktest(replays, rules, selection.skipped);
+  const results = { replays, rules, skipped: selection.skipped, input, warnings: notes, verdict, summary };
+  terminal.out(options.json === true ? formatJson(results) : formatText(results, release));
   const services = selected.flatMap(([objective]) => objective?.service ?? []);
   const allHaveServices = selected.length > 0 && services.length === selected.length && rules === undefined;
   const unmatched = allHaveServices ? findUnmatchedServices(incidents ?? [], services, names) : [];
   if (unmatched.length > 0) terminal.err(`fieldbook: ${describeUnmatched(unmatched, services)}\n`);
-  const codes = selected.length === 0 ? [] : [getObjectivesExitCode(replays)];
-  if (rules !== undefined) {
-    const code = getRulesExitCode(rules, isStrict);
-    // A label that prints `$value` can leave an alert unknown. Without --strict, the exit code ignores that label.
-    const constantLabelGroups = code === 2 && !isStrict ? withConstantLabels(groups) : undefined;
-    if (constantLabelGroups === undefined) codes.push(code);
-    else codes.push(getRulesExitCode(operate.replayRules(constantLabelGroups, series, settings), false));
-  }
-  if (failsStrict) codes.push(2);
-  status.code = combineExitCodes(codes);
+  status.code = toExitCode(verdict);
 }
 
-/** A failure (1) outranks a missing verdict (2). */
-function combineExitCodes(codes: readonly ExitCode[]): ExitCode {
-  if (codes.includes(1)) return 1;
-  return codes.includes(2) ? 2 : 0;
-}
-
-interface Results {
-  readonly input: readonly Account[];
+interface Results extends ReturnType<typeof judgeBacktest> {
   readonly replays: readonly Replay[];
   readonly rules: RuleReplay | undefined;
+  /** The SLOs and alerts that `--skip` left out. */
+  readonly skipped: readonly string[];
+  readonly input: readonly Account[];
   readonly warnings: readonly string[];
-  /** Whether `--strict` withholds the verdict because of a warning about the table. */
-  readonly failsStrict: boolean;
 }
 
-function formatResults(
-  { replays, rules, input, warnings, failsStrict }: Results,
-  release: PrometheusRelease,
-  { json, strict }: BacktestOptions,
-): string {
-  if (json === true)
-    return formatBacktestJson(replays, { ...(rules === undefined ? {} : serializeRuleReplay(rules)), input, warnings });
-  const noVerdict = failsStrict ? "? No verdict under --strict. Fix the warnings about the table below." : undefined;
-  const texts = [
-    replays.length === 0 ? "" : formatBacktestText(replays, release, noVerdict),
-    rules === undefined ? "" : formatRulesText(rules, strict === true, noVerdict),
+const formatJson = ({ replays, rules, ...rest }: Results): string =>
+  formatBacktestJson(replays, { ...(rules && serializeRuleReplay(rules)), ...rest });
+
+function formatText({ replays, rules, input, warnings, summary }: Results, release: PrometheusRelease): string {
+  const sections = [
+    formatBacktestText(replays, release),
+    rules === undefined ? "" : formatRulesText(rules),
     `Input: ${input.map(formatAccount).join(" ")}\n`,
     warnings.map((warning) => `Warning: ${warning}\n`).join(""),
+    `${summary}\n`,
   ];
-  return texts.filter((text) => text !== "").join("\n");
-}
-
-/** Alerts whose metrics weren't exported at all don't affect the exit code, as long as others were evaluated. */
-function getRulesExitCode(rules: RuleReplay, isStrict: boolean): ExitCode {
-  if (findRuleProblems(rules, isStrict).length > 0) return 1;
-  const isIncomplete = rules.alerts.some(({ unknown }) => unknown?.isExported === true);
-  const hasResult = rules.alerts.some(({ unknown, coveredBy }) => unknown === undefined && coveredBy === undefined);
-  return isIncomplete || rules.unknown.length > 0 || !hasResult ? 2 : 0;
-}
-
-/** Returns 1 for a problem, and 2 if an SLO is unknown although some of its metrics were exported. */
-function getObjectivesExitCode(replays: readonly Replay[]): ExitCode {
-  const hasProblem = ({ results, unknownReason }: Replay): boolean =>
-    unknownReason?.isBlind === true || (results.length > 0 && results.every(({ problems }) => problems.length > 0));
-  if (replays.some(hasProblem)) return 1;
-  const isUnknown = ({ results, unknownReason }: Replay): boolean =>
-    results.length === 0
-      ? unknownReason?.isExported === true
-      : results.every(({ result, problems }) => problems.length + listUnknowns(result).length > 0);
-  return replays.some(isUnknown) || replays.every(({ results }) => results.length === 0) ? 2 : 0;
+  return sections.filter((text) => text !== "").join("\n");
 }

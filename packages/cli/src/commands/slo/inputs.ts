@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { PrometheusRelease, ServiceObjective } from "@fieldbook/slo";
+import type { PrometheusRelease, RuleGroup, ServiceObjective } from "@fieldbook/slo";
 import type { MetricsFile, ThousandsSeparator } from "@fieldbook/operate";
 import { readInputFile } from "../../files.ts";
 import { parsePercentage } from "../../numbers.ts";
@@ -8,6 +8,7 @@ import { UserError } from "../../terminal.ts";
 
 export interface SelectionOptions {
   readonly slo?: string;
+  readonly skip?: readonly string[];
   readonly objective?: readonly string[];
 }
 
@@ -19,24 +20,44 @@ interface TextFile {
 export const readTextFiles = (files: readonly string[]): readonly TextFile[] =>
   files.map((path) => ({ path, text: readInputFile(path) }));
 
-/** Reads the SLOs, each with its own target or with every `--objective` target. */
-export async function readSelectedObjectives(
-  files: readonly TextFile[],
-  { slo, objective = [] }: SelectionOptions,
-  hasRules: boolean,
-  onWarning: (warning: string) => void,
-): Promise<readonly ServiceObjective[][]> {
-  const [{ readObjectives }, { withTarget }] = await Promise.all([
-    import("@fieldbook/operate"),
-    import("@fieldbook/slo"),
-  ]);
-  const all = readObjectives(files, hasRules, onWarning);
-  const selected = slo === undefined ? all : all.filter(({ name }) => name === slo);
-  if (selected.length === 0 && !hasRules) {
-    throw new UserError(`There's no SLO "${slo ?? ""}". Choose one of: ${all.map(({ name }) => name).join(", ")}.`);
+interface Selection {
+  /** Each SLO with its own target, or with every `--objective` target. */
+  readonly objectives: readonly ServiceObjective[][];
+  /** The selected alerts, plus every recording rule. Empty if no alert is selected. */
+  readonly groups: readonly RuleGroup[];
+  readonly skipped: readonly string[];
+}
+
+const listAlertNames = (groups: readonly RuleGroup[]): readonly string[] =>
+  groups.flatMap(({ rules }) => rules.flatMap(({ kind, name }) => (kind === "alert" ? [name] : [])));
+
+/** Applies `--slo`, `--skip`, and `--objective`. */
+export async function selectChecks(
+  objectives: readonly ServiceObjective[],
+  groups: readonly RuleGroup[],
+  { slo, skip = [], objective = [] }: SelectionOptions,
+): Promise<Selection> {
+  const { withTarget } = await import("@fieldbook/slo");
+  const names = [...new Set([...objectives.map(({ name }) => name), ...listAlertNames(groups)])];
+  const misspelled = [slo, ...skip].find((name) => name !== undefined && !names.includes(name));
+  if (misspelled !== undefined) {
+    const kind = groups.length === 0 ? "SLO" : "SLO or alert";
+    throw new UserError(`There's no ${kind} "${misspelled}". Choose one of: ${names.join(", ")}.`);
   }
+  const isChosen = (name: string): boolean => slo === undefined || name === slo;
+  const isSelected = ({ name }: { readonly name: string }): boolean => isChosen(name) && !skip.includes(name);
+  const selectedGroups = groups.map((group) => ({
+    ...group,
+    rules: group.rules.filter((rule) => rule.kind === "record" || isSelected(rule)),
+  }));
   const targets = objective.map((text) => parsePercentage("--objective", text, "99.5"));
-  return selected.map((item) => (targets.length === 0 ? [item] : targets.map((target) => withTarget(item, target))));
+  return {
+    objectives: objectives
+      .filter(isSelected)
+      .map((item) => (targets.length === 0 ? [item] : targets.map((target) => withTarget(item, target)))),
+    groups: listAlertNames(selectedGroups).length > 0 ? selectedGroups : [],
+    skipped: [...new Set(skip)].filter(isChosen),
+  };
 }
 
 /** Maps a version to the oldest release with the same query semantics: "3.1.0" → "3.0". */

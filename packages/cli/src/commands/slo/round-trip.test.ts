@@ -101,9 +101,9 @@ interface Report {
   }[];
 }
 
-async function backtest(spec: object, history: string) {
+async function backtest(spec: object, history: string, numbers = "counters") {
   const files = [writeTempFile("slo.yaml", JSON.stringify(spec)), "--history", writeTempFile("history", history)];
-  const { code, out } = await runFieldbook("slo", "backtest", ...files, "--json");
+  const { code, out } = await runFieldbook("slo", "backtest", ...files, "--numbers", numbers, "--json");
   const objective = (JSON.parse(out) as Report).objectives?.[0];
   return { code, out, reason: objective?.notJudged, budget: objective?.results[0]?.budget };
 }
@@ -137,7 +137,7 @@ describe("counts", () => {
   const truth = generateTruth(1);
 
   it("come back from a table of counts per row", async () => {
-    const { budget } = await backtest(specs.Sloth, writeTable({ total: truth.total, errors: truth.bad }));
+    const { budget } = await backtest(specs.Sloth, writeTable({ total: truth.total, errors: truth.bad }), "counts");
     expect(budget?.bad).toBeCloseTo(sum(truth.bad), 3);
   });
 
@@ -145,7 +145,9 @@ describe("counts", () => {
     const good = inflate(truth.total, 500).map((count, minute) => (minute < 40 ? 0 : count));
     expect(sum(good)).toBeLessThan(sum(truth.total));
     // A row counts the minute before its timestamp.
-    expect((await backtest(specs.OpenSLO, writeTable({ total: truth.total, good }))).reason).toMatch(/^Good.* 03:59/);
+    expect((await backtest(specs.OpenSLO, writeTable({ total: truth.total, good }), "counts")).reason).toMatch(
+      /^Good.* 03:59/,
+    );
   });
 
   it("are unknown if bad events exceed the total for a while", async () => {

@@ -88,16 +88,15 @@ function formatWarnings(alerts: readonly Alert[]): readonly string[] {
   return lines.length === 0 ? [] : ["", ...new Set(lines)];
 }
 
-/**
- * Lists alerts that can't fire, blind alerts, and missed incidents.
- *
- * @param isStrict Whether to include alerts that only seem dead from their metrics' names.
- */
-export function findRuleProblems({ alerts, missed }: RuleReplay, isStrict: boolean): readonly string[] {
+/** Lists alerts that can't fire, or seem not to, as well as blind alerts and missed incidents. */
+function formatProblems({ alerts, missed }: RuleReplay): readonly string[] {
   const dead = alerts
     .filter(({ neverFires, coveredBy }) => neverFires !== undefined && coveredBy === undefined)
-    .filter(({ isNeverFiresAssumed }) => isStrict || isNeverFiresAssumed !== true)
-    .map(({ alert, neverFires }) => `✕ ${alert.name} can never fire: ${neverFires!}.`);
+    .map(({ alert, neverFires, isNeverFiresAssumed }) =>
+      isNeverFiresAssumed === true
+        ? `? ${alert.name} may never fire: ${neverFires!}. If so, lower its threshold.`
+        : `✕ ${alert.name} can never fire: ${neverFires!}.`,
+    );
   const blind = alerts.flatMap(({ alert, unknown }) =>
     unknown?.isBlind === true ? [`✕ ${alert.name} is blind. ${unknown.says}`, `  ${unknown.mend}`] : [],
   );
@@ -105,27 +104,13 @@ export function findRuleProblems({ alerts, missed }: RuleReplay, isStrict: boole
   return [...dead, ...blind, ...silent];
 }
 
-/**
- * Formats alerting rule results for a terminal.
- *
- * @param summary The last line if there are no problems.
- */
-export function formatRulesText(
-  replay: RuleReplay,
-  isStrict: boolean,
-  summary = "No problems found in the alerts that could be evaluated.",
-): string {
+/** Formats alerting rule results for a terminal. */
+export function formatRulesText(replay: RuleReplay): string {
   const { from, to, alerts } = replay;
   const evaluated = alerts.filter(({ unknown, coveredBy }) => unknown === undefined && coveredBy === undefined);
   const fired = evaluated.filter(({ pages }) => pages.length > 0);
-  const problems = findRuleProblems(replay, isStrict);
+  const problems = formatProblems(replay);
   const quiet = evaluated.length - fired.length;
-  const suspects = alerts.filter(({ isNeverFiresAssumed }) => isNeverFiresAssumed === true).length;
-  const passed =
-    suspects === 0
-      ? summary
-      : `! No proven problems, but ${formatCount(suspects, "alert")} may never fire. To fail on that, add --strict.`;
-  const none = evaluated.length === 0 ? "No alert could be evaluated." : passed;
   return `${[
     `${formatCount(alerts.length, "alerting rule")}, ${formatDuration(to - from)}, ${formatMinute(from)} to ${formatMinute(to)} UTC`,
     "",
@@ -135,8 +120,7 @@ export function formatRulesText(
     ...formatFirings(replay),
     ...formatUnknownAlerts(alerts),
     ...formatWarnings(alerts),
-    "",
-    ...(problems.length === 0 ? [none] : problems),
+    ...(problems.length === 0 ? [] : ["", ...problems]),
   ].join("\n")}\n`;
 }
 

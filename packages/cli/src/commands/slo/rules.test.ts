@@ -44,10 +44,10 @@ it.each([
 });
 
 it.each([
-  ["no incidents", undefined, 0],
-  ["an incident while its condition holds", 10, 0],
-  ["an incident that it misses anyway", 50, 1],
-])("is unknown if a label prints a changing value, and keeps its exit code with %s", async (_, minute, expected) => {
+  ["no incidents", undefined],
+  ["an incident while its condition holds", 10],
+  ["an incident that it misses anyway", 50],
+])("is unknown if a label prints a changing value, with %s", async (_, minute) => {
   const at = (index: number): number => 1_796_083_200 + 60 * index;
   const climbing = Array.from({ length: 90 }, (__, index) => [at(index), String(index < 20 ? 10 + index : 0)]);
   const metrics = writeHistory("heat.json", [{ metric: { __name__: "heat" }, values: climbing }]);
@@ -56,21 +56,18 @@ it.each([
   const incidents = writeTempFile("incidents.csv", `title,started_at,resolved_at\nFire,${times.join()}\n`);
   const args = minute === undefined ? [] : ["--incidents", incidents];
   const { code, out } = await backtest(file, metrics, ...args);
-  expect([code, out]).toEqual([expected, expect.stringMatching(/\? Hot: .*"for" starts over/)]);
-  expect((await backtest(file, metrics, ...args, "--strict")).code).toBe(2);
+  expect([code, out]).toEqual([2, expect.stringMatching(/\? Hot: .*"for" starts over/)]);
 });
 
 const logRule = { alert: "Panics", expr: 'sum(count_over_time({app="shop"} |= "panic" [5m])) > 0' };
 
 it.each([
-  ["LogQL", { kind: "AlertingRule", spec: { groups: [{ rules: [logRule] }] } }, "Panics isn't PromQL"],
+  ["LogQL", { kind: "AlertingRule", spec: { groups: [{ rules: [logRule] }] } }, "--skip Panics"],
   ["no query", [...rules, { alert: "Slow" }], 'expr" is missing'],
   ["invalid YAML", { values: "groups: [" }, "isn't valid YAML"],
-])("skips a wrapped rule with %s, except with --strict", async (_, other, problem) => {
-  const file = { rules: groups, other };
-  const { code, out } = await backtest(file);
-  expect([code, out]).toEqual([0, expect.stringMatching(new RegExp(`Warning: .*Skipped a rule.*${problem}`))]);
-  expect((await backtest(file, history, "--strict")).code).toBe(2);
+])("has no verdict for a wrapped rule with %s", async (_, other, problem) => {
+  const { code, out, err } = await backtest({ rules: groups, other });
+  expect([code, out + err]).toEqual([2, expect.stringContaining(problem)]);
 });
 
 it.each([
@@ -80,9 +77,40 @@ it.each([
   expect((await backtest(file)).code).toBe(2);
 });
 
-it("says why it skipped the only rule", async () => {
-  const { code, err } = await backtest([logRule]);
-  expect([code, err]).toEqual([2, expect.stringContaining("Panics isn't PromQL")]);
+it.each([
+  ["doesn't parse", logRule],
+  ["has a misspelled metric", { alert: "Panics", expr: "helthy < 1" }],
+  ["only seems dead", { alert: "Panics", expr: "rate(shop_errors_total[5m]) / rate(shop_requests_total[5m]) > 5" }],
+])("has no verdict until an alert that %s is left out by name", async (_, other) => {
+  const run = (...args: string[]) => backtest([...rules, other], history, ...args);
+  expect(await run()).toMatchObject({
+    code: 2,
+    out: expect.stringMatching(/\nNo verdict.*: --skip Panics\n$/) as string,
+  });
+  expect(JSON.parse((await run("--json")).out)).toMatchObject({ verdict: "unknown" });
+  expect(await run("--skip", "Panics")).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/\nPassed.* Skipped: Panics\.\n$/) as string,
+  });
+  expect(JSON.parse((await run("--slo", "Down", "--json")).out)).toMatchObject({ verdict: "passed" });
+});
+
+it.each(["--skip", "--slo"])("rejects a misspelled name in %s", async (flag) => {
+  const { code, err } = await backtest(rules, history, flag, "Dwon");
+  expect([code, err]).toEqual([2, expect.stringContaining('no SLO or alert "Dwon". Choose one of: Down.')]);
+});
+
+it("has no verdict on a partial response", async () => {
+  const partial = writeTempFile("partial.json", JSON.stringify({ isPartial: true, data: { result } }));
+  expect(await backtest(rules, partial)).toMatchObject({ code: 2, err: expect.stringContaining("partial") as string });
+});
+
+it.each([
+  { apiVersion: "pyrra.dev", kind: "ServiceLevelObjective" },
+  { version: "prometheus/v2", service: "shop", slos: [] },
+])("doesn't pass the rules next to an SLO that it can't read: %j", async (slo) => {
+  const { code, err } = await backtest(rules, history, writeTempFile("slo.yaml", JSON.stringify(slo)));
+  expect([code, err]).toEqual([2, expect.stringMatching(/Use (?:apiVersion|version): /)]);
 });
 
 it("names the kind of a file with other rules", async () => {
@@ -110,12 +138,12 @@ it.each([
 });
 
 it.each([
-  ["errors / requests > 2", [0, 0], /1 of 1 alert/],
-  ["errors / requests > 5", [0, 1], /Warning: Errors: It may never fire.*500% bad events, assuming.*add --strict/s],
-  ["job:errors:ratio > 5", [2, 1], /may never fire/],
-  ["errors / requests > 5 and count(errors) == 0", [1, 1], /✕ Errors can never fire/],
-  ['sum(requests{job="shop"}) / sum(requests) > 5', [1, 1], /500% bad events\./],
-])("doesn't take names as proof that %s can't fire", async (expr, codes, text) => {
+  ["errors / requests > 2", 0, /1 of 1 alert/],
+  ["errors / requests > 5", 2, /\? Errors may never fire.*500% bad events, assuming.*--skip Errors/s],
+  ["job:errors:ratio > 5", 2, /may never fire/],
+  ["errors / requests > 5 and count(errors) == 0", 1, /✕ Errors can never fire/],
+  ['sum(requests{job="shop"}) / sum(requests) > 5', 1, /500% bad events\./],
+])("doesn't take names as proof that %s can't fire", async (expr, expected, text) => {
   const series = Object.entries({ errors: "3", requests: "1" }).map(([name, value]) => ({
     metric: { __name__: name, job: "shop" },
     values: values.map(([time]) => [time, value]),
@@ -123,8 +151,8 @@ it.each([
   const run = (...args: string[]) => backtest([{ alert: "Errors", expr }], writeHistory("ratio.json", series), ...args);
   const { code, out } = await run();
   expect(out).toMatch(text);
-  expect([code, (await run("--strict")).code]).toEqual(codes);
-  expect((await run("--json")).out.includes('"neverFires"')).toBe(codes[1] === 1);
+  expect(code).toBe(expected);
+  expect((await run("--json")).out.includes('"neverFires"')).toBe(expected !== 0);
 });
 
 it("doesn't call an incident missed if an alert that only seems dead lacks its metrics", async () => {

@@ -42,7 +42,18 @@ function backtest(slo: string, from: number, ...args: readonly string[]) {
     "incidents.csv",
     `title,started_at,resolved_at\nErrors,${toIsoTime(from)},${toIsoTime(from + 30)}`,
   );
-  return runFieldbook("slo", "backtest", slo, "--history", writeHistory(twoHosts), "--incidents", incidents, ...args);
+  return runFieldbook(
+    "slo",
+    "backtest",
+    slo,
+    "--history",
+    writeHistory(twoHosts),
+    "--numbers",
+    "counters",
+    "--incidents",
+    incidents,
+    ...args,
+  );
 }
 
 it.each([
@@ -83,7 +94,16 @@ it.each([
   ["default", ["--not-failure", "default"], 0],
 ])("reads the code %s with the options %j", async (value, args, code) => {
   const history = writeHistory({ [`rcode='${value}'`]: steady });
-  const result = await runFieldbook("slo", "backtest", writeSloth('rcode="SERVFAIL"'), "--history", history, ...args);
+  const result = await runFieldbook(
+    "slo",
+    "backtest",
+    writeSloth('rcode="SERVFAIL"'),
+    "--history",
+    history,
+    "--numbers",
+    "counters",
+    ...args,
+  );
   expect(result.code).toBe(code);
   expect(result.out).toContain(code === 0 ? "measured: 100%" : 'add --not-failure "default"');
 });
@@ -100,15 +120,7 @@ it.each([
   ]);
   const history = writeTempFile("rising.csv", [`time,${header}`, ...rows].join("\n"));
   const args = ["slo", "backtest", writeSloth('code="500"'), "--history", history];
-  const { code, out } = await runFieldbook(...args);
-  expect([code, out]).toEqual([2, expect.stringContaining("Add --numbers")]);
-  expect(out).not.toContain("No query uses");
+  const { code, err } = await runFieldbook(...args);
+  expect([code, err]).toEqual([2, expect.stringContaining("--numbers counts")]);
   expect((await runFieldbook(...args, "--numbers", "counts")).out).toContain(counted);
-});
-
-it("names --numbers if a guess leads to impossible counts", async () => {
-  const rows = Array.from({ length: 30 }, (_, minute) => [toIsoTime(minute), 1_000 + minute, 5 * minute]);
-  const history = writeTempFile("rising.csv", ["time,total,errors", ...rows].join("\n"));
-  const { code, out } = await runFieldbook("slo", "backtest", writeSloth('code="500"'), "--history", history);
-  expect([code, out]).toEqual([2, expect.stringContaining("read as counters. Use --numbers")]);
 });

@@ -31,6 +31,7 @@ describe("the commands in docs/guides/slo.md", () => {
     expect(out).toContain("a single failure is enough to fire payments_availability_Page");
     expect(out).toContain("above 1.44% bad in 1h/5m or 0.6% bad in 6h/30m");
     const several = await runFieldbook(...targets!);
+    expect(several.code).toBe(0);
     expect(several.out.match(/^99(\.\d)?% /gm)).toEqual(["99% ", "99.5% ", "99.9% "]);
   });
 
@@ -65,6 +66,7 @@ slos:
     alerting: { name: ShopErrors }
 `,
     );
+  const backtest = ["slo", "backtest", "--numbers", "counters"];
   const rows = Array.from({ length: 600 }, (_, minute) => {
     const time = new Date(Date.UTC(2026, 11, 1) + minute * 60_000).toISOString();
     return `${time},${minute * 100},${Math.max(0, Math.min(minute, 330) - 300) * 50}\n`;
@@ -72,7 +74,7 @@ slos:
   const history = writeTempFile("history.csv", `time,all_total,bad_total\n${rows.join("")}`);
 
   it("reports alerts that can never fire, and exits 1", async () => {
-    const { code, out } = await runFieldbook("slo", "backtest", writeObjective(80), "--history", history);
+    const { code, out } = await runFieldbook(...backtest, writeObjective(80), "--history", history);
     expect(code).toBe(1);
     expect(out).toContain("ShopErrors can never fire: 1h/5m requires more than 288% bad events.");
     expect(out).toMatch(/^ShopErrors +page .* never /m);
@@ -84,8 +86,7 @@ slos:
       "title,started_at,resolved_at,service\nA,2026-12-01 05:00,2026-12-01 05:30,Shop\nB,2026-12-01 01:00,2026-12-01 01:10,\nC,2025-12-01,,other\nD,2025-12-01,2025-12-02,shop\n",
     );
     const { code, out } = await runFieldbook(
-      "slo",
-      "backtest",
+      ...backtest,
       writeObjective(99.9),
       "--history",
       history,
@@ -108,7 +109,7 @@ slos:
     const before = rows.slice(0, 120);
     const after = rows.slice(300);
     const gapped = writeTempFile("gapped.csv", `time,all_total,bad_total\n${before.join("")}${after.join("")}`);
-    const args = ["slo", "backtest", writeObjective(99.9), "--json", "--history"];
+    const args = [...backtest, writeObjective(99.9), "--json", "--history"];
     const { out } = await runFieldbook(...args, gapped);
     const [{ results }] = (
       JSON.parse(out) as {
@@ -117,7 +118,7 @@ slos:
     ).objectives;
     expect(results[0].gaps).toEqual([{ from: "2026-12-01T01:59:00.000Z", to: "2026-12-01T05:00:00.000Z" }]);
     expect(results[0].pagesAMonth).toBeCloseTo((results[0].pages.length * 43_200) / (599 - 181), 6);
-    expect((await runFieldbook("slo", "backtest", writeObjective(99.9), "--history", gapped)).out).toContain(
+    expect((await runFieldbook(...backtest, writeObjective(99.9), "--history", gapped)).out).toContain(
       "No data for 3 hours: 2026",
     );
   });
@@ -138,11 +139,11 @@ slos:
       "known.csv",
       "title,started_at,resolved_at\nFull queue,2026-12-01 05:00,2026-12-01 05:30\n",
     );
-    const args = ["slo", "backtest", rules, "--history", history, "--incidents", incidents];
-    const { code, out } = await runFieldbook(...args, "--strict");
-    expect(code).toBe(1);
+    const args = [...backtest, rules, "--history", history, "--incidents", incidents];
+    const { code, out } = await runFieldbook(...args);
+    expect(code).toBe(2);
     expect(out).toContain("Full queue: ShopErrors, after at most 3 min");
-    expect(out).toContain("Never can never fire: it requires more than 500% bad events");
+    expect(out).toContain("Never may never fire: it requires more than 500% bad events");
     expect(out).toContain("? DiskFull: The query needs disk_free; the history has all_total, bad_total.");
     const [first] = (JSON.parse((await runFieldbook(...args, "--json")).out) as { alerts: object[] }).alerts;
     expect(first).toMatchObject({ name: "ShopErrors", pages: [{ incident: "Full queue" }] });
@@ -154,7 +155,7 @@ slos:
       "pager.csv",
       "title,service_name,started_at\nQueue,Shop API (production),2026-12-01 05:00\n",
     );
-    const args = ["slo", "backtest", writeObjective(99.9), "--history", history, "--incidents", pager];
+    const args = [...backtest, writeObjective(99.9), "--history", history, "--incidents", pager];
     const { out, err } = await runFieldbook(...args);
     expect(out).toContain("possibly Queue");
     expect(err).toContain('add --service-names "Shop API (production)=shop"');
@@ -166,8 +167,7 @@ slos:
     const local = rows.map((row) => row.replace(/T|:00\.000Z/g, " ").replace(" ,", ","));
     const table = writeTempFile("local.csv", `time,all_total,bad_total\n${local.join("")}`);
     const { out } = await runFieldbook(
-      "slo",
-      "backtest",
+      ...backtest,
       writeObjective(99.9),
       "--history",
       table,
@@ -192,7 +192,7 @@ slos:
     [["--history", history, "--prometheus", "new"], /--prometheus takes version 2\.0 or later/],
     [[], /No metrics to backtest against\. Add --history FILE/],
   ])("exits 2 for %j, and explains why", async (options, message) => {
-    const { code, out, err } = await runFieldbook("slo", "backtest", writeObjective(99.9), ...options);
+    const { code, out, err } = await runFieldbook(...backtest, writeObjective(99.9), ...options);
     expect(code).toBe(2);
     expect(out + err).toMatch(message);
   });

@@ -4,14 +4,14 @@ import type { ServiceObjective } from "@fieldbook/slo";
 import type { ThousandsSeparator } from "@fieldbook/operate";
 import type { ExitStatus } from "../../command-line.ts";
 import { writeFile } from "../../files.ts";
-import { numbersHelp } from "../../number-kinds.ts";
+import { notSummedHelp, numbersHelp } from "../../number-kinds.ts";
 import { serviceNamesHelp } from "../../service-names.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { createThousandsOption } from "../../thousands-option.ts";
 import type { BacktestOptions } from "./backtest.ts";
 import type { SelectionOptions } from "./inputs.ts";
-import { resolveHistoryFiles, readTextFiles, readSelectedObjectives, parseRelease } from "./inputs.ts";
+import { resolveHistoryFiles, readTextFiles, selectChecks, parseRelease } from "./inputs.ts";
 import { skipUnreadHelp } from "../../unread-input.ts";
 
 interface RulesOptions extends SelectionOptions {
@@ -38,16 +38,14 @@ export function addSlo(program: Command, terminal: Terminal, exitStatus: ExitSta
     .option("--history <file>", "a file or directory of recorded metrics (repeatable)", collect)
     .option("--incidents <file>", "known incidents, as JSON Lines or a table")
     .option("--service-names <names>", serviceNamesHelp, collect)
+    .option("--skip <name>", "leave out the SLO or alert with this name (repeatable)", collect)
     .option("--numbers <kind>", numbersHelp)
+    .option("--not-summed", notSummedHelp)
     .option("--not-failure <value>", "a label value that only looks like a failure (repeatable)", collect)
     .addOption(createThousandsOption())
     .option("--zone <name>", "time zone for timestamps that have none, such as Europe/Berlin", "UTC")
     .option("--prometheus <version>", "evaluate queries as this Prometheus version would", "3.0")
     .option("--skip-unread", skipUnreadHelp)
-    .option(
-      "--strict",
-      "fail on an alert that only seems dead from its metrics' names, a rule that doesn't parse, a label that may keep an alert pending, a blank cell that may hide failures, or a drop that may not be a counter's reset",
-    )
     .option("--json", "print the results as JSON")
     .action(async (files: readonly string[], options: BacktestOptions) => {
       const { runBacktest } = await import("./backtest.ts");
@@ -70,9 +68,11 @@ async function runRules(files: readonly string[], options: RulesOptions, termina
   if ((options.objective ?? []).length > 1)
     throw new UserError("Rules have a single target. Pass --objective only once.");
   const { objectiveRules } = await import("@fieldbook/slo");
-  const { assertHasQueries } = await import("@fieldbook/operate");
+  const { assertHasQueries, readObjectives } = await import("@fieldbook/operate");
   const warn = (warning: string): void => terminal.err(`Warning: ${warning}\n`);
-  const objectives = (await readSelectedObjectives(readTextFiles(files), options, false, warn)).flat();
+  const objectives = (
+    await selectChecks(readObjectives(readTextFiles(files), false, warn), [], options)
+  ).objectives.flat();
   assertHasQueries(objectives);
   const text = objectiveRules(objectives);
   if (options.check !== undefined) await writeCheck(objectives, options, options.check, warn);

@@ -21,6 +21,8 @@ function backtest(spec: unknown, step = 60, errorsPerSecond = 5) {
     writeTempFile("slo.yaml", JSON.stringify(spec)),
     "--history",
     history,
+    "--numbers",
+    "counters",
     "--incidents",
     incidents,
   );

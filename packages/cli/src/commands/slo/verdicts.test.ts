@@ -187,7 +187,15 @@ describe("an SLO", () => {
 
   it("counts time slices in a table of totals and errors", async () => {
     const metrics = writeTable("total,errors", (minute) => `1000,${minute > 60 && minute <= 120 ? 20 : 0}`);
-    const { code, out } = await runFieldbook("slo", "backtest", timeslices, "--history", metrics);
+    const { code, out } = await runFieldbook(
+      "slo",
+      "backtest",
+      timeslices,
+      "--history",
+      metrics,
+      "--numbers",
+      "counts",
+    );
     expect(code).toBe(1);
     expect(out).toMatch(/measured: 75%/);
     expect(out).toMatch(/Pages +1 /);
@@ -195,7 +203,7 @@ describe("an SLO", () => {
 
   it.each([0, 1, 2, 3, 4])("counts every row of a table in its time slice: errors in minute %i", async (offset) => {
     const metrics = writeTable("total,errors", (minute) => `1000,${minute % 10 === offset ? 500 : 0}`);
-    const { out } = await runFieldbook("slo", "backtest", timeslices, "--history", metrics);
+    const { out } = await runFieldbook("slo", "backtest", timeslices, "--history", metrics, "--numbers", "counts");
     expect(out).toMatch(/measured: (?:4[89]|5[012])[.%]/);
     expect(out).toMatch(/Pages +1 /);
   });
@@ -203,7 +211,9 @@ describe("an SLO", () => {
   it("counts one-minute time slices in a table with one row per minute", async () => {
     const slo = writeTempFile("minutes.yaml", readFileSync(timeslices, "utf8").replace('"5m"', '"1m"'));
     const metrics = writeTable("total,errors", (minute) => `1000,${minute % 4 === 2 ? 500 : 0}`);
-    expect((await runFieldbook("slo", "backtest", slo, "--history", metrics)).out).toMatch(/measured: 7[45][.%]/);
+    expect((await runFieldbook("slo", "backtest", slo, "--history", metrics, "--numbers", "counts")).out).toMatch(
+      /measured: 7[45][.%]/,
+    );
   });
 
   it("counts the time slices before the error counter first appears", async () => {
@@ -211,11 +221,13 @@ describe("an SLO", () => {
       "all_total,bad_total",
       (minute) => `${minute * 1_000},${minute < 180 ? "" : (minute - 180) * 20}`,
     );
-    expect((await runFieldbook("slo", "backtest", timeslices, "--history", metrics)).out).toMatch(/measured: 7\d%/);
+    expect(
+      (await runFieldbook("slo", "backtest", timeslices, "--history", metrics, "--numbers", "counters")).out,
+    ).toMatch(/measured: 7\d%/);
   });
 
   it.each([
-    ["total,errors", "1000,", 0, "errors is empty, so it's counted as zero"],
+    ["total,errors", "1000,", 2, "240 with no number"],
     ["total,errors,over_500ms,failovers", "1000,0,50,1", 0, "2 ignored"],
     ["total,errors,last_error", "1000,0,disk full", 0, "ignored (last_error)"],
     ["total,errors,timeouts", "1000,0,50", 2, "1 unread but showing failures (timeouts)"],
@@ -229,6 +241,8 @@ describe("an SLO", () => {
       writeSlothSpec(errors),
       "--history",
       writeTable(header, () => row),
+      "--numbers",
+      "counts",
     );
     expect([code, out + err]).toEqual([exitCode, expect.stringContaining(message)]);
   });

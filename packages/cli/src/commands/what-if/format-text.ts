@@ -1,11 +1,18 @@
 import { toPrintable } from "@fieldbook/kernel/printable";
+import type { ToolVerdict } from "@fieldbook/kernel/verdict";
 import { formatAccount } from "@fieldbook/schema/internal";
 import type { WhatIf } from "@fieldbook/load";
 import { wrapText } from "@fieldbook/operate";
 import { basename } from "node:path";
-import { describeNumberKind } from "../../number-kinds.ts";
 import type { Scenario } from "./sentences.ts";
-import { formatPrediction, formatAccuracy, formatCaveat, formatRate, formatSuccess } from "./sentences.ts";
+import {
+  formatLatencyPrediction,
+  formatPrediction,
+  formatAccuracy,
+  formatCaveat,
+  formatRate,
+  formatSuccess,
+} from "./sentences.ts";
 
 const formatParagraph = (text: string): string => `${wrapText(text, 100).join("\n")}\n`;
 
@@ -13,27 +20,39 @@ const formatParagraph = (text: string): string => `${wrapText(text, 100).join("\
 const roughError = 0.12;
 
 /** The objective only counts as met if the whole predicted range meets it. */
-export function getVerdict({ answer: conclusion }: WhatIf, objective: number): "met" | "missed" | "unknown" {
-  if (conclusion === undefined) return "unknown";
-  if (conclusion.after.collapses > 0 || conclusion.isWide || conclusion.after.success.mean < objective) return "missed";
-  return conclusion.least >= objective ? "met" : "unknown";
+export function getVerdict(
+  { answer: conclusion }: WhatIf,
+  { objective, hasOutcomes }: Pick<Scenario, "objective" | "hasOutcomes">,
+): ToolVerdict {
+  if (conclusion === undefined || !hasOutcomes) return "unknown";
+  if (conclusion.after.collapses > 0 || conclusion.after.success.mean < objective) return "failed";
+  return conclusion.least >= objective && !conclusion.isWide ? "passed" : "unknown";
+}
+
+const noOutcomes =
+  "The history doesn't say which requests failed. Add an errors column or each request's status, or name an existing column with --column NAME=errors or --column NAME=status.";
+
+/** Returns the report's last line. */
+function summarize(result: WhatIf, scenario: Scenario): string {
+  const verdict = getVerdict(result, scenario);
+  const objective = formatSuccess(scenario.objective);
+  if (verdict === "passed") return `Passed: the model meets the objective of ${objective}.`;
+  if (verdict === "failed") return `Failed: the model can miss the objective of ${objective}.`;
+  if (!scenario.hasOutcomes) return `No verdict. ${noOutcomes}`;
+  if (result.answer === undefined) return 'No verdict. To get one, follow the advice after "No prediction" above.';
+  return `No verdict. The predicted range is too wide to compare with ${objective}. Narrow it with --servers, --timeout, and --attempts, or try another --load.`;
 }
 
 /** A predicted success rate this far below today's means that the service is overloaded. */
 const overloadDrop = 0.02;
 
 /** Returns the caveats that come with a prediction. */
-function formatCaveats(result: WhatIf, { load, objective, countsAttempts }: Scenario): readonly string[] {
+function formatCaveats(result: WhatIf, { load, countsAttempts, hasOutcomes }: Scenario): readonly string[] {
   const { recorded, calibrated, check, answer: conclusion } = result;
   if (conclusion === undefined) return [];
   const requested = recorded.busiest * load;
   return [
-    ...(getVerdict(result, objective) === "unknown"
-      ? [
-          `The predicted range includes ${formatSuccess(objective)}, so it's unknown whether the objective would be met.`,
-        ]
-      : []),
-    ...(conclusion.after.success.mean < recorded.success - overloadDrop
+    ...(hasOutcomes && conclusion.after.success.mean < recorded.success - overloadDrop
       ? [
           `${calibrated!.attempts > 1 ? "The service would be overloaded" : "Peak load would be near or above capacity"}, and the real success rate could be well below the predicted range: the model doesn't carry a backlog over from the peak into the hours after it.`,
         ]
@@ -57,31 +76,24 @@ function formatCaveats(result: WhatIf, { load, objective, countsAttempts }: Scen
   ];
 }
 
-const counterQuestion =
-  "Are the request counts cumulative? They keep rising, as both a counter and a ramped load do, and reading them as a counter gave no prediction. Add --numbers counts if each row counts its own requests, --numbers rates if they're per second, or --numbers counters.";
-
-/** If a guess that the values are counters leads nowhere, the guess is the likeliest reason. */
-const doubtsCounters = ({ answer }: WhatIf, { numbers, areNumbersGuessed }: Scenario): boolean =>
-  answer === undefined && numbers === "counters" && areNumbersGuessed === true;
-
 export function formatText(result: WhatIf, scenario: Scenario): string {
-  if (doubtsCounters(result, scenario)) return formatParagraph(`No prediction. ${counterQuestion}`);
   const { recorded, check, doubts: modelCaveats } = result;
   const minutes = Math.round(recorded.minutes).toLocaleString("en");
-  const successNote = Number.isNaN(recorded.success) ? "" : `, ${formatSuccess(recorded.success)} successful`;
+  const successNote =
+    Number.isNaN(recorded.success) || !scenario.hasOutcomes ? "" : `, ${formatSuccess(recorded.success)} successful`;
   const heading = `${scenario.name}: ${minutes} ${minutes === "1" ? "minute" : "minutes"}, ${formatRate(recorded.quietest)} to ${formatRate(recorded.busiest)}${successNote}\n`;
   const conclusion =
     modelCaveats.length > 0
       ? `No prediction. ${modelCaveats.map((caveat) => formatCaveat(caveat, result, scenario)).join(" ")}`
-      : formatPrediction(result, scenario);
-  const accuracy = check === undefined ? [] : [formatAccuracy(check, recorded)];
+      : (scenario.hasOutcomes ? formatPrediction : formatLatencyPrediction)(result, scenario);
+  const accuracy = check === undefined || !scenario.hasOutcomes ? [] : [formatAccuracy(check, recorded)];
   const all = [
     conclusion,
     ...accuracy,
     formatCaveats(result, scenario).join(" "),
-    scenario.numbers === undefined ? "" : describeNumberKind(scenario.numbers),
     `Input: ${scenario.input.map(formatAccount).join(" ")}`,
     ...scenario.warnings.map((warning) => `Warning: ${warning}`),
+    summarize(result, scenario),
   ].filter((text) => text !== "");
   return [heading, ...all.map(formatParagraph)].join("\n");
 }
@@ -93,7 +105,8 @@ export function formatGraphFile(result: WhatIf, scenario: Scenario, files: reado
   const headerLines = [
     `Generated by fieldbook whatif from ${minutes} minutes of ${files.map((file) => basename(file)).join(", ")}.`,
     ...modelCaveats.map((caveat) => `Don't rely on this model: ${formatCaveat(caveat, result, scenario)}`),
-    ...(check === undefined ? [] : [formatAccuracy(check, recorded)]),
+    ...(scenario.hasOutcomes ? [] : [`Don't rely on this model: ${noOutcomes}`]),
+    ...(check === undefined || !scenario.hasOutcomes ? [] : [formatAccuracy(check, recorded)]),
     "Edit any values that you know. To try a different load, run:",
   ];
   const rate = Number((recorded.busiest * scenario.load).toPrecision(3));
@@ -113,11 +126,11 @@ export function formatJson(result: WhatIf, scenario: Scenario): string {
     change,
     numbers: scenario.numbers,
     input: scenario.input,
-    recorded,
-    check,
+    recorded: scenario.hasOutcomes ? recorded : { ...recorded, success: null },
+    check: scenario.hasOutcomes ? check : undefined,
     doubts: modelCaveats.map((caveat) => ({ ...caveat, says: formatCaveat(caveat, result, scenario) })),
     answer:
-      conclusion === undefined
+      conclusion === undefined || !scenario.hasOutcomes
         ? null
         : {
             success: conclusion.after.success.mean,
@@ -133,12 +146,9 @@ export function formatJson(result: WhatIf, scenario: Scenario): string {
               keepsObjective,
             })),
           },
-    verdict: getVerdict(result, objective),
-    warnings: [
-      ...(doubtsCounters(result, scenario) ? [counterQuestion] : []),
-      ...scenario.warnings,
-      ...formatCaveats(result, scenario),
-    ],
+    verdict: getVerdict(result, scenario),
+    summary: summarize(result, scenario),
+    warnings: [...scenario.warnings, ...formatCaveats(result, scenario)],
     graph: calibrated?.text,
   };
   return `${JSON.stringify(data, (_, value: unknown) => (value === Infinity ? "Infinity" : value), 2)}\n`;

@@ -9,6 +9,7 @@ export interface WhatIfOptions extends UnreadOptions {
   readonly history: readonly string[];
   readonly thousands?: ThousandsSeparator;
   readonly numbers?: string;
+  readonly notSummed?: true;
   readonly column?: readonly string[];
   readonly load: string;
   readonly retries?: string;

@@ -13,6 +13,7 @@ it.each([
     load: 1.3,
     objective: 0.999,
     change: {},
+    hasOutcomes: true,
     countsAttempts: false,
     instances: 1,
     input: [],

@@ -14,9 +14,10 @@ export interface Scenario {
   /** Whether the history counts attempts as well as requests. */
   readonly countsAttempts: boolean;
   readonly instances: number | undefined;
-  /** How a table's request counts were read, and whether that was detected rather than stated. */
+  /** How a table's request counts were read. */
   readonly numbers?: NumberKind | undefined;
-  readonly areNumbersGuessed?: boolean;
+  /** Whether the history says which requests failed. */
+  readonly hasOutcomes: boolean;
   readonly input: readonly Account[];
   /** Everything that was ignored or assumed while reading the history. */
   readonly warnings: readonly string[];
@@ -131,6 +132,14 @@ const joinList = (texts: readonly string[], conjunction: string): string =>
   texts.length < 2
     ? (texts[0] ?? "")
     : `${texts.slice(0, -1).join(", ")}${texts.length > 2 ? "," : ""} ${conjunction} ${texts.at(-1)!}`;
+
+/** Describes the predicted latency, for a history that can't support a success rate. */
+export function formatLatencyPrediction({ recorded, answer }: WhatIf, scenario: Scenario): string {
+  const { after, slowBefore } = answer!;
+  if (after.collapses > 0 || !(after.slow.mean > 0 && slowBefore > 0))
+    return `With ${formatScenario(scenario)}, peak load could exceed the service's capacity.`;
+  return `Only latency can be predicted: with ${formatScenario(scenario)}, the model's ${formatPercentile(recorded.share)} at peak load goes from ${formatTime(slowBefore)} to ${formatTime(after.slow.mean)} (recorded: ${formatTime(recorded.slow)}).`;
+}
 
 /** Describes the predicted change, and the mitigations that meet the SLO. */
 export function formatPrediction({ recorded, calibrated, answer }: WhatIf, scenario: Scenario): string {

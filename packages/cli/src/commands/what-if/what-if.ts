@@ -1,16 +1,17 @@
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import type { WhatIf } from "@fieldbook/load";
 import type { Command } from "commander";
 import { basename } from "node:path";
 import type { ExitStatus } from "../../command-line.ts";
 import { readInputFile, assertWritable, writeFile } from "../../files.ts";
-import { numbersHelp, parseNumberKind } from "../../number-kinds.ts";
+import { notSummedHelp, numbersHelp, parseNumberKind } from "../../number-kinds.ts";
 import { parseInteger } from "../../numbers.ts";
 import type { Terminal } from "../../terminal.ts";
 import { createProgressLine, UserError } from "../../terminal.ts";
 import { createThousandsOption } from "../../thousands-option.ts";
 import type { WhatIfOptions } from "./options.ts";
 import { parseChange, parseColumnRole, parseLoad, parseObjective, parseTimeout } from "./options.ts";
-import { assertResolved, skipUnreadHelp } from "../../unread-input.ts";
+import { assertResolved, listBlankHints, skipUnreadHelp } from "../../unread-input.ts";
 
 /** Registers `fieldbook whatif`, which predicts how a service would handle more load. */
 export function addWhatIf(program: Command, terminal: Terminal, exitStatus: ExitStatus): void {
@@ -21,6 +22,7 @@ export function addWhatIf(program: Command, terminal: Terminal, exitStatus: Exit
       "at least two hours of traffic: Prometheus, OpenMetrics, a table, or request logs (up to 500 MB per file)",
     )
     .option("--numbers <kind>", numbersHelp)
+    .option("--not-summed", notSummedHelp)
     .option(
       "--column <name=role>",
       "a column's role, such as hits=requests, slow=p95_ms, or retries=ignore (repeatable)",
@@ -61,13 +63,17 @@ async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitS
   const servers = options.servers === undefined ? undefined : parseInteger("--servers", options.servers, 1, 1_000_000);
   const attempts = options.attempts === undefined ? undefined : parseInteger("--attempts", options.attempts, 1, 20);
   if (options.output !== undefined) assertWritable(options.output, options.force === true);
-  const [{ readTraffic }, { applyColumnRoles }, { whatIf }, { getVerdict, formatGraphFile, formatJson, formatText }] =
-    await Promise.all([
-      import("@fieldbook/operate"),
-      import("@fieldbook/operate/internal"),
-      import("@fieldbook/load"),
-      import("./format-text.ts"),
-    ]);
+  const [
+    { readTraffic },
+    { applyColumnRoles, assertNotSummed },
+    { whatIf },
+    { getVerdict, formatGraphFile, formatJson, formatText },
+  ] = await Promise.all([
+    import("@fieldbook/operate"),
+    import("@fieldbook/operate/internal"),
+    import("@fieldbook/load"),
+    import("./format-text.ts"),
+  ]);
   const warnings = new Set<string>();
   const files = options.history.map((path) => ({
     path,
@@ -76,8 +82,10 @@ async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitS
   }));
   const traffic = readTraffic(applyColumnRoles(files, roles), (warning) => void warnings.add(warning), numbers);
   assertResolved(traffic.input, options, [
+    ...listBlankHints(traffic.input),
     "Put each request's result in a column or label named status, or failure counts in a column named errors. Use --column NAME=ROLE to say which one it is.",
   ]);
+  if (options.notSummed !== true) assertNotSummed(traffic.counters);
   const { min, max } = traffic.instances ?? {};
   if (min !== max) {
     throw new UserError(
@@ -100,12 +108,12 @@ async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitS
     countsAttempts: traffic.countsAttempts,
     instances,
     numbers: traffic.numbers,
-    areNumbersGuessed: numbers === undefined,
+    hasOutcomes: traffic.hasOutcomes,
     input: traffic.input,
     warnings: [...warnings],
   };
   terminal.out(options.json === true ? formatJson(prediction, scenario) : formatText(prediction, scenario));
-  exitStatus.code = ({ met: 0, missed: 1, unknown: 2 } as const)[getVerdict(prediction, objective)];
+  exitStatus.code = toExitCode(getVerdict(prediction, scenario));
   if (options.output === undefined) return;
   if (prediction.calibrated === undefined) {
     terminal.err(`${options.output} wasn't written, because there isn't enough data to fit a graph.\n`);
