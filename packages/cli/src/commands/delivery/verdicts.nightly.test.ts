@@ -269,7 +269,9 @@ describe("the input summary", () => {
       ["1.2.0", 4],
     ] as const)
       execFileSync("git", ["-C", repo, "update-ref", `refs/tags/${tag}`, hashes[commit]!]);
-    expect((await runFieldbook("delivery", "--repo", repo)).out).toContain("4 tags: 3 deployed, 1 pre-release");
+    expect((await runFieldbook("delivery", "--repo", repo, "--tags", "1.*")).out).toContain(
+      "4 tags: 3 deployed, 1 pre-release",
+    );
   });
 });
 
