@@ -1,5 +1,4 @@
 // Applies the rules in checks/ to a finished run, and makes the extra runs that some of them need as evidence.
-import { NoVerdict } from "../backend.ts";
 import type { Trap } from "../backend.ts";
 import { isRace } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
@@ -17,6 +16,7 @@ import { inheritAllKeys, inheritKeys } from "../released/former-keys.ts";
 import { isSuccess } from "../responses.ts";
 import { sendCopies } from "./case.ts";
 import type { Subject } from "./case.ts";
+import { UncomparedWrite } from "./remarks.ts";
 import type { Service } from "./service.ts";
 
 /** The clean runs for a race, from the cheapest to the most reliable. The later ones are only made after an alarm. */
@@ -81,7 +81,9 @@ export async function judgeKill(subject: Subject, run: FaultRun, control: Effect
     (table) => tables.includes(table) && service.normalizer.listChangedTables(once.effect).includes(table),
   );
   if (alarms.length === 0 && hidden.length > 0)
-    throw new NoVerdict(`its writes to ${hidden.join(", ")} can't be compared, because any restart changes them.`);
+    throw new UncomparedWrite(
+      `its writes to ${hidden.join(", ")} can't be compared, because any restart changes them. Disable that startup job, or add --ignore TABLE.COLUMN for each column it updates.`,
+    );
   return alarms.map(reviewIfStillLocked);
 }
 

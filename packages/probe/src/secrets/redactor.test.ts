@@ -31,6 +31,7 @@ it.each([
   ["KEY=made-up-key-0123456789", 'api_key="made-up-key-0123456789"', 'api_key="$KEY"'],
   ["KEY=made-up-key-0123456789", '"made-up... and ...-key-0123456789"', '"$KEY... and ...$KEY"'],
   ["export PIN='4821' # The door.", "pin 4821, total 148210", "pin $PIN, total 148210"],
+  ["WORD=swordfish", "<Buffer 73 77 6f 72 64 66 69 73 68>", "<Buffer $WORD>"],
   ["WORD=swordfish", "got swordfish\\nswordfish", "got $WORD\\n$WORD"],
   ["WORD=abc#defghijk", "abc#defghijk", "$WORD"],
   ["WORD=first-one\nWORD=second-one", "first-one second-one", "$WORD $WORD"],

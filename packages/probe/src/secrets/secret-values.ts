@@ -110,5 +110,7 @@ export function listEncodedForms(value: string): string[] {
     encodeURIComponent(text),
     text.replaceAll("+", "-").replaceAll("/", "_"),
   ]);
-  return [...new Set([bytes.toString("hex"), ...variants])].filter((text) => text.length >= 6);
+  const hex = bytes.toString("hex");
+  // Node logs a Buffer with a space between its bytes.
+  return [...new Set([hex, hex.replaceAll(/..(?!$)/g, "$& "), ...variants])].filter((text) => text.length >= 6);
 }

@@ -210,7 +210,7 @@ async function run(
     isQuick: options.quick === true && options.case === undefined,
   });
   const early = new probe.Redactor(steps, backend.settings);
-  const inferred = backend.inferred.map(early.hideInName);
+  const inferred = backend.inferred.map((line) => early.hideInText(line));
   if (inferred.length > 0) terminal.err(`${inferred.join("\n")}\n\n`);
   const announce = probe.createAnnouncer();
   const listNews = (partial: probe.Result): string =>
