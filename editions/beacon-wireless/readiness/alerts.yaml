@@ -7,6 +7,8 @@ groups:
         labels:
           severity: page
           service: config
+        annotations:
+          runbook_url: https://wiki.beacon.example/runbooks/config
       - alert: GatewayErrorBudgetBurn
         expr: job:errors:ratio_rate1h{service="gateway"} > 14.4 * 0.001
         labels:

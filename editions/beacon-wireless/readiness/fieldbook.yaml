@@ -21,6 +21,7 @@ files:
   - catalogue.yaml
   - alerts.yaml
   - objectives.yaml
+  - manifests.yaml
 
 items:
   - drop: capacity-is-written-down

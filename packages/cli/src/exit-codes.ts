@@ -52,7 +52,11 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
     1: "failed; with --in, the command failed",
     2: "no verdict, invalid input, or an internal error",
   },
-  ready: { ...defaultCodes, 0: "no item failed or expired", 1: "an item failed or expired" },
+  ready: {
+    0: "every item passed or is waived",
+    1: "an item failed or expired",
+    2: "an item is unknown, invalid input, or an internal error",
+  },
   "slo backtest": { 0: "no problems found", 1: "found a problem, such as a missed incident", 2: unknown },
   simulate: {
     0: "success",

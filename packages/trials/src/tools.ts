@@ -41,6 +41,7 @@ const tools = {
   },
   git: { command: ["git", "--version"], title: "Git", install: "it with your package manager" },
   go: { command: ["go", "version"], title: "Go", install: "it from https://go.dev/dl/" },
+  helm: { command: ["helm", "version"], title: "Helm", install: "the kubernetes-helm package from conda-forge" },
   k6: { command: ["k6", "version"], title: "k6", install: "the k6 package from conda-forge" },
   kafka: {
     command: ["kafka-topics.sh", "--version"],
@@ -52,6 +53,11 @@ const tools = {
     alsoNeeds: "etcd",
     title: "Kubernetes",
     install: "the kubernetes-server, kubernetes-client, and etcd packages from conda-forge",
+  },
+  kustomize: {
+    command: ["kustomize", "version"],
+    title: "Kustomize",
+    install: "the kustomize package from conda-forge",
   },
   mtail: { command: ["mtail", "--version"], title: "mtail", install: "the mtail package from Debian" },
   nginx: { command: ["nginx", "-v"], title: "nginx", install: "the nginx-light package from Debian" },

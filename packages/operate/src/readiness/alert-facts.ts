@@ -122,14 +122,13 @@ function extractRuleGroupFacts(groups: unknown, keys: Keys, locate: Locate): Doc
     );
     if (runbook === undefined) return [alert];
     return [
-      alert,
+      { ...alert, hasRunbook: true },
       {
         kind: "runbook",
         service: "",
         appliesTo,
         isMet: true,
         value: `alert ${value} links a runbook`,
-        alert: value,
         location,
       },
     ];

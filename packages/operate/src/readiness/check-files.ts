@@ -65,7 +65,8 @@ function formatThreshold({ limit, isAssumed }: Fact): string {
 function checkOwner(service: Service, facts: readonly Fact[]): CheckResult {
   const owners = listOwners(service, facts);
   const [first, second] = owners;
-  if (first === undefined) return toResult("unknown", "no file names an owner");
+  if (first === undefined)
+    return toResult("unknown", "no file names an owner; add owner: to the service in fieldbook.yaml");
   if (second === undefined) return toResult("passed", `${first.name} owns it`, { place: first.location });
   const ownerList = owners.map(({ name, location }) => `${name} (${formatLocation(location)})`).join(" and ");
   return toResult("failed", `it has ${owners.length} owners: ${ownerList}; name only one`, { place: second.location });
@@ -85,7 +86,7 @@ function checkExpiry(matching: readonly Fact[], now: Timestamp): CheckResult {
 
 const ruleNames = { alert: "alerting rule", objective: "SLO" } as const;
 
-/** Passes if the service has an alert that can fire, or an SLO. */
+/** Passes if the service has an SLO, or has alerts and nothing suggests that one of them can never fire. */
 function checkRules(
   kind: "alert" | "objective",
   matching: readonly Fact[],
@@ -94,18 +95,22 @@ function checkRules(
   const deployed = matching.filter(({ caveat }) => caveat === undefined);
   const canFire = deployed.filter(({ neverFires, mayNeverFire }) => (neverFires ?? mayNeverFire) === undefined);
   const suspect = deployed.find(({ mayNeverFire }) => mayNeverFire !== undefined);
-  const warning = suspect && `${suspect.value} may never fire: ${suspect.mayNeverFire!}`;
   const dead = deployed.find(({ neverFires }) => neverFires !== undefined);
+  const describeDead = ({ value, neverFires }: Fact): string =>
+    `${ruleNames[kind]} ${value} can never fire: ${neverFires!}`;
+  if (suspect !== undefined) {
+    const message = `${ruleNames[kind]} ${suspect.value} may never fire: ${suspect.mayNeverFire!}`;
+    return toResult("unknown", message, { place: suspect.location });
+  }
   const [first] = canFire;
   if (first !== undefined) {
+    // The other alerts may or may not cover what the dead one was meant to catch.
+    if (dead !== undefined) return toResult("unknown", describeDead(dead), { place: dead.location });
     const more = canFire.length === 1 ? "" : `, and ${canFire.length - 1} more`;
-    const deadNote = dead === undefined ? "" : `; ${dead.value} can never fire: ${dead.neverFires!}`;
-    const notes = warning === undefined ? deadNote : `${deadNote}; ${warning}`;
-    return toResult("passed", `${ruleNames[kind]} ${first.value}${formatThreshold(first)}${more}${notes}`, {
+    return toResult("passed", `${ruleNames[kind]} ${first.value}${formatThreshold(first)}${more}`, {
       place: first.location,
     });
   }
-  if (suspect !== undefined) return toResult("unknown", `${ruleNames[kind]} ${warning!}`, { place: suspect.location });
   const unused = matching.find(
     ({ caveat, neverFires }) => caveat !== undefined && (dead === undefined || neverFires === undefined),
   );
@@ -114,8 +119,8 @@ function checkRules(
       place: unused.location,
     });
   if (dead !== undefined) {
-    const message = `${ruleNames[kind]} ${dead.value} can never fire: ${dead.neverFires!}`;
-    return toResult("failed", message, { place: dead.location });
+    const mayHaveOthers = unmatched.some(({ isUnrendered }) => isUnrendered === true);
+    return toResult(mayHaveOthers ? "unknown" : "failed", describeDead(dead), { place: dead.location });
   }
   if (!coveredKinds.has(kind)) return toResult("unknown", `no file has an ${ruleNames[kind]}`);
   const others = unmatched.filter((fact) => fact.kind === kind);
@@ -141,16 +146,12 @@ const outweighs = (met: Fact, unmet: Fact): boolean => (met.precedence ?? 0) > (
 
 /** Passes only if every alert links a runbook. */
 function checkRunbook(matching: readonly Fact[], { facts: serviceFacts }: ServiceFiles): CheckResult {
+  const unrendered = matching.find(({ isUnrendered }) => isUnrendered === true);
+  if (unrendered !== undefined) return toResult("unknown", unrendered.value, { place: unrendered.location });
   const first = matching.find(({ caveat }) => caveat === undefined);
   if (first === undefined) return toResult("unknown", matching[0]?.caveat ?? "no runbook was found");
   const alerts = serviceFacts.filter(({ kind }) => kind === "alert");
-  const missing = alerts.find(
-    (alert) =>
-      !matching.some(
-        (runbook) =>
-          runbook.alert === alert.value && formatLocation(runbook.location) === formatLocation(alert.location),
-      ),
-  );
+  const missing = alerts.find(({ hasRunbook }) => hasRunbook !== true);
   if (missing === undefined) return toResult("passed", first.value, { place: first.location });
   return toResult(
     "unknown",

@@ -97,8 +97,9 @@ describe("files", () => {
     const signOff = { item: "alerts-raised", result: "passed", at: "2026-12-01", by: "Web" };
     expect(check([signOff], { files: [buildRules("shop")] })["alerts-raised"]).toMatch(/^passed/);
     expect(check([], { files: [buildRules("other")] })["alerts-raised"]).toBe(
-      "unknown: no evidence is recorded; no alerting rule names this service; 1 doesn't match any listed service, such as Slow",
+      "unknown: no alerting rule names this service; 1 doesn't match any listed service, such as Slow",
     );
+    expect(check([signOff])["alerts-raised"]).toMatch(/^unknown: no file has an alerting rule; the sign-off doesn't/);
     const twoServices = `${yaml}  orders:\n`;
     expect(check([signOff], { files: [buildRules("orders")], declaration: twoServices })["alerts-raised"]).toBe(
       'failed: no alerting rule has this service in its "service" label',
@@ -140,14 +141,14 @@ groups: [{ rules: [{ title: Slow, data: [{ model: { expr: 'errors{service_name="
     expect(check([signOff], { files: [buildBurnRateRules(0.001)] })["alerts-raised"]).toBe(
       "passed: Web, 2026-12-01; alerting rule Slow fires above 14.4 errors per 1,000 requests over 1h (inferred from metric names)",
     );
-    expect(check([signOff], { files: [buildBurnRateRules(0.1)] })["alerts-raised"]).toMatch(/^passed/);
+    expect(check([signOff], { files: [buildBurnRateRules(0.1)] })["alerts-raised"]).toMatch(/^unknown/);
     expect(check([], { files: [buildBurnRateRules(0.1)] })["alerts-raised"]).toMatch(
       /^unknown: .*Slow may never fire: it requires more errors than there are requests, assuming that/,
     );
     const both = check([signOff], {
       files: [buildBurnRateRules(0.1).replace("Slow", "Dead"), buildBurnRateRules(0.001)],
     })["alerts-raised"];
-    expect(both).toMatch(/^passed.*; Dead may never fire: .*, assuming that/);
+    expect(both).toMatch(/^unknown: .* Dead may never fire: .*, assuming that/);
   });
 
   it.each([

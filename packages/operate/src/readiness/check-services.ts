@@ -2,6 +2,7 @@ import type { CheckResult, Peer } from "./check-files.ts";
 import { toResult, checkFiles, listOwners } from "./check-files.ts";
 import type { Declaration } from "./declaration.ts";
 import type { Fact } from "./fact.ts";
+import { isSetting } from "./fact.ts";
 import type { ItemResult } from "./item-result.ts";
 import type { FactKind, Item } from "./item.ts";
 import type { Timestamp } from "../input/timestamp.ts";
@@ -59,19 +60,8 @@ function waive(result: CheckResult, waivers: readonly WaiverRecord[], now: Times
   });
 }
 
-/** Treats an alert as dead if its metrics' names suggest that it is. */
-const trustNames = ({ mayNeverFire, ...fact }: Fact): Fact => ({
-  ...fact,
-  neverFires: fact.neverFires ?? mayNeverFire,
-});
-
 /** Checks every service against its checklist items as of `now`. This is a pure function. */
-export function checkServices(
-  declaration: Declaration,
-  evidence: Evidence,
-  now: Timestamp,
-  { isStrict = false } = {},
-): readonly ServiceReport[] {
+export function checkServices(declaration: Declaration, evidence: Evidence, now: Timestamp): readonly ServiceReport[] {
   const groupByService = <Kind extends { readonly service: string }>(
     items: readonly Kind[],
   ): ReadonlyMap<string, Kind[]> => Map.groupBy(items, ({ service }) => service.toLowerCase());
@@ -79,9 +69,7 @@ export function checkServices(
   const records = groupByService(evidence.records);
   const names = declaration.services.map(({ name }) => name);
   const declared = new Set(names.map((name) => name.toLowerCase()));
-  const shared = evidence.facts
-    .filter(({ appliesTo }) => appliesTo !== undefined)
-    .map((fact) => (isStrict ? trustNames(fact) : fact));
+  const shared = evidence.facts.filter(({ appliesTo }) => appliesTo !== undefined);
   const unmatched = shared.filter(({ appliesTo }) => !names.some((name) => appliesTo!(name, names)));
   const [selectors, pods] = [evidence.facts.filter(isSelector), evidence.facts.filter(hasPodTemplate)];
   const findPeers = (manifests: readonly PodFact[]): readonly Peer[] =>
@@ -117,7 +105,7 @@ export function checkServices(
       const result = withHint(
         item,
         serviceFacts,
-        combineEvidence(item, checkServiceFiles, () => checkSignOffs(item, signOffs, now)),
+        combineEvidence(item, serviceFacts, checkServiceFiles, checkSignOffs(item, signOffs, now)),
       );
       return {
         item,
@@ -145,31 +133,48 @@ function withHint({ hintedBy }: Item, serviceFacts: readonly Fact[], result: Che
   return hint === undefined ? result : { ...result, says: `${result.says}; ${hint.value}`, place: hint.location };
 }
 
+/** Files can show that a service has one of these, but never that it lacks one. */
+const kindsThatNeverFail: ReadonlySet<FactKind> = new Set(["tests", "runbook", "backup"]);
+
+/**
+ * Decides whether a sign-off can pass an item that the files leave unknown. It can explain a manifest, such as one whose
+ * limit comes from a LimitRange. It can't replace a missing file, or deleting a manifest that fails would pass its item.
+ * The exception is an item with `validDays`, which declares that a sign-off is evidence too.
+ */
+function acceptsSignOff({ validDays }: Item, kind: FactKind, { place }: CheckResult, all: readonly Fact[]): boolean {
+  if (kindsThatNeverFail.has(kind)) return true;
+  const facts = all.filter((fact) => fact.kind === kind);
+  if (facts.some(({ isUnrendered }) => isUnrendered === true)) return false;
+  const own = facts.filter(({ isPatch }) => isPatch !== true);
+  return own.length === 0 ? validDays !== undefined : own.some(isSetting) && place !== undefined;
+}
+
+/** Keeps an item unknown until a file shows more, unless its sign-off has failed or expired. */
+function requireFile(fileResult: CheckResult, signOff: CheckResult): CheckResult {
+  if (signOff.result === "failed" || signOff.result === "expired") return signOff;
+  const note = signOff.result === "passed" ? "; the sign-off doesn't count until that's fixed" : "";
+  return { ...fileResult, says: fileResult.says + note, needsFile: true };
+}
+
 /** Combines files and sign-offs. Files take precedence, and sign-offs fill in where the files can't decide. */
 function combineEvidence(
   item: Item,
+  facts: readonly Fact[],
   files: (kind: FactKind) => CheckResult,
-  checkSignOff: () => CheckResult,
+  signOff: CheckResult,
 ): CheckResult {
-  if (item.requires !== undefined) {
-    const required = files(item.requires);
-    if (required.result === "failed" || required.result === "expired") return required;
+  const required = item.requires && files(item.requires);
+  const shown = item.shownBy && files(item.shownBy);
+  const failure = [required, shown].find((check) => check?.result === "failed" || check?.result === "expired");
+  if (failure !== undefined) return failure;
+  if (required?.result === "unknown") return requireFile(required, signOff);
+  if (shown === undefined) {
     // An alert that can fire isn't enough to pass, but it's worth showing next to the sign-off.
-    const signOff = checkSignOff();
-    const isRelevant = required.result === "passed" || (signOff.result === "unknown" && required.place !== undefined);
-    if (item.requires === "alert" && isRelevant) return { ...signOff, says: `${signOff.says}; ${required.says}` };
+    return item.requires === "alert" ? { ...signOff, says: `${signOff.says}; ${required!.says}` } : signOff;
   }
-  if (item.shownBy === undefined) return checkSignOff();
-  const fileResult = files(item.shownBy);
-  if (fileResult.result === "failed" || fileResult.result === "expired") return fileResult;
-  const signOff = checkSignOff();
-  return fileResult.result === "unknown"
-    ? signOff.result === "unknown"
-      ? fileResult
-      : signOff
-    : signOff.result === "failed"
-      ? signOff
-      : fileResult;
+  if (shown.result === "passed") return signOff.result === "failed" ? signOff : shown;
+  if (!acceptsSignOff(item, item.shownBy!, shown, facts)) return requireFile(shown, signOff);
+  return signOff.result === "unknown" ? shown : signOff;
 }
 
 /** Whether it's valid today but expires within `days`. The notice is at most a third of the item's validity period. */

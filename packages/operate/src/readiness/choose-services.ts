@@ -12,8 +12,6 @@ interface ChosenServices {
   readonly unconfirmed: readonly string[];
   /** Workloads that only a file for another environment has. */
   readonly skippedOnly: readonly string[];
-  /** The services that use a data store that isn't listed separately. */
-  readonly dataOwners: ReadonlySet<string>;
   readonly account: Account;
 }
 
@@ -82,10 +80,8 @@ export function chooseServices(
   const deployed = named.filter((name) => !isUndeployed(name));
   const services = new Set(deployed.every(isStore) ? named : deployed);
   const listed = components.filter(({ service }) => services.has(service));
-  const dataOwners = new Set<string>();
   for (const name of candidates.filter((candidate) => !services.has(candidate))) {
     const owners = isStore(name) ? byName.get(name)!.flatMap((store) => findOwners(store, listed)) : [];
-    for (const owner of owners) dataOwners.add(owner);
     if (isStore(name) && owners.length === 0) services.add(name);
   }
   const skippedOnly = named.filter((name) => !services.has(name) && !isStore(name));
@@ -108,5 +104,5 @@ export function chooseServices(
     ({ name }) => classify(name),
     ({ name }) => name,
   );
-  return { services: [...services].toSorted(), tools, unconfirmed, skippedOnly, dataOwners, account };
+  return { services: [...services].toSorted(), tools, unconfirmed, skippedOnly, account };
 }

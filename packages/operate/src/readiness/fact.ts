@@ -68,10 +68,10 @@ export interface PodRouting {
 /** Something a file says about a service. */
 export interface Fact {
   /**
-   * A component is a service in a catalog or cluster. A trait is something it has, such as data. A selector is a
-   * Kubernetes Service, or a patch that may change which pods one selects.
+   * A component is a service in a catalog or cluster. A selector is a Kubernetes Service, or
+   * a patch that may change which pods one selects.
    */
-  readonly kind: FactKind | "component" | "trait" | "selector";
+  readonly kind: FactKind | "component" | "selector";
   /** Empty if `appliesTo` is set. */
   readonly service: string;
   /** For facts that can apply to several services. `all` lists the declared services. */
@@ -82,6 +82,8 @@ export interface Fact {
   readonly caveat?: string;
   /** Whether a workload may lack the setting. Another workload that shares its label can't pass in its place. */
   readonly mayBeUnmet?: boolean;
+  /** Whether it stands in for a chart or a Kustomization that wasn't rendered. */
+  readonly isUnrendered?: boolean;
   /** Whether it's from a patch or another object that may change the setting. The setting can't fail then. */
   readonly isPatch?: boolean;
   /** Whether that change may remove the setting, so that it can't pass either. */
@@ -96,7 +98,7 @@ export interface Fact {
   readonly routing?: ServiceRouting | PodRouting;
   /** It's set for an Ingress, a Gateway route, or a ServiceMonitor. */
   readonly client?: ServiceClient;
-  /** For a pod template or a selector, the path of the outermost Kustomization that deploys it. */
+  /** The path of the Kustomization whose output has it. */
   readonly build?: string;
   /** The replica count, if it's a number. */
   readonly replicas?: number;
@@ -113,9 +115,6 @@ export interface Fact {
   readonly workload?: string;
   /** The Kubernetes kind of the workload that it describes or targets, if the file names one. */
   readonly workloadKind?: string;
-  /** The text that Kustomizations add before and after the workload's name. */
-  readonly namePrefix?: string;
-  readonly nameSuffix?: string;
   /** The services that a Kubernetes component can belong to: its own name and those in its labels. */
   readonly names?: readonly string[];
   /** Whether `service` names a Helm chart, so that a change can affect any of its workloads. */
@@ -130,8 +129,8 @@ export interface Fact {
   readonly isScript?: boolean;
   /** The expiration time. */
   readonly until?: Timestamp;
-  /** For a runbook, the name of the alert that links it. */
-  readonly alert?: string;
+  /** Whether an alert links a runbook. */
+  readonly hasRunbook?: boolean;
   /** An alerting rule's threshold. */
   readonly limit?: RuleLimit;
   /** Whether only metric names support `limit`. */

@@ -2,7 +2,6 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
-import { readChart } from "./charts/read-chart.ts";
 import { readFacts } from "./facts.ts";
 import { findServices } from "./find-services.ts";
 
@@ -73,59 +72,7 @@ it("finds services in Helm charts or Compose files if there are no plain manifes
   expect(findServices(composed, join(composed, "fieldbook")).services).toEqual(["mail", "web"]);
 });
 
-it("renders charts with their own values and reports template line numbers", () => {
-  const root = createRepository({
-    "chart/Chart.yaml": "apiVersion: v2\nname: shop\n",
-    "chart/values.yaml": "replicas: 1\nprobe: { path: /ready }\nresources: { limits: { memory: 1Gi } }\n",
-    "chart/values-production.yaml": "replicas: 3\n",
-    "chart/templates/_names.tpl": `{{- define "shop.labels" -}}\napp: {{ .Chart.Name | trunc 63 | quote }}\n{{- end }}`,
-    "chart/templates/all.yaml": `{{- /* all workloads */ -}}
-{{- range $name, $port := dict "web" 80 "mail" 0 }}
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: {{ printf "%s-%s" $.Release.Name $name }}
-  labels: {{- include "shop.labels" $ | nindent 4 }}
-spec:
-  {{- if and (not $.Values.scaled) (gt (int $.Values.replicas) 1) }}
-  replicas: {{ $.Values.replicas }}
-  {{- end }}
-  selector: {}
-  template:
-    spec:
-      containers:
-        - name: {{ $name }}
-          {{- with $.Values.probe }}
-          readinessProbe: { httpGet: { path: {{ .path | default "/" }}, port: {{ $port }} } }
-          {{- else }}
-          ports: []
-          {{- end }}
-          resources: {{- toYaml $.Values.resources | nindent 12 }}
-{{- end }}
-`,
-    "chart/templates/odd.yaml": "kind: Secret\n{{ unknownFunction }}",
-  });
-  const { services, files, skipped, text } = findServices(root, join(root, "fieldbook"));
-  expect([services, files, skipped.flatMap(({ paths }) => paths)]).toEqual([
-    ["shop-mail", "shop-web"],
-    ["chart/Chart.yaml"],
-    ["chart/templates/odd.yaml"],
-  ]);
-  expect(text).toContain("has: []");
-  const { facts } = readChart(join(root, "chart/Chart.yaml"), "chart/Chart.yaml");
-  const web = facts
-    .filter(({ service }) => service === "shop-web")
-    .map(({ kind, value, location }) => [kind, value, location.line]);
-  expect(web).toEqual([
-    ["component", "cluster", 7],
-    ["probe", "it has a readiness probe", 7],
-    ["limit", "it has a memory limit", 7],
-    ["copies", "it runs 3 replicas", 7],
-  ]);
-});
-
-it("detects a service's traits, and only uses examples as a last resort", () => {
+it("doesn't guess a service's traits, and only uses examples as a last resort", () => {
   const deployment = (name: string, image: string, extra = ""): string =>
     `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: ${name} }\nspec: { selector: {}, ${extra} template: { spec: { containers: [{ image: "${image}" }] } } }\n`;
   const root = createRepository({
@@ -135,7 +82,7 @@ it("detects a service's traits, and only uses examples as a last resort", () => 
   });
   const { files, text } = findServices(root, join(root, "fieldbook"));
   expect(files).toEqual(["db.yaml", "pay.yaml"]);
-  expect(text).toMatch(/ {2}db:\n.*\n {4}has: \[data\]\n {2}payments:\n.*\n {4}has: \[money\]\n/);
+  expect(text).not.toMatch(/^ +has:/m);
 });
 
 it("finds alerts in a ConfigMap, including those that cover every service", () => {
@@ -157,19 +104,6 @@ it("finds alerts in a ConfigMap, including those that cover every service", () =
     ["cart,shop", "Errors", 9],
     ["cart", "Cart", 10],
   ]);
-});
-
-it.each([
-  ["secrets: { rds: { DATABASE_HOST: endpoint } }", "has: [data]"],
-  ["env: [{ name: DB_URL, value: x }]", "has: [data]"],
-  ["env: { PORT: 80 }", "has: []"],
-])("looks for a database in the values of a chart that can't be rendered: %s", (values, traits) => {
-  const root = createRepository({
-    "chart/Chart.yaml":
-      "apiVersion: v2\nname: shop\ndependencies: [{ name: app, repository: https://charts.example }]\n",
-    "chart/values.yaml": `app:\n  ${values}\n`,
-  });
-  expect(findServices(root, join(root, "fieldbook")).text).toContain(traits);
 });
 
 it("lists an autoscaler even if a deployment has the same replica count", () => {

@@ -9,11 +9,9 @@ import { readCodeOwners } from "./code-owners.ts";
 import { chooseServices } from "./choose-services.ts";
 import type { Fact } from "./fact.ts";
 import { listKnownServices, listUncoveredWorkloads } from "./facts.ts";
-import type { Trait } from "./item.ts";
 import { traits } from "./item.ts";
 import { readRepository, readTree } from "./repository-files.ts";
 import { formatWorkload } from "./workloads.ts";
-import { normalizeService } from "../input/service-names.ts";
 import type { Data } from "../input/yaml-documents.ts";
 import { asText, readDocuments } from "../input/yaml-documents.ts";
 
@@ -68,26 +66,7 @@ export interface DiscoveredServices {
 
 const toYamlScalar = (text: string): string => stringify(text, { lineWidth: 0 }).trim();
 
-/** Infers a service's traits from its manifests and name. */
-function inferTraits(name: string, serviceFacts: readonly Fact[], ownsData: boolean): readonly Trait[] {
-  const paymentServiceName = /(?:^|-)(?:pay|payments?(?:-?service)?|billing|invoices?|wallet|ledger\w*)(?:-|$)/;
-  const hasEvidence = (trait: Trait): boolean =>
-    serviceFacts.some(({ kind, value }) => kind === "trait" && value === trait);
-  return traits.filter(
-    (trait) =>
-      hasEvidence(trait) ||
-      (trait === "data" && ownsData) ||
-      (trait === "money" && paymentServiceName.test(normalizeService(name))),
-  );
-}
-
-function describeService(
-  root: string,
-  name: string,
-  facts: readonly Fact[],
-  dirs: readonly string[],
-  ownsData: boolean,
-): string {
+function describeService(root: string, name: string, facts: readonly Fact[], dirs: readonly string[]): string {
   const serviceFacts = facts.filter(({ service }) => service === name);
   const dir = findSourceDir(name, serviceFacts, dirs);
   const workloads = new Set(serviceFacts.filter(({ names }) => names !== undefined).map(formatWorkload));
@@ -102,9 +81,6 @@ function describeService(
       lines.push(`    # owner: top committers are ${toSingleLine(authors.join(", "))}; add the team`);
     else lines.push("    # owner: add the team");
   }
-  // With no manifest, the traits are unknown, so every item applies.
-  if (serviceFacts.some(({ kind }) => kind === "limit"))
-    lines.push(`    has: [${inferTraits(name, serviceFacts, ownsData).join(", ")}]`);
   return `  ${toYamlScalar(name)}:\n${lines.map((line) => `${line}\n`).join("")}`;
 }
 
@@ -149,7 +125,7 @@ export function findServices(repository: string, dir: string): DiscoveredService
   const charts = components.length === 0 || components[0]!.value === "Compose" ? readChartNames(root, files) : [];
   const names = charts.length > 0 ? charts : serviceSources.map(({ service }) => service);
   const uncovered = listUncoveredWorkloads(facts, names).map(({ service }) => service);
-  const { tools, unconfirmed, skippedOnly, dataOwners, account, ...chosen } = chooseServices(
+  const { tools, unconfirmed, skippedOnly, account, ...chosen } = chooseServices(
     [...names, ...uncovered],
     facts,
     undeployed,
@@ -170,14 +146,13 @@ export function findServices(repository: string, dir: string): DiscoveredService
   ];
   const toRelativePath = (file: string): string => relative(resolve(dir), join(root, file)).split(sep).join("/");
   const text = `# A draft of the services that \`fieldbook ready\` checks. Add any that are missing, and delete any that aren't yours.
-# \`has:\` is inferred from images, volumes, and names. Add anything missing:
+# Every item applies to a service until you list its traits, as in \`has: [data, money]\`. The traits are
 # ${traits.join(", ")}.
-# Without \`has:\`, every item applies.
 
 title: ${toYamlScalar(`${basename(root)} services`)}
 
 services:
-${services.map((name) => describeService(root, name, facts, dirs, dataOwners.has(name))).join("")}${comments.join("")}
+${services.map((name) => describeService(root, name, facts, dirs)).join("")}${comments.join("")}
 # Files with evidence about them: catalogs, alerting rules, SLOs, manifests, and pipelines.
 files:${files.length === 0 ? " []" : ""}
 ${files.map((file) => `  - ${toYamlScalar(toRelativePath(file))}\n`).join("")}${describeSkipped(skipped, toRelativePath)}`;

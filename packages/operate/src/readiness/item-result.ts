@@ -21,5 +21,7 @@ export interface ItemResult {
   readonly collected: Timestamp | undefined;
   /** A reference to the evidence, usually a URL. */
   readonly link?: string;
+  /** Whether it's unknown, and a sign-off can't pass it until a file shows more. */
+  readonly needsFile?: boolean;
   readonly generated: boolean;
 }

@@ -5,7 +5,7 @@ import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
 import type { DocumentFacts, Fact } from "./fact.ts";
 import { isSetting } from "./fact.ts";
-import { readPatches } from "./kustomize/read-patches.ts";
+import { readPatches } from "./deployer-patches.ts";
 import type { Change } from "./patch-facts.ts";
 import { anyChange, toPatchFacts } from "./patch-facts.ts";
 import { extractWorkloadFacts } from "./workload-facts.ts";
@@ -26,13 +26,7 @@ function listMaps(value: unknown): readonly Data[] {
 function listDeployerFacts(data: Data, location: Fact["location"]): readonly Fact[] {
   const maps = listMaps(data["spec"]);
   const patches = maps
-    .flatMap((map) =>
-      readPatches(
-        { patches: map["patches"], replicas: map["replicas"] },
-        () => location,
-        () => undefined,
-      ),
-    )
+    .flatMap((map) => readPatches(map, location))
     .flatMap((fact) =>
       fact.isPatch === true
         ? // The deployer may move its workloads to another namespace.
@@ -89,10 +83,9 @@ function listIndirectFacts(data: Data, location: Fact["location"]): readonly Fac
   );
 }
 
-/** @param isResource Whether a Kustomization lists it as a resource, so that it isn't a patch. */
-export function extractObjectFacts(data: Data, locate: Locate, isResource = false): DocumentFacts {
+export function extractObjectFacts(data: Data, locate: Locate): DocumentFacts {
   if (isCircular(data)) throw new FileError(locate([]), "A YAML alias is inside its own anchor.", "Remove the alias.");
-  const direct = extractWorkloadFacts(data, locate, isResource);
+  const direct = extractWorkloadFacts(data, locate);
   const isUnread =
     direct.skipped !== undefined || (data["kind"] === "HorizontalPodAutoscaler" && direct.facts.length === 0);
   const indirect = isUnread ? listIndirectFacts(data, locate(["kind"])) : [];

@@ -13,7 +13,7 @@ import type { Fact, PodRouting, ServiceRouting } from "./fact.ts";
 import { mayShareNamespace } from "./fact.ts";
 import { kustomizeHint } from "./patch-facts.ts";
 import { getsRequests, readExposure } from "./service-traffic.ts";
-import { formatWorkload, getName, hasAffixesOf } from "./workloads.ts";
+import { formatWorkload, getName } from "./workloads.ts";
 
 const listPorts = (values: readonly unknown[]): readonly string[] =>
   values.filter((value) => typeof value === "number" || typeof value === "string").map(String);
@@ -83,7 +83,6 @@ export const hasPodTemplate = (fact: Fact): fact is PodFact =>
 
 export const selects = (service: ServiceFact, pod: PodFact): boolean =>
   mayShareNamespace(service, pod) &&
-  hasAffixesOf(pod, service) &&
   Object.entries(service.routing.labels).every(([key, value]) => pod.routing.labels[key] === value);
 
 /** A workload that shares a Service with another one, or that serves while the other one is idle. */
@@ -99,11 +98,7 @@ export interface PeerCandidate {
 
 const isNumbered = (port: string): boolean => Number(port) > 0;
 
-/** A patch can name its target with or without the prefixes and suffixes that it has gained. */
-const mayTarget = ({ service }: Fact, target: Fact): boolean =>
-  service === "" ||
-  service === getName(target) ||
-  (Boolean(target.namePrefix || target.nameSuffix) && service.includes(getName(target)));
+const mayTarget = ({ service }: Fact, target: Fact): boolean => service === "" || service === getName(target);
 
 const mayBeRerouted = (targets: readonly Fact[], patches: readonly Fact[]): boolean =>
   patches.some((patch) => patch.onlyReconfigures !== true && targets.some((target) => mayTarget(patch, target)));

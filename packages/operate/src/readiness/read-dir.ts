@@ -5,13 +5,15 @@ import type { FileLocation } from "@fieldbook/kernel";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { globSync } from "tinyglobby";
+import { listChartFiles } from "./charts/chart-files.ts";
 import { describeValuesFile } from "./charts/other-values.ts";
 import { isChart, readChart } from "./charts/read-chart.ts";
 import type { Declaration } from "./declaration.ts";
 import { readDeclaration } from "./declaration.ts";
-import { findBuilds, listDeployedFacts } from "./deployed-facts.ts";
+import { listDeployedFacts } from "./deployed-facts.ts";
 import type { Build } from "./kustomize/builds.ts";
 import { isKustomization } from "./kustomize/builds.ts";
+import { applyBuilds, findOwner } from "./kustomize/listed-builds.ts";
 import type { Fact, SkippedPath } from "./fact.ts";
 import { listKnownServices, listUncoveredWorkloads, readCertificates, readFacts } from "./facts.ts";
 import type { Item } from "./item.ts";
@@ -51,15 +53,21 @@ function readText(path: string, location: FileLocation): string {
 }
 
 function classifyFile({ facts, coveredKinds, skipped }: ReturnType<typeof readFacts>, isReferenced: boolean) {
+  if (facts.some(({ isUnrendered }) => isUnrendered === true)) return omitted("not rendered");
   if (facts.length + coveredKinds.size === 0 && !isReferenced) return omitted("with no usable evidence");
   return used(skipped.length === 0 ? "read" : "partly read");
 }
 
 /** Expands a path or glob into a sorted list of files. */
-function expandPattern(dir: string, pattern: string, location: FileLocation): readonly string[] {
+function matchPattern(dir: string, pattern: string): readonly string[] {
   if (existsSync(join(dir, pattern)) && statSync(join(dir, pattern)).isFile()) return [join(dir, pattern)];
   const matches = globSync(pattern, { cwd: dir, expandDirectories: false }).map((file) => join(dir, file));
-  const files = matches.filter((file) => statSync(file).isFile()).toSorted();
+  return matches.filter((file) => statSync(file).isFile()).toSorted();
+}
+
+/** @throws FileError if nothing matches. */
+function expandPattern(dir: string, pattern: string, location: FileLocation): readonly string[] {
+  const files = matchPattern(dir, pattern);
   if (files.length > 0) return files;
   throw new FileError(
     location,
@@ -69,13 +77,20 @@ function expandPattern(dir: string, pattern: string, location: FileLocation): re
 }
 
 function listReferencedPaths(charts: readonly string[], builds: readonly Build[]): readonly string[] {
-  const chartFiles = charts.flatMap((chart) =>
-    globSync("**/*.{yaml,yml,tpl}", { cwd: dirname(chart), absolute: true }),
-  );
-  // A new template or values file only changes its directory.
-  return [
-    ...new Set([...chartFiles, ...chartFiles.map(dirname), ...builds.flatMap(({ files }) => [...files])]),
-  ].toSorted();
+  const chartFiles = charts.flatMap((chart) => listChartFiles(dirname(chart)).paths);
+  return [...new Set([...chartFiles, ...builds.flatMap(({ files }) => [...files])])].toSorted();
+}
+
+/**
+ * Checks whether reading a directory may run Helm or Kustomize, which blocks the thread until they finish.
+ *
+ * @throws FileError if `fieldbook.yaml` is invalid.
+ */
+export function mayRunRenderer(dir: string, items: readonly Item[], handbook: Handbook): boolean {
+  const path = join(dir, declarationFile);
+  return readDeclaration(readText(path, { path, line: 1 }), path, items, handbook)
+    .files.flatMap(({ pattern }) => matchPattern(dir, pattern))
+    .some((file) => isChart(file) || findOwner(file) !== undefined);
 }
 
 function readListedFiles(dir: string, declaration: Declaration, onProblem: OnProblem | undefined) {
@@ -111,7 +126,7 @@ export function readReadinessDir(
   const path = join(dir, declarationFile);
   const declaration = readDeclaration(readText(path, { path, line: 1 }), path, items, handbook);
   const services = declaration.services.map(({ name }) => name);
-  const files = readListedFiles(dir, declaration, onProblem);
+  const { files, builds } = applyBuilds(readListedFiles(dir, declaration, onProblem));
   const certificates = declaration.services.flatMap((service) =>
     service.certificates.flatMap((file) =>
       readOr(onProblem, [], () =>
@@ -130,8 +145,7 @@ export function readReadinessDir(
         readRecords(readText(file, { path: file, line: 1 }), file, { services, items: [...itemIds], today }, onProblem),
       ),
     );
-  const builds = findBuilds(files);
-  const facts = [...listDeployedFacts(files, builds), ...certificates];
+  const facts = [...listDeployedFacts(files), ...certificates];
   const listed = new Set(services.map((name) => name.toLowerCase()));
   const unlisted = [
     ...listUncoveredWorkloads(facts, services),
@@ -141,7 +155,8 @@ export function readReadinessDir(
   ];
   // A patch or values file has no facts by itself.
   const cited = new Set(facts.map(({ location }) => location.path));
-  const isReferenced = (file: string): boolean => isKustomization(file) || cited.has(file);
+  const inBuilds = new Set(files.filter(({ isInBuild }) => isInBuild === true).map(({ file }) => file));
+  const isReferenced = (file: string): boolean => isKustomization(file) || inBuilds.has(file) || cited.has(file);
   const unrecognized = files.filter(
     ({ file, facts: fileFacts, coveredKinds, skipped }) =>
       !isReferenced(file) && fileFacts.length + coveredKinds.size + skipped.length === 0,

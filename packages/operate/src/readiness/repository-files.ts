@@ -8,7 +8,7 @@ import { getHeapStatistics } from "node:v8";
 import { parseAllDocuments } from "yaml";
 import type { ValuesFile } from "./charts/other-values.ts";
 import { describeValuesFile } from "./charts/other-values.ts";
-import { isChart, isTemplate, readChart } from "./charts/read-chart.ts";
+import { isChart, readChart } from "./charts/read-chart.ts";
 import type { Fact, SkippedPath } from "./fact.ts";
 import { distances, isSetting } from "./fact.ts";
 import { otherEnvironment } from "./environments.ts";
@@ -115,11 +115,15 @@ const isExample = (path: string): boolean =>
 const isDevEnvironment = ({ path, facts }: { readonly path: string; readonly facts: readonly Fact[] }): boolean =>
   isHidden(path) && facts.some(({ distance }) => distance === distances.compose);
 
+/** Whether a path suggests another environment. It ignores the services' names, because one can be named "preview." */
+const hasOtherEnvironment = (path: string, facts: readonly Fact[]): boolean =>
+  ["", ...facts.map(({ service }) => service)].every((service) =>
+    otherEnvironment.test(path.split("/").slice(-2).join("/").replaceAll(service, "")),
+  );
+
 /** Guesses which manifests to comment out in the draft. Verdicts only depend on the files that the user then lists. */
 const mayBeOutsideProduction = (path: string, facts: readonly Fact[]): boolean =>
-  facts.some((fact) => isSetting(fact) || isSelector(fact)) &&
-  // A service can be named "preview."
-  facts.every(({ service }) => otherEnvironment.test(path.split("/").slice(-2).join("/").replaceAll(service, "")));
+  facts.some((fact) => isSetting(fact) || isSelector(fact)) && hasOtherEnvironment(path, facts);
 
 function readFile(root: string, path: string, values: readonly ValuesFile[]): FileFacts {
   const empty = { facts: [], coveredKinds: new Set<never>(), skipped: [] };
@@ -219,17 +223,15 @@ const listKeys = (facts: readonly Fact[], services: readonly string[]): readonly
 /** Reads every file that could describe a service. Examples are only used if nothing else describes one. */
 export function readRepository(root: string, yamlFiles: readonly string[]): RepositoryFacts {
   const charts = new Set(yamlFiles.filter(isChart).map((path) => posix.dirname(path)));
-  const isInChart = (path: string): boolean =>
-    isTemplate(path) && charts.has(path.replace(/\/?templates\/.*$/, "") || ".");
+  // Helm renders a chart's templates and subcharts along with it.
+  const chartParts = [...charts].flatMap((dir) => [posix.join(dir, "templates/"), posix.join(dir, "charts/")]);
+  const isInChart = (path: string): boolean => chartParts.some((prefix) => path.startsWith(prefix));
   const parsed = readFiles(
     root,
     yamlFiles.filter((path) => !isInChart(path)),
   );
-  const ownBuilds = chooseBuilds(
-    root,
-    yamlFiles,
-    (path, facts) => isExample(path) || mayBeOutsideProduction(path, facts),
-  );
+  const sources = new Map(parsed.map(({ path, facts }) => [path, facts]));
+  const ownBuilds = chooseBuilds(root, sources, (path, facts) => isExample(path) || hasOtherEnvironment(path, facts));
   const isUnusedExample = (path: string): boolean => isExample(path) && !ownBuilds.isDeployed(path);
   const hasServices = parsed.some(
     ({ path, facts }) =>
@@ -239,8 +241,13 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
   const services = listServiceNames(parsed.flatMap(({ facts }) => facts));
   const seen = new Set<string>();
   const undeployed = new Set<Fact>();
-  const builds = hasServices ? ownBuilds : chooseBuilds(root, yamlFiles, mayBeOutsideProduction);
+  const builds = hasServices ? ownBuilds : chooseBuilds(root, sources, hasOtherEnvironment);
   for (const { path, facts, coveredKinds, skipped, hasValues } of parsed) {
+    const output = builds.readRoot(path);
+    if (output !== undefined && output.facts.length > 0) result.files.push(path);
+    result.facts.push(...(output?.facts ?? []));
+    result.skipped.push(...(output?.skipped ?? []));
+    if (builds.isReplaced(path)) continue;
     if (isDevEnvironment({ path, facts })) {
       result.skipped.push({ path, reason: "is a Compose file in a hidden directory, such as a dev container's" });
       continue;
@@ -263,12 +270,7 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
       continue;
     }
     const keys = listKeys(facts, services);
-    if (
-      keys.some((key) => !seen.has(key)) ||
-      (isChart(path) && coveredKinds.size > 0) ||
-      builds.isRoot(path) ||
-      hasValues
-    )
+    if (keys.some((key) => !seen.has(key)) || (isChart(path) && coveredKinds.size > 0) || hasValues)
       result.files.push(path);
     else if (facts.length > 0) result.skipped.push({ path, reason: "only duplicates other files" });
     for (const key of keys) seen.add(key);
@@ -281,6 +283,7 @@ export function readRepository(root: string, yamlFiles: readonly string[]): Repo
   const classify = (path: string): Disposition => {
     if (listed.has(path)) return used("listed");
     if (skippedPaths.has(path)) return omitted("skipped");
+    if (builds.isReplaced(path)) return used("in a Kustomization");
     return isInChart(path) || chartDirs.some((prefix) => path.startsWith(prefix))
       ? used("in a Helm chart")
       : omitted("with no evidence about a service");

@@ -11,7 +11,7 @@ import type { Data } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
 import type { Fact, ServiceClient, ServiceExposure, ServicePort } from "./fact.ts";
 import { mayShareNamespace } from "./fact.ts";
-import { getName, hasAffixesOf } from "./workloads.ts";
+import { getName } from "./workloads.ts";
 
 const toPort = (value: unknown): string | undefined =>
   typeof value === "number" || typeof value === "string" ? String(value) : undefined;
@@ -87,7 +87,7 @@ function routesTo(fact: Fact, service: Fact, port: ServicePort): boolean {
   const { client } = fact;
   if (client?.kind !== "route" || client.service !== getName(service)) return false;
   const isSamePort = client.port === undefined || [port.name, port.number].includes(client.port);
-  return isSamePort && mayShareNamespace(fact, service) && hasAffixesOf(service, fact);
+  return isSamePort && mayShareNamespace(fact, service);
 }
 
 function meetsExpression({ key, operator, values }: Data, labels: Data): boolean {

@@ -1,12 +1,10 @@
 import { identifyContainer, runsScript } from "@fieldbook/schema/internal";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences } from "./fact.ts";
-import { isComposeDataStore, storesData } from "./data-stores.ts";
 import { isSidecar, listChanges, listWrites, toPatchFacts } from "./patch-facts.ts";
 import { extractSelectorFacts, readRoutingInfo, stripTagAndDigest } from "./peers.ts";
 import { extractClientFacts } from "./service-traffic.ts";
 import { isComposeLimit, isKubernetesLimit, readWithDefaults } from "./setting-values.ts";
-import type { Trait } from "./item.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
 import { asData, asList, asText } from "../input/yaml-documents.ts";
 
@@ -139,7 +137,7 @@ function extractReplicaFacts({ replicas }: Data, isComplete: boolean): readonly 
 }
 
 /** Reads workloads, autoscalers, disruption budgets, ingresses, and backup jobs. */
-function extractClusterFacts(kind: string, data: Data, locate: Locate, isResource: boolean): readonly Fact[] {
+function extractClusterFacts(kind: string, data: Data, locate: Locate): readonly Fact[] {
   const metadata = asData(data["metadata"]);
   const spec = asData(data["spec"]);
   const location = locate(["metadata", "name"]);
@@ -151,7 +149,6 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
       return facts.map((fact) => ({ ...fact, service, location, ...match }));
     });
   const clients = extractClientFacts(kind, resourceName, spec, location);
-  if (kind === "Ingress") return [...extractIngressFacts(spec, location), ...clients];
   if (clients.length > 0) return clients;
   if (kind === "Service") return extractSelectorFacts(metadata, spec, location);
   if (kind === "PodDisruptionBudget") {
@@ -193,7 +190,7 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
   const names = [...new Set([...listNames(metadata), ...listNames({ labels: podLabels })])];
   const service = names[0] ?? "";
   const component: Fact = { kind: "component", service, value: "cluster", location, names, workload: resourceName };
-  const isComplete = isResource || isFullManifest(data);
+  const isComplete = isFullManifest(data);
   const pod = isComplete && { routing: readRoutingInfo(asData(spec["template"])) };
   const replicaFacts =
     kind === "DaemonSet" ? [] : extractReplicaFacts(spec, isComplete).map((fact) => ({ ...fact, ...pod }));
@@ -201,29 +198,9 @@ function extractClusterFacts(kind: string, data: Data, locate: Locate, isResourc
     ...(isComplete ? extractPodFacts(asData(spec["template"]), names) : []),
     ...replicaFacts,
   ]);
-  return [
-    component,
-    ...(storesData(kind, service, spec) ? [createTraitFact(service, "data", location)] : []),
-    ...allFacts,
-    ...(isComplete ? [] : toPatchFacts(listChanges(data), resourceName, location)),
-  ].map((fact) => ({ ...fact, workloadKind: kind }));
-}
-
-const createTraitFact = (service: string, value: Trait, location: Fact["location"]): Fact => ({
-  kind: "trait",
-  service,
-  value,
-  location,
-});
-
-/** A service behind a TLS ingress has a certificate. */
-function extractIngressFacts(spec: Data, location: Fact["location"]): readonly Fact[] {
-  if (asList(spec["tls"]).length === 0) return [];
-  return asList(spec["rules"])
-    .flatMap((rule) => asList(asData(asData(rule)["http"])["paths"]))
-    .map((path) => asData(asData(path)["backend"]))
-    .map((backend) => asText(asData(backend["service"])["name"] ?? backend["serviceName"]))
-    .map((service) => createTraitFact(service, "certificates", location));
+  return [component, ...allFacts, ...(isComplete ? [] : toPatchFacts(listChanges(data), resourceName, location))].map(
+    (fact) => ({ ...fact, workloadKind: kind }),
+  );
 }
 
 const listMentions = ({ depends_on: dependsOn, links, environment }: Data): readonly string[] =>
@@ -307,7 +284,6 @@ function extractComposeFacts(services: Data, locate: Locate): readonly Fact[] {
         mayBeTask: !keepsRunning(data),
         isScript: runsScript(data),
       },
-      ...(isComposeDataStore(service, data) ? [{ kind: "trait", value: "data" } as const] : []),
       ...(hasHealthCheck ? [{ kind: "probe", isMet: true, value: "it has a health check" } as const] : []),
       ...(fields.length > 0 ? [{ kind: "limit", isMet: true, fields, value: "it has a memory limit" } as const] : []),
       ...(Number.isInteger(replicaCount) ? [createReplicasFact(replicaCount)] : []),
@@ -337,7 +313,7 @@ const knownKinds =
   /^(?:Deployment|StatefulSet|DaemonSet|Rollout|Ingress|HTTPRoute|GRPCRoute|HorizontalPodAutoscaler|PodDisruptionBudget|CronJob|ScheduledBackup|Schedule|ReplicationSource|Service|ServiceAccount|Secret|Namespace|NetworkPolicy|Job|PersistentVolumeClaim|CustomResourceDefinition|ServiceMonitor|PodMonitor|(?:Cluster)?Role(?:Binding)?)$/;
 
 /** Reads Kubernetes manifests and Compose files. */
-export function extractWorkloadFacts(data: Data, locate: Locate, isResource: boolean): DocumentFacts {
+export function extractWorkloadFacts(data: Data, locate: Locate): DocumentFacts {
   const kind = asText(data["kind"]);
   if (kind === "") {
     const services = asData(data["services"]);
@@ -347,19 +323,13 @@ export function extractWorkloadFacts(data: Data, locate: Locate, isResource: boo
       : Object.entries(services).flatMap(([name, entry]) => toComposeFacts(listComposeRemovals(entry), name, locate));
     return { facts, coveredKinds: [] };
   }
-  if ((kind === "Kustomization" || kind === "Component") && data["spec"] === undefined) {
-    // `readBuild` follows its references.
-    const isApplied = ["patches", "patchesJson6902", "helmCharts"].every((key) => data[key] === undefined);
-    return {
-      facts: [],
-      coveredKinds: [],
-      skipped: isApplied ? undefined : "has Kustomize patches or charts, which aren't applied",
-    };
-  }
+  // `renderBuild` reads these.
+  if ((kind === "Kustomization" || kind === "Component") && data["spec"] === undefined)
+    return { facts: [], coveredKinds: [] };
   const isKnative = asText(data["apiVersion"]).startsWith("serving.knative.dev/");
   const isIgnored = isKnative || !knownKinds.test(kind);
   return {
-    facts: extractClusterFacts(kind, data, locate, isResource),
+    facts: extractClusterFacts(kind, data, locate),
     coveredKinds: workloads.has(kind) ? ["component"] : [],
     skipped: isIgnored ? `has ${isKnative ? "Knative " : ""}${kind} objects, which aren't read` : undefined,
   };

@@ -6,13 +6,9 @@ export const getName = ({ workload, service }: Fact): string => workload ?? serv
 
 /** Formats a workload's identity, such as "Deployment shop/worker". */
 export function formatWorkload(fact: Fact): string {
-  const { workloadKind = "workload", namespace, namePrefix = "", nameSuffix = "" } = fact;
-  return `${workloadKind} ${namespace === undefined ? "" : `${namespace}/`}${namePrefix}${getName(fact)}${nameSuffix}`;
+  const { workloadKind = "workload", namespace } = fact;
+  return `${workloadKind} ${namespace === undefined ? "" : `${namespace}/`}${getName(fact)}`;
 }
-
-/** A patch from the Kustomization that adds "eu-" can reach "eu-mail-app", but one that adds "us-" can't. */
-export const hasAffixesOf = ({ namePrefix = "", nameSuffix = "" }: Fact, outer: Fact): boolean =>
-  namePrefix.startsWith(outer.namePrefix ?? "") && nameSuffix.endsWith(outer.nameSuffix ?? "");
 
 /** Whether a fact is a setting in a workload's full manifest. */
 export const isFromManifest = (fact: Fact): boolean =>
@@ -21,7 +17,6 @@ export const isFromManifest = (fact: Fact): boolean =>
 /** Whether two facts may be about the same workload. An omitted kind or namespace matches any. */
 export const mayShareWorkload = (a: Fact, b: Fact): boolean =>
   getName(a) === getName(b) &&
-  (hasAffixesOf(a, b) || hasAffixesOf(b, a)) &&
   mayShareNamespace(a, b) &&
   (a.workloadKind === undefined || b.workloadKind === undefined || a.workloadKind === b.workloadKind);
 
@@ -59,8 +54,8 @@ export function collectServiceFacts(
   const remaining = all.filter((fact) => !isCheckedElsewhere(fact));
   const own = remaining.some(isFromManifest) ? remaining : all;
   const manifests = own.filter(isFromManifest);
-  const isOwn = ({ location: { path, line } }: Fact): boolean =>
-    manifests.some(({ location }) => location.path === path && location.line === line);
+  // A rendered file's objects all have the same line number, but only one object's facts share a location instance.
+  const isOwn = (fact: Fact): boolean => manifests.some(({ location }) => location === fact.location);
   const overrides = [...new Set(manifests.flatMap(({ workload }) => workload ?? []))].flatMap((name) => {
     const related = (byName.get(name.toLowerCase()) ?? []).filter(({ workload }) => workload === undefined);
     // If another service has a workload that looks the same, the override may be for that one.

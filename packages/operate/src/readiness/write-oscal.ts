@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { ItemResult } from "./item-result.ts";
+import { decideReadiness, findSettlement } from "./settle.ts";
 import type { Report } from "./write-report.ts";
 
 /** Derives a stable UUID, so that reports can be compared. */
@@ -31,6 +32,8 @@ export function formatOscal({ declaration: { title }, now, services }: Report): 
   const entries = services.flatMap(({ service, findings }) =>
     findings.map((finding) => {
       const { item, result, says, place, collected, until } = finding;
+      const { record, waiver, drop } = findSettlement(finding, service, now) ?? {};
+      const settlements = [record, waiver, drop].flatMap((line) => (line === undefined ? [] : [`    ${line}`]));
       const observation = {
         uuid: deriveUuid(title, service, item.id, "observation", time),
         description: `${result}: ${says}`,
@@ -48,6 +51,10 @@ export function formatOscal({ declaration: { title }, now, services }: Report): 
           title: `${service}: ${item.id}`,
           description: item.says,
           target: { type: "objective-id", "target-id": item.id, status: { ...getStatus(finding), remarks: result } },
+          remarks:
+            settlements.length === 0
+              ? undefined
+              : `Settle it with one of these lines, in records.jsonl or, to drop it, in fieldbook.yaml:\n\n${settlements.join("\n")}`,
           "related-observations": [{ "observation-uuid": observation.uuid }],
         },
       };
@@ -63,6 +70,7 @@ export function formatOscal({ declaration: { title }, now, services }: Report): 
         uuid: deriveUuid(title, "result", time),
         title,
         description: "Services checked against the handbook's checklists.",
+        props: [{ name: "verdict", ns: "urn:fieldbook:ready", value: decideReadiness(services) }],
         start: time,
         end: time,
         "local-definitions": { components },

@@ -45,10 +45,10 @@ it("puts missing owners first, then failures, and groups services with the same 
   const gaps = [finding(0, "unknown", "no file names an owner"), finding(1, "unknown", "no evidence")];
   const services = ["a", "b", "c"].map((service) => ({ service, owner: undefined, findings: gaps }));
   const text = formatTextReport({ ...report, services });
-  expect(text).toContain("Nothing failed or expired. 6 of 6 results are unknown.");
+  expect(text).toContain("Unknown: 6 of 6 results still need");
   expect(text).toMatch(/Do these first\n {2}1\. .*: all services\n {2}2\. /);
   expect(text).toContain(
-    "\na, b, c (each): 2 unknown\n\nUnknown for all services: no evidence found in the files\n  ? unknown    one-owner\n\nUnknown for all services: these need a sign-off",
+    "\na, b, c (each): 2 unknown\n\nUnknown for all services\n  ? unknown    one-owner, backup-restored\n",
   );
   const markdown = formatMarkdownReport({ ...report, services });
   expect(markdown).toContain("### a, b, c\n\nEach: 2 unknown\n\n### Unknown for all services\n");
@@ -62,7 +62,7 @@ it("only suggests a record if a sign-off would count", () => {
     formatExplanation({ ...report, services: [{ service: "pay", owner: undefined, findings: [itemResult] }] });
   expect(explain(byFile)).not.toMatch(/record /);
   expect(explain(finding(2, "failed", "the page wasn't acknowledged"))).toMatch(
-    / {4}record {4}\{.*\n\nTo sign off on an item/,
+    / {4}record {4}\{.*\n\nCopy a "record"/,
   );
 });
 

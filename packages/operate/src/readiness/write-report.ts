@@ -13,6 +13,7 @@ import type { Timestamp } from "../input/timestamp.ts";
 import { formatDate } from "../input/timestamp.ts";
 import type { Step } from "./next-steps.ts";
 import { planNextSteps } from "./next-steps.ts";
+import { decideReadiness, findSettlement, formatSignOff, listSettlements } from "./settle.ts";
 import { wrapText } from "../output/wrap-text.ts";
 
 /** A readiness report, independent of its output format. */
@@ -31,18 +32,20 @@ export interface Report {
 
 const symbols: Readonly<Record<Result, string>> = { failed: "✕", expired: "✕", unknown: "?", waived: "–", passed: "✓" };
 
-/** Returns the services with a failed or expired item. If there are any, the exit code is 1. */
+/** Returns the services with a failed or expired item. */
 export const listFailingServices = ({ services }: Report): readonly string[] =>
-  services
-    .filter(({ findings }) => findings.some(({ result }) => result === "failed" || result === "expired"))
-    .map(({ service }) => service);
+  services.filter((service) => decideReadiness([service]) === "failed").map(({ service }) => service);
 
-function formatHeadline(report: Report): string {
-  const failing = listFailingServices(report);
-  if (failing.length > 0) return `Failed or expired items in: ${failing.join(", ")}.`;
-  const allFindings = report.services.flatMap(({ findings }) => findings);
-  const unknown = allFindings.filter(({ result }) => result === "unknown").length;
-  return `Nothing failed or expired.${unknown === 0 ? "" : ` ${unknown} of ${allFindings.length} results are unknown.`}`;
+/** Formats the verdict as the report's last line. */
+function formatVerdict(report: Report): string {
+  const findings = report.services.flatMap((service) => service.findings);
+  const count = (wanted: Result): number => findings.filter(({ result }) => result === wanted).length;
+  const sentences = {
+    failed: `Failed: there are failed or expired items in ${listFailingServices(report).join(", ")}.`,
+    unknown: `Unknown: ${count("unknown")} of ${findings.length} results still need evidence, a waiver, or drop:.`,
+    passed: `Passed: ${formatResultCounts(findings)}.`,
+  };
+  return sentences[decideReadiness(report.services)];
 }
 
 /** Formats "1 failed, 2 unknown, 9 passed". There's no percentage, because it would hide a single failure. */
@@ -50,10 +53,12 @@ function formatResultCounts(findings: readonly ItemResult[]): string {
   const counts = results.map(
     (result) => [findings.filter((finding) => finding.result === result).length, result] as const,
   );
-  return counts
-    .filter(([count]) => count > 0)
-    .map(([count, result]) => `${count} ${result}`)
-    .join(", ");
+  return (
+    counts
+      .filter(([count]) => count > 0)
+      .map(([count, result]) => `${count} ${result}`)
+      .join(", ") || "every item is dropped"
+  );
 }
 
 const sortByUrgency = (findings: readonly ItemResult[]): readonly ItemResult[] =>
@@ -97,17 +102,8 @@ function findCommonUnknowns(services: readonly ServiceReport[]): readonly Item[]
   return first.filter(({ id }) => others.every((items) => items.some((item) => item.id === id)));
 }
 
-/** Lists unknown items, separating those that files could resolve from those that need a sign-off. */
-function formatUnknown(items: readonly Item[]): string {
-  const fromFiles = items.filter(({ shownBy }) => shownBy !== undefined).map(({ id }) => id);
-  const fromSignOffs = items.filter(({ shownBy }) => shownBy === undefined).map(({ id }) => id);
-  const formatIdGroup = (title: string, ids: readonly string[]): string =>
-    ids.length === 0 ? "" : `\n${title}\n${wrapIds(ids)}`;
-  return (
-    formatIdGroup("Unknown for all services: no evidence found in the files", fromFiles) +
-    formatIdGroup("Unknown for all services: these need a sign-off", fromSignOffs)
-  );
-}
+const formatUnknown = (items: readonly Item[]): string =>
+  items.length === 0 ? "" : `\nUnknown for all services\n${wrapIds(items.map(({ id }) => id))}`;
 
 /** Formats unknown item IDs as a wrapped list. */
 const wrapIds = (ids: readonly string[]): string =>
@@ -126,7 +122,8 @@ function formatNames(names: readonly string[], total: number): string {
 
 /** Formats the first tasks to do, if there are any. */
 function formatSteps({ declaration, services }: Report): string {
-  const reported = new Set(services.map(({ service }) => service));
+  const mayNotApply = ({ item, result }: ItemResult): boolean => result === "unknown" && item.for !== undefined;
+  const reported = new Set(services.filter(({ findings }) => findings.some(mayNotApply)).map(({ service }) => service));
   const undescribed = (declaration.services ?? [])
     .filter(({ name, has }) => has === undefined && reported.has(name))
     .map(({ name }) => name);
@@ -176,7 +173,11 @@ export function formatTextReport(report: Report): string {
   const notes = formatFootnotes(report).map((note) => `${note}\n`);
   const example = listFailingServices(report)[0] ?? services[0]?.service ?? "";
   const next = `For reasons and required evidence, run: fieldbook ready ${example} --explain\n`;
-  return `${declaration.title}, ${formatDate(now)}\n${formatHeadline(report)}\n${formatSteps(report)}${grouped.join("")}${formatUnknown(common)}\n${notes.join("")}${next}`;
+  const settlements = listSettlements(services, now).map(
+    ({ title, lines }) =>
+      `\n${wrapText(title, lineLength, "").join("\n")}\n${lines.map((line) => `  ${line}\n`).join("")}`,
+  );
+  return `${declaration.title}, ${formatDate(now)}\n${formatSteps(report)}${grouped.join("")}${formatUnknown(common)}${settlements.join("")}\n${notes.join("")}${next}${formatVerdict(report)}\n`;
 }
 
 type ItemChapter = NonNullable<ItemResult["item"]["chapter"]>;
@@ -192,20 +193,22 @@ function formatChapterReference(report: Report, chapter: ItemChapter): string {
   return `    read      ${chapter.title}: ${link}`;
 }
 
-/** A sign-off can't override a failure that a file proves. */
-const canSignOff = ({ item, result, collected }: ItemResult): boolean =>
-  result !== "passed" && item.validDays !== undefined && (result !== "failed" || collected !== undefined);
+/** Whether a new sign-off would replace one that failed or expired. It can't override a failure that a file proves. */
+const canSignAgain = ({ item, result, collected }: ItemResult): boolean =>
+  (result === "failed" || result === "expired") &&
+  (collected !== undefined || (result === "expired" && item.shownBy === undefined));
+
+/** Lists the lines that would change an item's result, each with its label. */
+function listLinesToCopy(finding: ItemResult, service: string, now: Timestamp): readonly string[] {
+  const { record, waiver, drop } = findSettlement(finding, service, now) ?? {};
+  const signOff = canSignAgain(finding) ? formatSignOff(service, finding.item.id, now) : record;
+  return Object.entries({ record: signOff, waiver, drop }).flatMap(([label, line]) =>
+    line === undefined ? [] : [`    ${label.padEnd(8)}  ${line}`],
+  );
+}
 
 function explain(finding: ItemResult, service: string, report: Report): string {
   const { item, place, until, result } = finding;
-  const record = {
-    service,
-    item: item.id,
-    result: "passed",
-    at: formatDate(report.now),
-    by: "Your name",
-    note: "what you saw",
-  };
   const lines = [
     `${symbols[result]} ${result}: ${item.says} [${item.id}]`,
     `    found     ${capitalize(finding.says)}${place === undefined ? "" : ` (${place.path}:${place.line})`}`,
@@ -219,7 +222,7 @@ function explain(finding: ItemResult, service: string, report: Report): string {
           `              ${item.claim.command ?? `fieldbook verify ${item.claim.id}`}`,
         ]),
     ...(item.chapter === undefined ? [] : [formatChapterReference(report, item.chapter)]),
-    ...(canSignOff(finding) ? [`    record    ${JSON.stringify(record)}`] : []),
+    ...listLinesToCopy(finding, service, report.now),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -230,12 +233,17 @@ export function formatExplanation(report: Report): string {
     const items = sortByUrgency(findings).map((finding) => explain(finding, service, report));
     return `${service}${owner === undefined ? "" : ` (${owner})`}: ${formatResultCounts(findings)}\n\n${items.join("\n")}`;
   });
-  const needsSignOff = report.services.some(({ findings }) => findings.some(canSignOff));
+  const hasLines = report.services.some(({ service, findings }) =>
+    findings.some((finding) => listLinesToCopy(finding, service, report.now).length > 0),
+  );
   const notes = [
-    ...(needsSignOff
-      ? ['To sign off on an item, copy its "record" JSON into records.jsonl, next to fieldbook.yaml.']
+    ...(hasLines
+      ? [
+          'Copy a "record" or "waiver" line into records.jsonl, next to fieldbook.yaml, or a "drop" line under items: in fieldbook.yaml.',
+        ]
       : []),
     ...formatFootnotes(report),
+    formatVerdict(report),
   ];
   return `${report.declaration.title}, ${formatDate(report.now)}\n\n${blocks.join("\n")}\n${notes.map((note) => `${note}\n`).join("")}`;
 }
@@ -269,8 +277,11 @@ export function formatMarkdownReport(report: Report): string {
     .filter(isCommon)
     .map((finding) => formatRow(finding, `needs: ${finding.item.evidence.replace(/\.$/, "")}`));
   const shared = needs.length === 0 ? "" : `\n### Unknown for all services\n${formatTable(needs)}`;
+  const settlements = listSettlements(services, now).map(
+    ({ title, lines }) => `\n${escapeMarkdown(title)}\n\n${lines.map((line) => `    ${line}\n`).join("")}`,
+  );
   const notes = formatFootnotes(report).map((note) => `\n${escapeMarkdown(note)}\n`);
-  return `## ${escapeMarkdown(declaration.title)}, ${formatDate(now)}\n\n${escapeMarkdown(formatHeadline(report))}\n${grouped.join("")}${shared}${notes.join("")}`;
+  return `## ${escapeMarkdown(declaration.title)}, ${formatDate(now)}\n\n${escapeMarkdown(formatVerdict(report))}\n${grouped.join("")}${shared}${settlements.join("")}${notes.join("")}`;
 }
 
 /** Formats a report for `--json`. Increment `format` if a key changes its meaning. */
@@ -278,10 +289,12 @@ export function formatJsonReport(report: Report): string {
   const services = report.services.map(({ service, owner, findings }) => ({
     service,
     owner,
+    verdict: decideReadiness([{ findings }]),
     results: findings.map((finding) => ({
       item: finding.item.id,
       result: finding.result,
       found: finding.says,
+      settle: findSettlement(finding, service, report.now),
       place: finding.place,
       at: finding.collected === undefined ? undefined : formatDate(finding.collected),
       until: finding.until === undefined ? undefined : formatDate(finding.until),
@@ -297,6 +310,7 @@ export function formatJsonReport(report: Report): string {
   const unlisted = report.unlisted.map(({ service, location: place }) => ({ service, place }));
   const data = {
     format: 1,
+    verdict: decideReadiness(report.services),
     title: report.declaration.title,
     day: formatDate(report.now),
     services,

@@ -1,5 +1,5 @@
 import { FileError } from "@fieldbook/kernel";
-import { readReadinessDir } from "@fieldbook/operate";
+import { mayRunRenderer, readReadinessDir } from "@fieldbook/operate";
 import type { Timestamp, ReadinessDir } from "@fieldbook/operate";
 import { once } from "node:events";
 import { dirname } from "node:path";
@@ -33,6 +33,17 @@ export function readServices({ dir, list, now }: ReadRequest): LoadedServices {
     if (!(error instanceof FileError)) throw error;
     record(error);
     return { dir: undefined, problems };
+  }
+}
+
+/** Whether reading a directory may wait for Helm or Kustomize. */
+export function mayBlock({ dir, list }: ReadRequest): boolean {
+  try {
+    return mayRunRenderer(dir, list.items, list.handbook);
+  } catch (error) {
+    // `readServices` reports an invalid `fieldbook.yaml` before it runs anything.
+    if (error instanceof FileError) return false;
+    throw error;
   }
 }
 

@@ -1,5 +1,4 @@
-import { mkdirSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { rmSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { readPublishedChecklist } from "./published-checklist.ts";
@@ -42,27 +41,12 @@ describe("a services directory", () => {
     expect(listMissing(await readShop())).toEqual(["release-undone: unknown", "alerts-raised: unknown"]);
   });
 
-  it.each([
-    ["kustomization.yaml", "patch.yaml", "kind: Deployment\nmetadata: { name: shop }\nspec: { replicas: 1 }"],
-    ["Chart.yaml", "values.yaml", "count: 1 # fewer"],
-    ["Chart.yaml", "values-production.yaml", "count: 1"],
-  ])("that lists %s picks up a change to %s", async (listed, file, text) => {
-    const manifest = (count: string): string =>
-      `kind: Deployment\nmetadata: { name: shop }\nspec: { replicas: ${count}, selector: {}, template: { spec: { containers: [{ image: a }] } } }`;
-    const item = "{ add: replicas, description: Two replicas., evidence: A manifest., shownBy: copies }";
-    mkdirSync(join(dirs.dir, "a/b/templates"), { recursive: true });
-    dirs.put("fieldbook.yaml", `title: Ours\nservices:\n  shop:\nfiles: [a/b/${listed}]\nitems: [${item}]`);
-    dirs.put("a/b/kustomization.yaml", "resources: [shop.yaml]\npatches: [{ path: patch.yaml }]");
-    dirs.put("a/b/shop.yaml", manifest("1"));
-    dirs.put("a/b/patch.yaml", manifest("2"));
-    dirs.put("a/b/Chart.yaml", "name: shop");
-    dirs.put("a/b/values.yaml", "count: 2");
-    dirs.put("a/b/templates/shop.yaml", manifest("{{ .Values.count }}"));
-    // The first poll doesn't know the listed files yet, so the second one rereads them anyway.
-    await readShop();
-    expect(listMissing(await readShop()).join()).not.toContain("replicas");
-    dirs.put(`a/b/${file}`, text);
-    expect(listMissing(await readShop()).join()).toContain("replicas");
+  it("isn't ready while a line can't be read", async () => {
+    const drops = ["backup-restored", "release-undone", "alerts-raised"].map((id) => `{ drop: ${id}, why: none }`);
+    dirs.put("fieldbook.yaml", `title: Ours\nservices:\n  shop: { owner: a }\nitems: [${drops.join()}]`);
+    expect((await readShop()).standing).toBe("ready");
+    dirs.put("records.jsonl", '{"service":"shop","result":"failed"');
+    expect((await readShop()).standing).toBe("unknown");
   });
 
   it("lists known gaps first, then orders by impact", async () => {

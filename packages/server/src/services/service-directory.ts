@@ -3,7 +3,7 @@ import type { Timestamp, ServiceReport } from "@fieldbook/operate";
 import { existsSync, globSync, readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { PublishedChecklist } from "./published-checklist.ts";
-import { relativizePaths, readServices, readServicesInWorker } from "./read-services.ts";
+import { mayBlock, relativizePaths, readServices, readServicesInWorker } from "./read-services.ts";
 import type { LoadedServices } from "./read-services.ts";
 
 /** The status of all services, based on the directory and the signed reviews. */
@@ -88,7 +88,8 @@ export class ServiceDirectory {
     const pollDelayMs = Math.max(minPollMs, (performance.now() - startedAt) / maxPollFraction);
     if (this.#loaded === undefined || this.#lastPoll?.files !== files) {
       const request = { dir: this.#dir, list: this.#checklist, now: this.#now() };
-      const loaded = bytes > maxInlineBytes ? await readServicesInWorker(request) : readServices(request);
+      const needsWorker = bytes > maxInlineBytes || mayBlock(request);
+      const loaded = needsWorker ? await readServicesInWorker(request) : readServices(request);
       // If `fieldbook.yaml` is invalid, keep its last valid contents and report the error.
       this.#loaded = { ...loaded, dir: loaded.dir ?? this.#loaded?.dir };
     }

@@ -160,6 +160,12 @@ const isUrl = (text: string): boolean => /^https?:\/\/[^\s]+$/i.test(text) && UR
 const renderEvidenceLink = (link: string | undefined): Html =>
   markup`${link !== undefined && (isUrl(link) ? markup` <a href="${link}" rel="noreferrer">Evidence</a>` : markup` ${link}`)}`;
 
+function describeSettlement({ item, needsFile }: ItemResult): Html {
+  const evidence =
+    needsFile === true ? "A sign-off isn't enough, so add the evidence to the files" : "Sign it off in a review";
+  return markup`${evidence}, waive it until a date, or add <code>drop: ${item.id}</code> to fieldbook.yaml.`;
+}
+
 function renderChecklistItem(finding: ItemResult, chapterByClaim: ReadonlyMap<string, string>): Html {
   const { item, result, place: location, link } = finding;
   const chapterId = item.claim === undefined ? undefined : chapterByClaim.get(item.claim.id);
@@ -173,6 +179,7 @@ function renderChecklistItem(finding: ItemResult, chapterByClaim: ReadonlyMap<st
       <dd>${item.do !== undefined && markup`${describeNextStep(finding)} `}Evidence: ${item.evidence}${
         item.validDays !== undefined && markup` Valid for ${item.validDays} days.`
       }</dd>
+      ${result === "unknown" && markup`<dt>To settle it</dt><dd>${describeSettlement(finding)}</dd>`}
       ${
         item.claim !== undefined &&
         markup`<dt>Why</dt><dd>${item.claim.says}${

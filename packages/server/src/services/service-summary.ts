@@ -1,5 +1,5 @@
 import { capitalize } from "@fieldbook/kernel/internal";
-import { listExpiringItems, listMissingEvidence, formatDate } from "@fieldbook/operate";
+import { decideReadiness, listExpiringItems, listMissingEvidence, formatDate } from "@fieldbook/operate";
 import type { ItemResult, Loss, Result, ServiceReport } from "@fieldbook/operate";
 import { expiryWarningDays } from "./service-directory.ts";
 import type { ServicesSnapshot } from "./service-directory.ts";
@@ -21,14 +21,13 @@ export interface ServiceSummary {
 
 export function summarizeService(
   { service, owner, findings }: ServiceReport,
-  { now }: ServicesSnapshot,
+  { now, problems }: ServicesSnapshot,
 ): ServiceSummary {
   const missing = listMissingEvidence(findings);
-  const standing = missing.some(({ result }) => result !== "unknown")
-    ? "not ready"
-    : missing.length > 0
-      ? "unknown"
-      : "ready";
+  const verdict = decideReadiness([{ findings }]);
+  // A line that can't be read may record a failure, so `fieldbook ready` gives no verdict for it either.
+  const standing =
+    verdict === "failed" ? "not ready" : verdict === "passed" && problems.length === 0 ? "ready" : "unknown";
   return { service, owner, findings, standing, missing, endsSoon: listExpiringItems(findings, now, expiryWarningDays) };
 }
 
@@ -67,6 +66,7 @@ const lossDescriptions: Readonly<Record<Loss, string>> = {
 /** Returns the one-sentence summary for executives. */
 export function describeReadiness({ service, standing, missing }: ServiceSummary): string {
   if (standing === "ready") return `${service} is ready: there's evidence for everything on the list.`;
+  if (missing.length === 0) return `${service} may not be ready: some records couldn't be read.`;
   const loss = missing[0]?.item.loses;
   const reason = loss === undefined ? "something it needs is missing" : lossDescriptions[loss];
   return standing === "not ready" ? `${service} is not ready: ${reason}.` : `${service} may not be ready: ${reason}.`;

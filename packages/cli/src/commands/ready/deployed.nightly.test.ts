@@ -15,10 +15,12 @@ import {
   overlay,
   patched,
   pod,
+  requireRenderers,
   useCheck,
 } from "./manifests.fixture.ts";
 
 const { dir, writeTempFile } = useTempDir();
+requireRenderers();
 const check = useCheck();
 const three = object("Deployment", "replicas: 3");
 const limitRange = object("LimitRange", "limits: [{ type: Container, default: { memory: 1Gi } }]");
@@ -31,11 +33,14 @@ describe("a workload with none of the settings", () => {
     ["a patch in one of two overlays", { ...overlay("eu"), ...patched("us", three) }, "failed failed unknown"],
     ["a patch in both overlays", { ...patched("eu", three), ...patched("us", three) }, "failed failed passed"],
     ["a patch for staging", { ...overlay("eu"), ...patched("staging", three) }, "failed failed failed"],
-    ["a patch that selects by label", patched("eu", three, "target: { labelSelector: a=b }"), "failed failed unknown"],
+    ["a patch that selects by label", patched("eu", three, "target: { labelSelector: a=b }"), "failed failed failed"],
     ["a stray patch", { "base/a.yaml": three }, "failed failed unknown"],
     ["a stray autoscaler", { "base/a.yaml": autoscaler }, "failed failed unknown"],
-    ["a selector from Kustomize", base(bare.replace("selector: {}, ", "")), "failed failed failed"],
-    ["a remote resource", { "eu/kustomization.yaml": "resources: [../base, git.example/a]" }, "failed unknown unknown"],
+    [
+      "a remote resource",
+      { "eu/kustomization.yaml": "resources: [../base, git.example/a]" },
+      "unknown unknown unknown",
+    ],
     ["a LimitRange", { "a.yaml": limitRange }, "failed unknown failed"],
     [
       "another namespace's LimitRange",
@@ -71,23 +76,23 @@ describe("a workload with none of the settings", () => {
 });
 
 describe("a workload with all the settings", () => {
-  const removal = (path: string): string => `[{ op: remove, path: ${path} }]`;
+  const removal = (path: string): string => `- { op: remove, path: ${path} }`;
   const scaled = base(`${good}---\n${autoscaler}`);
 
   it.each([
     ["a new image", patched("eu", object("Deployment", pod(main))), "passed passed passed"],
-    ["a new sidecar", patched("eu", object("Deployment", pod("name: proxy, image: a"))), "passed unknown passed"],
+    ["a new sidecar", patched("eu", object("Deployment", pod("name: proxy, image: a"))), "passed failed passed"],
     [
       "a deleted probe",
       patched("eu", object("Deployment", pod("name: main, readinessProbe: null"))),
-      "unknown passed passed",
+      "failed passed passed",
     ],
     [
       "deleted resources",
       patched("eu", removal("/spec/template/spec/containers/0/resources"), anyDeployment),
-      "passed unknown passed",
+      "passed failed passed",
     ],
-    ["a deleted count", patched("eu", removal("/spec/replicas"), anyDeployment), "passed passed unknown"],
+    ["a deleted count", patched("eu", removal("/spec/replicas"), anyDeployment), "passed passed failed"],
     [
       "a count left to its autoscaler",
       { ...scaled, ...patched("eu", removal("/spec/replicas"), anyDeployment) },
@@ -99,26 +104,12 @@ describe("a workload with all the settings", () => {
       "passed passed unknown",
     ],
     ["no replicas", overlay("eu", "replicas: [{ name: web, count: 0 }]"), "passed passed unknown"],
-    ["a count for its prefixed name", overlay("eu", "replicas: [{ name: eu-web, count: 1 }]"), "passed passed unknown"],
-    [
-      "a replacement",
-      overlay("eu", "replacements: [{ targets: [{ fieldPaths: [spec.replicas] }] }]"),
-      "passed passed unknown",
-    ],
     [
       "another build's remote base",
       { "mail/kustomization.yaml": "resources: [git.example/a]" },
-      "passed passed passed",
+      "unknown unknown unknown",
     ],
     ["a remote component", overlay("eu", "components: [git.example/a]"), "unknown unknown unknown"],
-    [
-      "another build's plugin",
-      {
-        "mail/kustomization.yaml": "resources: [a.yaml]\ntransformers: [b]",
-        "mail/a.yaml": bare.replace("web", "mail"),
-      },
-      "passed passed passed",
-    ],
     [
       "another kind of autoscaler",
       { "a.yaml": object("ScaledObject", "scaleTargetRef: { name: web }") },
@@ -149,7 +140,7 @@ describe("a workload with all the settings", () => {
     ],
   ])("in a chart's defaults, and %s with %j", async (path, text, results) => {
     const chart = {
-      "chart/Chart.yaml": "apiVersion: v2\nname: web",
+      "chart/Chart.yaml": "apiVersion: v2\nname: web\nversion: 1.0.0",
       "chart/values.yaml": "count: 2",
       "chart/templates/web.yaml": good.replace("replicas: 2", "replicas: {{ .Values.count }}"),
     };
@@ -162,7 +153,7 @@ describe("a service with several workloads", () => {
     text.replace("name: web", `name: worker, labels: { ${label}: web }`);
   const toFile = (...objects: string[]): string => objects.join("---\n");
   const toChart = (text: string): Files => ({
-    "Chart.yaml": "apiVersion: v2\nname: web",
+    "Chart.yaml": "apiVersion: v2\nname: web\nversion: 1.0.0",
     "values-production.yaml": "a: 1",
     "templates/all.yaml": text,
   });
@@ -207,7 +198,7 @@ describe("a service with several workloads", () => {
   it.each(["namespace", "namePrefix", "nameSuffix"])("tells two copies of a base apart by their %s", async (key) => {
     const count = "replicas: [{ name: web, count: 3 }]";
     const files = {
-      ...base(bare),
+      ...base(bare.replace("name: web", "name: web, labels: { app.kubernetes.io/name: web }")),
       ...overlay("eu", `${key}: eu\n${count}`),
       "kustomization.yaml": "resources: [eu, us]",
     };
@@ -219,7 +210,11 @@ describe("a service with several workloads", () => {
     ["a healthy worker", [good, toWorker(good)], "passed passed passed"],
     ["a worker that's listed separately", [good, toWorker(bare, "app")], "passed passed passed"],
     ["a worker's autoscaler", [good, toWorker(bare), scaler.replace("web", "worker")], "failed failed passed"],
-    ["a worker with no port", [good, toWorker(bare.replace(", ports: [{}]", ""))], "unknown failed failed"],
+    [
+      "a worker with no port",
+      [good, toWorker(bare.replace(", ports: [{ containerPort: 80 }]", ""))],
+      "unknown failed failed",
+    ],
     ["a placeholder count", [good, toWorker(good.replace("replicas: 2", "replicas: $N"))], "passed passed unknown"],
     ["a namespace on only the autoscaler", [bare, inNamespace("a", scaler)], "failed failed passed"],
     ["a namespace on only the Deployment", [inNamespace("a", bare), scaler], "failed failed passed"],
@@ -267,7 +262,7 @@ describe("nested alerting rules", () => {
   const services = { "web.yaml": good, "cart.yaml": good.replaceAll("web", "cart") };
   const web = rulesFor("web");
   const dead = rulesFor("web", "expr: count(up) == 0");
-  const chart = "apiVersion: v2\nname: web\n";
+  const chart = "apiVersion: v2\nname: web\nversion: 1.0.0\n";
 
   it.each([
     ["Helm values", { "values.yaml": `extra: { ${web} }` }, "unknown"],
@@ -299,13 +294,8 @@ describe("nested alerting rules", () => {
   });
 });
 
-it("skips a file with a circular alias, and rejects it if a Kustomization uses it", async () => {
-  const circular = object("A", "a: &a [*a]");
-  expect(await check({ ...base(good), "a.yaml": circular })).toBe("passed passed passed");
-  for (const [path, text] of Object.entries(base(circular))) writeTempFile(join("circular", path), text);
-  const { code, err } = await runFieldbook("ready", "init", join(dir, "circular"));
-  expect(code).toBe(2);
-  expect(err).toContain("A YAML alias is inside its own anchor.");
+it("skips a file with a circular alias", async () => {
+  expect(await check({ ...base(good), "a.yaml": object("A", "a: &a [*a]") })).toBe("passed passed passed");
 });
 
 it("drafts without a file that wouldn't fit in memory, and says so", async () => {

@@ -1,8 +1,10 @@
 import { bookDir } from "@fieldbook/book/folder";
 import type { Handbook } from "@fieldbook/operate";
 import { checkServices, readItems, readReadinessDir } from "@fieldbook/operate";
+import { describeMissingTool } from "@fieldbook/trials";
 import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { beforeEach } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
 
 const settings = ["says-when-it-is-ready", "memory-is-limited", "one-copy-can-go"];
@@ -31,10 +33,16 @@ export function useCheck() {
   };
 }
 
+/** Skips the file's tests unless Helm and Kustomize are installed. */
+export function requireRenderers(): void {
+  const missing = describeMissingTool(["helm", "kustomize"]);
+  beforeEach(({ skip }) => skip(missing !== undefined, missing));
+}
+
 export const object = (kind: string, spec: string, name = "web"): string =>
-  `apiVersion: v1\nkind: ${kind}\nmetadata: { name: ${name} }\nspec: { ${spec} }\n`;
+  `apiVersion: ${kind === "Deployment" || kind === "StatefulSet" ? "apps/v1" : "v1"}\nkind: ${kind}\nmetadata: { name: ${name} }\nspec: { ${spec} }\n`;
 export const pod = (container: string): string => `template: { spec: { containers: [{ ${container} }] } }`;
-export const main = "name: main, image: web, ports: [{}]";
+export const main = "name: main, image: web, ports: [{ containerPort: 80 }]";
 export const bare = object("Deployment", `selector: {}, ${pod(main)}`);
 export const good = object(
   "Deployment",
@@ -54,5 +62,9 @@ export const overlay = (name: string, text = ""): Files => ({
 export const patched = (name: string, patch: string, target = ""): Files => ({
   ...overlay(name, `patches: [{ path: patches/a.yaml, ${target} }]`),
   [`${name}/patches/a.yaml`]: patch,
+});
+/** A Flux resource that patches the listed manifests when it deploys them. */
+export const fluxPatch = (patch: string, target = ""): Files => ({
+  "flux.yaml": object("Kustomization", `patches: [{ patch: ${JSON.stringify(patch)}, ${target} }]`),
 });
 export const anyDeployment = "target: { kind: Deployment }";

@@ -6,15 +6,16 @@ import {
   anyDeployment,
   autoscaler,
   bare,
-  base,
+  fluxPatch,
   good,
   inNamespace,
   object,
-  patched,
   pod,
+  requireRenderers,
   useCheck,
 } from "./manifests.fixture.ts";
 
+requireRenderers();
 const check = useCheck();
 const { writeTempFile } = useTempDir();
 
@@ -89,7 +90,11 @@ describe("workloads behind one Service", () => {
 
   it.each([
     ["separate files", files, "*.yaml"],
-    ["a chart", { "Chart.yaml": "name: web", "values-prod.yaml": "a: 1", ...inDir("templates", files) }, "Chart.yaml"],
+    [
+      "a chart",
+      { "Chart.yaml": "name: web\nversion: 1.0.0", "values-prod.yaml": "a: 1", ...inDir("templates", files) },
+      "Chart.yaml",
+    ],
     [
       "a Kustomization",
       { ...files, "kustomization.yaml": "namespace: a\nnamePrefix: eu-\nresources: [a.yaml, b.yaml, c.yaml]" },
@@ -217,9 +222,8 @@ describe("workloads behind one Service", () => {
 
   it("may not count together if a patch changes one's command", async () => {
     const patch = "[{ op: add, path: /spec/template/spec/containers/0/command, value: [celery] }]";
-    const manifests = base([single, workload("jobs", 3), service()].join("---\n"));
-    const checkPatched = (target: string) =>
-      checkReplicas({ ...manifests, ...patched("prod", patch, target) }, "prod/kustomization.yaml");
+    const manifests = { "a.yaml": [single, workload("jobs", 3), service()].join("---\n") };
+    const checkPatched = (target: string) => checkReplicas({ ...manifests, ...fluxPatch(patch, target) }, "*.yaml");
     for (const target of [
       "name: jobs",
       'name: "jo.*"',
@@ -249,8 +253,8 @@ describe("workloads behind one Service", () => {
   it("don't count together if they have no ports and a patch changes one's command", async () => {
     const objects = [workload("web", 1, ""), workload("jobs", 3, ""), service()];
     const patch = "[{ op: add, path: /spec/template/spec/containers/0/command, value: [celery] }]";
-    const given = { ...base(objects.join("---\n")), ...patched("prod", patch, "target: { name: jobs }") };
-    expect(await checkReplicas(given, "prod/kustomization.yaml")).toBe("failed");
+    const given = { "a.yaml": objects.join("---\n"), ...fluxPatch(patch, "target: { name: jobs }") };
+    expect(await checkReplicas(given, "*.yaml")).toBe("failed");
   });
 
   it("get a draft that lists the primary's own Service", async () => {
@@ -275,8 +279,8 @@ describe("workloads behind one Service", () => {
     ["the Service's type", object("Service", "type: LoadBalancer"), "", "passed"],
     ["another Service", object("Service", "selector: { app: db }", "db"), "", "passed"],
   ])("with a patch to %s", async (_, patch, target, result) => {
-    const given = { ...base([single, canary, service()].join("---\n")), ...patched("prod", patch, target) };
-    expect(await checkReplicas(given, "prod/kustomization.yaml")).toBe(result);
+    const given = { "a.yaml": [single, canary, service()].join("---\n"), ...fluxPatch(patch, target) };
+    expect(await checkReplicas(given, "*.yaml")).toBe(result);
   });
 
   const withWorker = [single, running("args: [work]"), service()];
@@ -296,15 +300,6 @@ describe("workloads behind one Service", () => {
   it("don't count together if each file has its own copy of the Service", async () => {
     const given = { "eu.yaml": `${single}---\n${service()}`, "us.yaml": `${canary}---\n${service()}` };
     expect(await checkReplicas(given, "*.yaml")).toBe("failed");
-  });
-
-  it("don't count together if they're installed under different prefixes", async () => {
-    const given = {
-      ...cluster("eu", [single, service()], "namePrefix: eu-"),
-      ...cluster("us", [canary, service()], "namePrefix: us-"),
-      "kustomization.yaml": "resources: [eu, us]",
-    };
-    expect(await checkReplicas(given, "kustomization.yaml")).toBe("failed");
   });
 
   it("each need their own probe and limit", async () => {
@@ -383,7 +378,7 @@ describe("a pod's memory limit", () => {
     ["removes the pod's limit", withPod(bare, limit), operation("remove", "/resources"), "unknown"],
     ["replaces the pod with a limited one", good, operation("replace", "", `{ containers: [{ ${limit} }] }`), "passed"],
   ])("with a patch that %s", async (_, manifest, patch, result) => {
-    expect(await checkLimit({ ...base(manifest), ...patched("eu", patch, anyDeployment) })).toBe(result);
+    expect(await checkLimit({ "a.yaml": manifest, ...fluxPatch(patch, anyDeployment) })).toBe(result);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Files } from "./manifests.fixture.ts";
-import { base, inNamespace, object, overlay, patched, useCheck } from "./manifests.fixture.ts";
+import { fluxPatch, inNamespace, object, useCheck } from "./manifests.fixture.ts";
 
 const check = useCheck();
 const checkProbe = (files: Files, listed?: string) => check(files, listed, ["says-when-it-is-ready"]);
@@ -103,28 +103,15 @@ describe("a pod with no probe or port", () => {
     ],
   ])("behind a Service with %s", async (_, objects, result) => {
     const files = Object.fromEntries([manifest, ...objects].map((text, index) => [`${index}.yaml`, text]));
-    const built = { ...base([manifest, ...objects].join("---\n")), ...overlay("prod", "namePrefix: eu-") };
     expect(await checkProbe(files, "*.yaml")).toBe(result);
     expect(await checkProbe(files)).toBe(result);
-    expect(await checkProbe(built, "prod/kustomization.yaml")).toBe(result);
-  });
-
-  it("doesn't count an Ingress that's only in an unlisted overlay", async () => {
-    const files = {
-      ...base(`${manifest}---\n${forMetrics}`),
-      ...overlay("prod"),
-      "public/kustomization.yaml": "resources: [../base, ingress.yaml]",
-      "public/ingress.yaml": ingress("web", "number: 8080"),
-    };
-    expect(await checkProbe(files, "prod/kustomization.yaml")).toBe("unknown");
-    expect(await checkProbe(files, "public/kustomization.yaml")).toBe("failed");
   });
 
   it.each([
     ["type: LoadBalancer", "failed"],
     ["selector: { app: mail }", "unknown"],
   ])("with a patch that gives the Service %s", async (fields, result) => {
-    const files = { ...base(`${manifest}---\n${service()}`), ...patched("prod", object("Service", fields)) };
-    expect(await checkProbe(files, "prod/kustomization.yaml")).toBe(result);
+    const files = { "a.yaml": `${manifest}---\n${service()}`, ...fluxPatch(object("Service", fields)) };
+    expect(await checkProbe(files, "*.yaml")).toBe(result);
   });
 });

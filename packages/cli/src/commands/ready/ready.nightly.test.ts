@@ -15,15 +15,15 @@ describe("fieldbook ready", () => {
   it("lists what's missing, and exits 1 if anything failed or expired", async () => {
     const { code, out } = await runReady(...baseArgs);
     expect(code).toBe(1);
-    expect(out).toContain("Failed or expired items in: payments, telemetry.");
+    expect(out).toContain("Failed: there are failed or expired items in payments, telemetry.");
     expect(out).toMatch(/expired +backup-was-restored +the evidence from 2026-08-19 was valid until 2026-11-19/);
     expect(out).toMatch(/failed +pages-were-raised +no alerting rule has this service/);
     expect(out).not.toContain("%");
   });
 
-  it("explains one service with its claims and exits 0 if nothing failed or expired", async () => {
+  it("explains one service with its claims and exits 2 if an item is unknown", async () => {
     const { code, out } = await runReady("firmware", "--explain", ...baseArgs);
-    expect(code).toBe(0);
+    expect(code).toBe(2);
     expect(out).toContain("fieldbook verify an-untried-backup-is-not-there");
     expect(out).toMatch(/ read +.+: (?:https:|fieldbook docs )/);
     expect(out).toContain('{"service":"firmware","item":"recovery-was-tested","result":"passed"');
@@ -45,13 +45,14 @@ describe("fieldbook ready", () => {
 describe("an alert that only seems dead from its metrics' names", () => {
   const { dir, writeTempFile } = useTempDir();
 
-  it("only fails --strict", async () => {
+  it("leaves its item unknown, despite a sign-off", async () => {
     const rule = { alert: "Invalid", expr: "rate(errors[5m]) / rate(requests[5m]) > 2", labels: { service: "shop" } };
     writeTempFile("rules.yaml", JSON.stringify({ groups: [{ name: "shop", rules: [rule] }] }));
     writeTempFile("fieldbook.yaml", "title: Shop\nfiles: [rules.yaml]\nservices:\n  shop: {}\n");
-    const { code, err } = await runReady("--folder", dir);
-    expect([code, err]).toEqual([0, expect.stringContaining("rules.yaml:1: Invalid may never fire")]);
-    expect((await runReady("--folder", dir, "--strict")).code).toBe(1);
+    const signOff = { service: "shop", item: "pages-were-raised", result: "passed", at: "2026-12-01", by: "Shop" };
+    writeTempFile("records.jsonl", JSON.stringify(signOff));
+    const { code, out } = await runReady("--folder", dir, "--today", "2026-12-22");
+    expect([code, out]).toEqual([2, expect.stringMatching(/unknown +pages-were-raised .* Invalid may never fire/)]);
   });
 });
 

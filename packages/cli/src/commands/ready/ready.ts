@@ -1,3 +1,4 @@
+import { toExitCode } from "@fieldbook/kernel/verdict";
 import { formatAccount } from "@fieldbook/schema/internal";
 import type { Command } from "commander";
 import { existsSync, mkdirSync } from "node:fs";
@@ -12,7 +13,6 @@ import { UserError } from "../../terminal.ts";
 interface ReadyOptions {
   readonly folder?: string;
   readonly explain?: true;
-  readonly strict?: true;
   readonly json?: true;
   readonly markdown?: true;
   readonly oscal?: true;
@@ -29,7 +29,6 @@ export function addReady(program: Command, terminal: Terminal, exitStatus: ExitS
     .argument("[service...]", "service names (default: all)")
     .option("--folder <dir>", `the directory with fieldbook.yaml (default: the current directory, or ${defaultDir}/)`)
     .option("--explain", "show the reason, chapter, and required evidence for every item")
-    .option("--strict", "count an alert as dead even if only its metrics' names suggest that")
     .option("--json", "print the results as JSON")
     .option("--markdown", "print Markdown, for a pull request")
     .option("--oscal", "print OSCAL assessment results, for auditors")
@@ -78,7 +77,7 @@ async function report(
   const { items, handbook } = await readHandbook(await loadLocalEdition(environment));
   const today = options.today === undefined ? now : undefined;
   const { declaration, evidence, unlisted, skipped, input } = operate.readReadinessDir(dir, items, handbook, today);
-  const all = operate.checkServices(declaration, evidence, now, { isStrict: options.strict === true });
+  const all = operate.checkServices(declaration, evidence, now);
   const serviceNames = all.map(({ service }) => service);
   const names = new Set(requested.map((name) => name.toLowerCase()));
   const missing = requested.find(
@@ -101,12 +100,7 @@ async function report(
   else if (options.oscal === true) terminal.out(operate.formatOscal(result));
   else if (options.markdown === true) terminal.out(operate.formatMarkdownReport(result));
   else terminal.out(options.explain === true ? operate.formatExplanation(result) : operate.formatTextReport(result));
-  // A signed-off item passes and isn't listed, so its reason can't carry this warning.
-  for (const { mayNeverFire, appliesTo, location, value } of evidence.facts) {
-    if (mayNeverFire !== undefined && services.some(({ service }) => appliesTo?.(service, serviceNames)))
-      terminal.err(`Warning: ${location.path}:${location.line}: ${value} may never fire: ${mayNeverFire}.\n`);
-  }
-  if (operate.listFailingServices(result).length > 0) exitStatus.code = 1;
+  exitStatus.code = toExitCode(operate.decideReadiness(services));
 }
 
 async function init(repository: string, dir: string, terminal: Terminal): Promise<void> {
@@ -128,8 +122,6 @@ async function init(repository: string, dir: string, terminal: Terminal): Promis
     terminal.out(`  ${paths[0]!} ${reason}${paths.length === 1 ? "" : ` (and ${paths.length - 1} more like it)`}\n`);
   }
   const task =
-    services.length === 0
-      ? "No file shows a service, so add yours"
-      : "The services and their traits are guesses. Correct them";
+    services.length === 0 ? "No file shows a service, so add yours" : "The services are guesses. Correct them";
   terminal.out(`${task}, then run: fieldbook ready --folder ${dir}\n`);
 }

@@ -2,7 +2,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
+import { requireRenderers } from "./manifests.fixture.ts";
 
+requireRenderers();
 const { dir: scratch, writeTempFile } = useTempDir();
 let repositories = 0;
 
@@ -44,44 +46,42 @@ const workflow = (job: string, on = "push"): string => `on: ${on}\njobs:\n  veri
 
 describe("a chart that can't be rendered", () => {
   it("leaves its items unknown, even if there's a Compose file", async () => {
-    const { code, out, declaration, results, skipped } = await check({
+    const { code, out, results, skipped } = await check({
       ...compose,
       "helm/orders/Chart.yaml":
-        'apiVersion: v2\nname: orders\ndependencies: [{ name: base, repository: "https://charts.example" }]\n',
+        'apiVersion: v2\nname: orders\nversion: 1.0.0\ndependencies: [{ name: base, repository: "https://charts.example" }]\n',
       "helm/orders/values.yaml": "base: { replicaCount: 4, ingress: { enabled: true, tlsSecretName: orders } }\n",
       ".github/workflows/ci.yml": workflow(
         "{ uses: a/b/.github/workflows/c.yml@v2, with: { task: ./gradlew assemble check } }",
       ),
     });
-    expect(code).toBe(0);
+    expect(code).toBe(2);
     expect(results).toMatchObject({
       "one-copy-can-go": "unknown",
       "memory-is-limited": "unknown",
       "changes-are-tested": "passed",
     });
-    expect(declaration).toContain("has: [certificates]");
-    expect(out).toContain("helm/orders/Chart.yaml has dependencies that aren't rendered (base)");
+    expect(out).toContain("helm/orders/Chart.yaml wasn't rendered, because helm failed");
     expect(skipped).toHaveLength(1);
   });
 
   it("overrides Compose even if it renders no workload", async () => {
-    const { code, results } = await check({ ...compose, "chart/Chart.yaml": "apiVersion: v2\nname: orders\n" });
-    expect([code, results["one-copy-can-go"]]).toEqual([0, "unknown"]);
+    const { code, results } = await check({
+      ...compose,
+      "chart/Chart.yaml": "apiVersion: v2\nname: orders\nversion: 1.0.0\n",
+    });
+    expect([code, results["one-copy-can-go"]]).toEqual([2, "unknown"]);
   });
 });
 
 describe("a failure needs production config", () => {
   const chart = {
-    "chart/Chart.yaml": "apiVersion: v2\nname: web\n",
+    "chart/Chart.yaml": "apiVersion: v2\nname: web\nversion: 1.0.0\n",
     "chart/templates/web.yaml": deployment("web", 1, "resources: { limits: { memory: {{ .Values.memory }} } }"),
   };
   const base = { "base/web.yaml": deployment("web") };
   const patch =
     "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: { template: { spec: { containers: [{ resources: { limits: { memory: 1Gi } } }] } } }\n";
-  const overlay = (entry: string) => ({
-    ...base,
-    "prod/kustomization.yaml": `apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\npatches: [${entry}]\n`,
-  });
 
   it.each([
     ["values that weren't read", { ...chart, "chart/environments/live.yaml": "memory: 1Gi\n" }, "helm template"],
@@ -89,12 +89,10 @@ describe("a failure needs production config", () => {
     ["encrypted values", { ...chart, "chart/values-prod.yaml": "data: ENC\nsops: { version: 3 }\n" }, "helm template"],
     ["a Compose file", compose, "may not describe production"],
     ["a patch file", { ...base, "prod/limits.yaml": patch }, "kustomize build"],
-    ["a JSON patch", overlay("{ path: a.json, target: { kind: Deployment, name: web } }"), "kustomize build"],
-    ["an inline patch", overlay("{ patch: 'path: /spec/template/spec/containers/0/resources' }"), "kustomize build"],
   ])("so it's unknown with %s", async (_, files, hint) => {
     const { code, results, json } = await check(files);
     expect([code, results["memory-is-limited"], results["one-copy-can-go"] === "failed"]).toEqual([
-      0,
+      2,
       "unknown",
       false,
     ]);
@@ -120,8 +118,6 @@ describe("a failure needs production config", () => {
     ["a production manifest that matches a development one", { "dev/web.yaml": deployment("web"), ...web }],
     ["a manifest that matches a Compose file", { "compose.yml": "services: { web: { build: . } }", ...web }],
     ["a patch for staging", { ...base, "staging/limits.yaml": patch }],
-    ["a patch for another service", overlay("{ path: a.json, target: { name: search } }")],
-    ["a patch for another setting", overlay("{ patch: 'path: /spec/replicas' }")],
   ])("so it fails with %s", async (_, files) => {
     const { code, results } = await check(files);
     expect([code, results["memory-is-limited"]]).toEqual([1, "failed"]);
@@ -132,25 +128,6 @@ describe("a service that's named by a label", () => {
   const complete = "readinessProbe: {}, resources: { limits: { memory: 1Gi } }";
   const labeled = (name: string, container = complete, replicas = 2): string =>
     deployment(`${name}, labels: { app.kubernetes.io/name: shop }`, replicas, container);
-
-  it.each([
-    ["shop-search", "kind: Deployment", "unknown"],
-    ["shop-search", "kind: {{ .Values.kind }}", "unknown"],
-    ["shop-search", "", "unknown"],
-    ["shop-search", "kind: Secret", "passed"],
-    ["shop", "kind: Deployment", "unknown"],
-  ])("with the workload %s and an unrendered '%s' is %s", async (name, template, result) => {
-    const { results } = await check({
-      "chart/Chart.yaml": "apiVersion: v2\nname: shop\n",
-      "chart/templates/a.yaml": labeled(name),
-      "chart/templates/b.yaml": `${template}\n{{ unsupported . }}\n`,
-    });
-    expect(results).toMatchObject({
-      "says-when-it-is-ready": result,
-      "memory-is-limited": result,
-      "one-copy-can-go": result,
-    });
-  });
 
   it("doesn't pass on one workload's probe if another only has a sidecar's", async () => {
     const { results } = await check({
@@ -282,7 +259,7 @@ describe("ready init on Compose files", () => {
       [`${name}/chart/Chart.yaml`]: `apiVersion: v2\nname: ${name}\nversion: 1.0.0`,
       [`${name}/chart/templates/app.yaml`]: deployment(name),
     });
-    const { declaration } = await check({
+    const { services, results } = await check({
       ...chart("carts"),
       ...chart("orders"),
       ...chart("ui"),
@@ -290,10 +267,8 @@ describe("ready init on Compose files", () => {
       "compose.yml":
         "services: { orders: { build: ., depends_on: [pg] }, pg: { image: postgres }, audit: { image: mysql } }",
     });
-    const traits = [...declaration.matchAll(/^ {2}(\w+):\n.*\n +has: (.*)/gm)].map(
-      ([, name, has]) => `${name!} ${has!}`,
-    );
-    expect(traits).toEqual(["audit [data]", "carts [data]", "orders [data]", "ui []"]);
+    expect(services).toEqual(["audit", "carts", "orders", "ui"]);
+    expect(results).toHaveProperty("backup-was-restored");
   });
 });
 

@@ -3,7 +3,7 @@ import { plainDataOf } from "@fieldbook/schema";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { globSync } from "tinyglobby";
-import { parseDocument } from "yaml";
+import { parseDocument, stringify } from "yaml";
 import type { Data } from "../../input/yaml-documents.ts";
 import { asData } from "../../input/yaml-documents.ts";
 import { otherEnvironment } from "../environments.ts";
@@ -26,7 +26,7 @@ interface Chart {
   readonly label: string;
   readonly defaults: Data;
   readonly facts: readonly Fact[];
-  readonly render: (overrides: Data) => readonly Fact[];
+  readonly render: (values: string) => readonly Fact[];
 }
 
 export const describeValuesFile = (path: string, label: string): ValuesFile => ({
@@ -53,13 +53,22 @@ function listValuesFiles({ name, dir, label, defaults }: Chart, outside: readonl
   return [...own, ...outside.filter(fits)].filter(({ keys }) => !keys.includes("apiVersion"));
 }
 
-/** Returns undefined for an encrypted or templated file. */
-function readOverrides({ path, label }: ValuesFile, { name, defaults }: Chart): Data | undefined {
-  const document = parseDocument(readFileSync(path, "utf8"), { uniqueKeys: false, logLevel: "error" });
+/** Returns undefined for a missing, encrypted, or templated file. Like Helm, it lets the last duplicate key win. */
+export function readValues(path: string): Data | undefined {
+  if (!existsSync(path)) return undefined;
+  const document = parseDocument(readFileSync(path, "utf8"), { uniqueKeys: false, logLevel: "error", version: "1.1" });
+  // An encrypted file is either one opaque string or, with SOPS, a map with a "sops" key.
   if (document.errors.length > 0 || document.has("sops")) return undefined;
-  const data = plainDataOf(document, () => ({ path: label, line: 1 }));
-  if (typeof data === "string") return undefined;
-  return asData(Object.hasOwn(defaults, name) ? data : (asData(data)[name] ?? data));
+  const data = plainDataOf(document, () => ({ path, line: 1 }));
+  return typeof data === "string" ? undefined : asData(data);
+}
+
+/** Returns a file's values for a chart as YAML. A parent chart's file has them under the chart's name. */
+function readOverrides({ path }: ValuesFile, { name, defaults }: Chart): string | undefined {
+  const values = readValues(path);
+  if (values === undefined) return undefined;
+  const nested = Object.hasOwn(defaults, name) ? undefined : values[name];
+  return nested === undefined ? readFileSync(path, "utf8") : stringify(nested, { version: "1.1" });
 }
 
 function isKept(setting: Fact, facts: readonly Fact[]): boolean {

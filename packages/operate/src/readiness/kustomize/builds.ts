@@ -1,18 +1,16 @@
-/** Follows a Kustomization's references, to find out which files it deploys. */
+/**
+ * Follows a Kustomization's references, to find out which files it uses and whether it can be built offline. Kustomize
+ * has no offline mode, and downloads a URL in any field that takes a path, including a built-in plugin's config.
+ */
 import { UserError } from "@fieldbook/kernel";
 import { decodeInput } from "@fieldbook/schema/internal";
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import type { Data, YamlDocument } from "../../input/yaml-documents.ts";
-import { asData, asList, asText, readDocuments } from "../../input/yaml-documents.ts";
-import type { Fact } from "../fact.ts";
-import { isOverride, isSetting, precedences } from "../fact.ts";
-import { extractObjectFacts } from "../object-facts.ts";
-import type { Change } from "../patch-facts.ts";
-import { anyChange, kustomizeHint, toPatchFacts } from "../patch-facts.ts";
-import { isSelector } from "../peers.ts";
-import { mayShareWorkload } from "../workloads.ts";
-import { readPatches } from "./read-patches.ts";
+import type { Data } from "../../input/yaml-documents.ts";
+import { asData, readDocuments } from "../../input/yaml-documents.ts";
+import type { RenderedFacts } from "../rendering/rendered-facts.ts";
+import { readRendering } from "../rendering/rendered-facts.ts";
+import { runRenderer } from "../rendering/run-renderer.ts";
 
 /** A Kustomization and everything that it includes. Paths are absolute. */
 export interface Build {
@@ -20,11 +18,12 @@ export interface Build {
   /** A component is only deployed as part of another build. */
   readonly isComponent: boolean;
   readonly files: ReadonlySet<string>;
+  /** The patches and plugin configs among those files. */
   readonly patchFiles: ReadonlySet<string>;
-  /** The probes, limits, and replica counts in those files. */
-  readonly facts: readonly Fact[];
-  /** The Services in those files, and the patches that may change which pods they select. */
-  readonly selectors: readonly Fact[];
+  /** The files that a generator embeds, such as alerting rules. The output may not show them, as in a Secret. */
+  readonly dataFiles: ReadonlySet<string>;
+  /** The reason that Kustomize mustn't run on it. */
+  readonly problem: string | undefined;
 }
 
 const fileNames = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
@@ -41,146 +40,123 @@ export const listTopBuilds = (builds: readonly Build[]): readonly Build[] =>
     (build) => !builds.some((other) => other.files.has(build.path) && !build.files.has(other.path)),
   );
 
-/** Returns undefined for a remote, missing, or invalid file, which makes the settings that it could change unknown. */
-function loadFile(path: string): readonly YamlDocument[] | undefined {
-  if (!existsSync(path) || !statSync(path).isFile() || statSync(path).size > maxBytes) return undefined;
+const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+
+/** Returns undefined for invalid YAML, and for tags such as `!!binary`, which Kustomize could decode to a URL. */
+function parse(read: () => string): readonly Data[] | undefined {
   try {
-    return readDocuments(decodeInput(readFileSync(path), path), path);
+    const text = read();
+    return /(?:^|[\s[{,])!\S*binary|^%TAG/m.test(text) ? undefined : readDocuments(text, "").map(({ data }) => data);
   } catch (error) {
     if (error instanceof UserError) return undefined;
     throw error;
   }
 }
 
-/** Narrows patches to a build's own workloads, whose names may have gained a prefix or suffix. */
-function narrowPatches(patches: readonly Fact[], resources: readonly Fact[]): readonly Fact[] {
-  const manifests = resources.filter((fact) => !isOverride(fact));
-  // With a remote base, only the patches name its workloads.
-  const names = new Set(
-    (manifests.length > 0 ? manifests : patches).map(({ workload, service }) => workload ?? service).filter(Boolean),
+const loadFile = (path: string): readonly Data[] | undefined =>
+  isFile(path) && statSync(path).size <= maxBytes ? parse(() => decodeInput(readFileSync(path), path)) : undefined;
+
+const resourceKeys = new Set(["resources", "bases", "components"]);
+const pluginKeys = new Set(["generators", "transformers", "validators"]);
+const referenceKeys = new Set(
+  [...resourceKeys, ...pluginKeys].concat(
+    ["crds", "configurations", "patches", "patchesstrategicmerge"],
+    ["path", "paths", "targetfilepath", "files", "env", "envs"],
+  ),
+);
+/** These hold the user's own keys, so an annotation such as `path: https://example.com` isn't a reference. */
+const dataKeys = new Set(["annotations", "commonannotations", "labels", "commonlabels", "fieldspecs"]);
+
+/** Lists the strings that Kustomize may load, at any depth. Like Kustomize, it ignores the case of keys. */
+function listReferences(value: unknown, key = "", parents: readonly unknown[] = []): readonly [string, string][] {
+  if (typeof value === "string") return referenceKeys.has(key) ? [[key, value]] : [];
+  if (dataKeys.has(key) || parents.includes(value)) return [];
+  const path = [...parents, value];
+  if (Array.isArray(value)) return value.flatMap((item) => listReferences(item, key, path));
+  return Object.entries(asData(value)).flatMap(([name, item]) =>
+    listReferences(item, name.toUpperCase().toLowerCase(), path),
   );
-  const autoscalers = resources.filter(({ precedence }) => precedence === precedences.autoscaler);
-  const listTargets = (patch: Fact): readonly Fact[] => manifests.filter((fact) => mayShareWorkload(fact, patch));
-  const isScaled = (patch: Fact): boolean =>
-    [patch, ...listTargets(patch)].every((target) => autoscalers.some((fact) => mayShareWorkload(fact, target)));
-  return patches
-    .flatMap((patch) => {
-      if (manifests.length > 0 ? listTargets(patch).length > 0 : names.has(patch.service)) return [patch];
-      const candidates = [...names].filter((name) => patch.service === "" || patch.service.includes(name));
-      const { kind, containers, fields, onlyReconfigures, precedence, workloadKind } = patch;
-      const mayRemove = patch.mayRemove ?? patch.isMet === false;
-      const change = { kind, containers, fields, onlyReconfigures, precedence, workloadKind, mayRemove };
-      const value = patch.isPatch === true ? patch.value : undefined;
-      const guesses = candidates.flatMap((name) => toPatchFacts([change], name, patch.location, value));
-      return patch.service === "" ? guesses : [patch, ...guesses];
-    })
-    .filter((patch) => patch.precedence !== precedences.patch || !isScaled(patch));
-}
-
-/** An unread resource may be a `LimitRange` or an autoscaler. */
-const resourceChanges: readonly Change[] = [{ kind: "limit" }, { kind: "copies", mayRemove: true }];
-
-/** Applies a Kustomization's name prefix and suffix, and its namespace, which replaces its objects' own. */
-function rename(facts: readonly Fact[], { namespace, namePrefix, nameSuffix }: Data): readonly Fact[] {
-  if ((namespace ?? namePrefix ?? nameSuffix) === undefined) return facts;
-  return facts.map((fact) => ({
-    ...fact,
-    namespace: asText(namespace) || fact.namespace,
-    namePrefix: asText(namePrefix) + (fact.namePrefix ?? ""),
-    nameSuffix: (fact.nameSuffix ?? "") + asText(nameSuffix),
-  }));
-}
-
-/** Applies the labels that a Kustomization adds to both pods and Services' selectors. */
-function addLabels(facts: readonly Fact[], { commonLabels, labels }: Data): readonly Fact[] {
-  const pairs = asList(labels)
-    .map(asData)
-    .filter(({ includeSelectors }) => includeSelectors === true);
-  const added = [commonLabels, ...pairs.map((entry) => entry["pairs"])].flatMap((map) => Object.entries(asData(map)));
-  if (added.length === 0) return facts;
-  return facts.map((fact) => {
-    const { routing } = fact;
-    if (routing === undefined) return fact;
-    return {
-      ...fact,
-      routing: { ...routing, labels: { ...routing.labels, ...Object.fromEntries(added) } },
-    };
-  });
 }
 
 function readBuild(path: string, readIncluded: (path: string) => Build): Build {
-  const [document] = loadFile(path) ?? [];
-  const { data, locate }: YamlDocument = document ?? { data: {}, locate: () => ({ path, line: 1 }) };
-  const files = new Set([resolve(path)]);
-  const patchFiles = new Set<string>();
-  const resources: Fact[] = [];
-  const ownPatches = readPatches(data, locate, (file) => {
-    patchFiles.add(resolve(dirname(path), file));
-    return loadFile(join(dirname(path), file));
-  });
-  const selectors = ownPatches.filter(isSelector);
-  const patches = ownPatches.filter((fact) => !isSelector(fact));
-  const addUnread = (changes: readonly Change[], location: Fact["location"]): void =>
-    void patches.push(
-      ...toPatchFacts(changes, "", location, `part of its Kustomization wasn't read; ${kustomizeHint}`),
-    );
-  if (document === undefined) addUnread(anyChange, locate([]));
-  for (const key of ["resources", "bases", "components"]) {
-    for (const [index, entry] of asList(data[key]).entries()) {
-      const file = join(dirname(path), asText(entry));
+  const files = new Set([path]);
+  const [patchFiles, dataFiles] = [new Set<string>(), new Set<string>()];
+  const problems: string[] = [];
+  const follow = (documents: readonly Data[] | undefined, name: string, isPlugin: boolean): void => {
+    if (documents === undefined) problems.push(`${name} can't be read as plain YAML`);
+    for (const [key, text] of listReferences(documents)) {
+      // A generator's file can have a key, as in "config=app.ini".
+      const entry = key === "files" ? text.replace(/^[^=]*=/, "") : text;
+      const file = resolve(dirname(path), entry);
       const nested = findKustomization(file);
-      if (nested === undefined) {
-        const documents = loadFile(file);
-        files.add(resolve(file));
-        if (documents === undefined)
-          addUnread(key === "components" ? anyChange : resourceChanges, locate([key, index]));
-        const found = documents?.flatMap((item) => extractObjectFacts(item.data, item.locate, true).facts) ?? [];
-        resources.push(...found.filter(isSetting));
-        selectors.push(...found.filter(isSelector));
-        continue;
-      }
-      const build = readIncluded(nested);
-      for (const name of build.files) files.add(name);
-      for (const name of build.patchFiles) patchFiles.add(name);
-      selectors.push(...build.selectors);
-      for (const fact of build.facts)
-        (build.isComponent && (fact.isPatch ?? fact.precedence === precedences.patch) ? patches : resources).push(fact);
+      if (/^https?:/i.test(entry)) problems.push(`${name} refers to a URL under ${key}`);
+      else if (pluginKeys.has(key) && !isPlugin) {
+        // A directory's own patches could write a URL into the config.
+        if (nested !== undefined) problems.push(`${name} builds its ${key} from a directory`);
+        else if (existsSync(file)) follow(loadFile(file), entry, true);
+        else {
+          const inline = parse(() => entry);
+          follow(inline, name, true);
+          if (inline?.length === 0) problems.push(`${name} has remote or missing ${key}`);
+        }
+      } else if (resourceKeys.has(key) && nested !== undefined) {
+        const build = readIncluded(nested);
+        for (const included of build.files) files.add(included);
+        for (const included of build.patchFiles) patchFiles.add(included);
+        for (const included of build.dataFiles) dataFiles.add(included);
+        if (build.problem !== undefined) problems.push(build.problem);
+      } else if (resourceKeys.has(key) && !isFile(file)) problems.push(`${name} has remote or missing ${key}`);
+      if (resourceKeys.has(key) ? nested === undefined : isFile(file)) files.add(file);
+      if (!resourceKeys.has(key) && isFile(file)) (key === "files" ? dataFiles : patchFiles).add(file);
     }
-  }
-  const isComponent = data["kind"] === "Component";
-  // Without resources, nothing shows which workloads its patches are for.
-  const facts = [
-    ...new Set([...resources, ...(isComponent || files.size === 1 ? patches : narrowPatches(patches, resources))]),
-  ];
-  const transform = (given: readonly Fact[]): readonly Fact[] => addLabels(rename(given, data), data);
-  return {
-    path: resolve(path),
-    isComponent,
-    files: new Set([...files, ...patchFiles]),
-    patchFiles,
-    facts: transform(facts),
-    selectors: transform([...new Set(selectors)]),
   };
+  const documents = loadFile(path);
+  follow(documents, join(basename(dirname(path)), basename(path)), false);
+  const isComponent = documents?.[0]?.["kind"] === "Component";
+  return { path, isComponent, files, patchFiles, dataFiles, problem: problems[0] };
 }
 
 /** Creates a function that reads each Kustomization once. */
 export function createBuildReader(): (path: string) => Build {
   const builds = new Map<string, Build>();
-  const read = (path: string): Build => {
-    const key = resolve(path);
-    if (!builds.has(key)) {
+  const read = (given: string): Build => {
+    const path = toRealPath(given);
+    if (!builds.has(path)) {
       // A Kustomization that includes itself finds this placeholder.
-      builds.set(key, {
-        path: key,
+      const problem = "a Kustomization includes itself";
+      const none = new Set<string>();
+      builds.set(path, {
+        path,
         isComponent: false,
-        files: new Set([key]),
-        patchFiles: new Set(),
-        facts: [],
-        selectors: [],
+        files: new Set([path]),
+        patchFiles: none,
+        dataFiles: none,
+        problem,
       });
-      builds.set(key, readBuild(path, read));
+      builds.set(path, readBuild(path, read));
     }
-    return builds.get(key)!;
+    return builds.get(path)!;
   };
   return read;
+}
+
+/** Resolves the symbolic links in a file's directory, as Kustomize does before it follows `../base`. */
+export const toRealPath = (file: string): string => join(realpathSync(dirname(file)), basename(file));
+
+/**
+ * Runs `kustomize build`, or the copy that's built into kubectl. Plugins and Helm charts are off unless a flag turns
+ * them on.
+ *
+ * @param label The Kustomization's path as it should appear in locations.
+ */
+export function renderBuild({ path, problem }: Build, label: string): RenderedFacts {
+  const dir = dirname(path);
+  const rendering =
+    problem === undefined
+      ? runRenderer([
+          ["kustomize", "build", "--", dir],
+          ["kubectl", "kustomize", "--", dir],
+        ])
+      : { problem };
+  return readRendering(rendering, { label, command: "kustomize build" });
 }

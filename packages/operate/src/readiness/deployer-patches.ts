@@ -1,14 +1,13 @@
+/** Reads the patches that Flux or Argo CD applies on top of the listed manifests. */
 import { FileError } from "@fieldbook/kernel";
-import type { Data, Locate, YamlDocument } from "../../input/yaml-documents.ts";
-import { asData, asList, asText, readDocuments } from "../../input/yaml-documents.ts";
-import type { Fact } from "../fact.ts";
-import { distances, precedences } from "../fact.ts";
-import type { Change } from "../patch-facts.ts";
-import { anyChange, listChanges, listSelectorChanges, toPatchFacts } from "../patch-facts.ts";
-import { createReplicasFact, workloads } from "../workload-facts.ts";
+import type { Data, YamlDocument } from "../input/yaml-documents.ts";
+import { asData, asList, asText, readDocuments } from "../input/yaml-documents.ts";
+import type { Fact } from "./fact.ts";
+import { distances, precedences } from "./fact.ts";
+import type { Change } from "./patch-facts.ts";
+import { anyChange, listChanges, listSelectorChanges, toPatchFacts } from "./patch-facts.ts";
+import { createReplicasFact, workloads } from "./workload-facts.ts";
 
-/** Reads a file that a Kustomization refers to. Returns undefined if that's not possible. */
-type LoadFile = (path: string) => readonly YamlDocument[] | undefined;
 type Location = Fact["location"];
 
 function readInline(text: string, location: Location): readonly YamlDocument[] | undefined {
@@ -77,51 +76,17 @@ function readPatch({ data, locate }: YamlDocument, target: unknown): readonly Fa
   ];
 }
 
-const readReplacement = ({ data, locate }: YamlDocument): readonly Fact[] =>
-  asList(data["targets"])
+/** Reads the replica counts and patches in a deployer's config. A patch that isn't inline could change anything. */
+export function readPatches({ replicas, patches }: Data, location: Location): readonly Fact[] {
+  const counts = asList(replicas)
     .map(asData)
-    .flatMap(({ select, fieldPaths }) => {
-      const writes = asList(fieldPaths).map((path) => ({ path: asText(path).replaceAll(".", "/") }));
-      return [
-        ...assignChanges(writes.flatMap(listChanges), asData(select), locate([])),
-        ...toSelectorPatchFacts(writes.flatMap(listSelectorChanges), asData(select), locate([])),
-      ];
+    .flatMap(({ name, count }) => readCount(count, asText(name), location));
+  const changes = asList(patches)
+    .map(asData)
+    .flatMap(({ patch, target }) => {
+      const text = typeof patch === "string" ? patch : JSON.stringify(patch);
+      const documents = patch === undefined ? undefined : readInline(text, location);
+      return documents?.flatMap((document) => readPatch(document, target)) ?? assignAnyChange(asData(target), location);
     });
-
-/** A plugin can change anything. Most built-in transformers only change names, labels, and images. */
-function readTransformer({ data, locate }: YamlDocument): readonly Fact[] {
-  const isHarmless = data["apiVersion"] === "builtin" && !/^(?:Patch|Replica|Replacement)/.test(asText(data["kind"]));
-  return isHarmless ? [] : assignAnyChange(asData(data["target"]), locate([]));
-}
-
-const readers = Object.entries({
-  patches: readPatch,
-  patchesJson6902: readPatch,
-  patchesStrategicMerge: readPatch,
-  replacements: readReplacement,
-  transformers: readTransformer,
-});
-
-/** Reads the replica counts that a Kustomization sets, and the other changes that it may make. */
-export function readPatches(data: Data, locate: Locate, load: LoadFile): readonly Fact[] {
-  const counts = asList(data["replicas"])
-    .map(asData)
-    .flatMap(({ name, count }, index) => readCount(count, asText(name), locate(["replicas", index])));
-  const readEntry = (entry: unknown, location: Location): ReturnType<LoadFile> => {
-    if (typeof entry === "string") return entry.includes(": ") ? readInline(entry, location) : load(entry);
-    const { path, patch } = asData(entry);
-    if (patch !== undefined) return readInline(typeof patch === "string" ? patch : JSON.stringify(patch), location);
-    return typeof path === "string" ? load(path) : [{ data: asData(entry), locate: () => location }];
-  };
-  const changes = readers.flatMap(([key, read]) =>
-    asList(data[key]).flatMap((entry, index) => {
-      const location = locate([key, index]);
-      const { target } = asData(entry);
-      return (
-        readEntry(entry, location)?.flatMap((document) => read(document, target)) ??
-        assignAnyChange(asData(target), location)
-      );
-    }),
-  );
   return [...counts, ...changes];
 }
