@@ -42,7 +42,8 @@ describe("without a database", { timeout: 290_000 }, () => {
   it("gets through a quirky startup and sign-in, and waits for late work", async () => {
     const signIn = `# @setup\n# @name login\n${post("login")}# @setup\n${post("{{login.response.body.$.next}}")}`;
     const given = { "requests.http": signIn + post("first", "late"), ".env.example": "CALIBRATE=1\nTRACE=1" };
-    const { exitCode, stdout } = await probe("quirky", given, quirky);
+    const accepted = { "probe-accepted.txt": "lost POST /late @8a4c03 (mail.example) for review" };
+    const { exitCode, stdout } = await probe("quirky", { ...given, ...accepted }, quirky);
     expect(stdout).toContain("Not available at startup: git log -1, git describe, .pm2/interactor.sock");
     expect(exitCode, stdout).toBe(0);
   });

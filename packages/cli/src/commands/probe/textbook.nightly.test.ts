@@ -81,7 +81,10 @@ describe.skipIf(isMissing)("textbook bugs (needs postgres and redis-server)", { 
       buggy.keys.filter((key) => key.startsWith("failed")),
       buggy.stdout,
     ).toEqual(keys.map((key) => `failed ${key}`));
-    expect(fixed.exitCode, fixed.stdout).toBe(0);
+    // Only the user knows whether the cache may miss a write.
+    const hasCache = requests.includes("/cached");
+    expect(fixed.exitCode, fixed.stdout).toBe(hasCache ? 2 : 0);
+    expect(fixed.stdout).not.toMatch(/^No verdict/m);
   });
 
   it.each([
