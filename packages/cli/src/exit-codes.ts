@@ -38,9 +38,9 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
     2: "a system without mutants, invalid input, or an internal error",
   },
   probe: {
-    0: "every case ran, and any findings are accepted or only for review",
+    0: "every case that applies passed, or its finding is accepted",
     1: "a new finding",
-    2: "no verdict, invalid input, or an internal error",
+    2: "a finding for review, another reason for no verdict, invalid input, or an internal error",
   },
   faults: {
     0: "every check passed, was accepted, or already failed in the --against baseline",
