@@ -57,7 +57,11 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
     1: "an item failed or expired",
     2: "an item is unknown, invalid input, or an internal error",
   },
-  "slo backtest": { 0: "no problems found", 1: "found a problem, such as a missed incident", 2: unknown },
+  "slo backtest": {
+    0: "every selected SLO and alert passed or was skipped by name",
+    1: "found a problem, such as a missed incident",
+    2: unknown,
+  },
   simulate: {
     0: "success",
     1: "with --weak-spots, found a weak spot or an overload",
@@ -65,8 +69,8 @@ const exitCodes: Readonly<Record<string, ExitCodes>> = {
   },
   whatif: {
     0: "the service meets its objective",
-    1: "it doesn't, or it's too close to capacity to predict",
-    2: "no prediction, a range that includes the objective, invalid input, or an internal error",
+    1: "it doesn't, or it could collapse",
+    2: "no prediction, no data on failures, too wide a range, invalid input, or an internal error",
   },
   verify: {
     ...defaultCodes,
