@@ -21,14 +21,15 @@ const formatRehearse = ({ name, command = "fieldbook rehearse" }: IncidentRunboo
 
 const listHashes = (blocks: readonly Block[]): string => blocks.map(({ hash }) => hash).join();
 
+function listContent(block: Block): Parameters<typeof parseRunbookSteps>[0] {
+  if (block.kind === "lens") return block.blocks.flatMap(listContent);
+  return block.kind === "heading" || block.kind === "claim" ? [] : [block.content];
+}
+
 /** Lists everything on a page that a rehearsal acts on. A block's hash leaves out its language and its marks. */
 const describeSteps = ({ body }: AnswerPage): string =>
   JSON.stringify(
-    parseRunbookSteps(
-      body.flatMap((block) =>
-        block.kind === "heading" || block.kind === "claim" || block.kind === "lens" ? [] : block.content,
-      ),
-    )
+    parseRunbookSteps(body.flatMap(listContent))
       .filter(({ kind }) => kind === "step" || kind === "other")
       .map(({ language, mark, code, expected, advice }) => [language, mark, code, expected, advice !== undefined]),
   );
