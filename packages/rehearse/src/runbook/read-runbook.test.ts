@@ -66,7 +66,7 @@ describe("a settings block", () => {
 });
 
 it.each([block("sql", "SELECT 1"), block("sh manual", "ls"), "Run `ls`."])("has nothing to run in %j", (markdown) => {
-  expect(() => parse(markdown)).toThrow("ours.md has nothing to run.");
+  expect(() => parse(markdown)).toThrow(/^ours\.md.* nothing to run\./u);
 });
 
 describe("a page", () => {

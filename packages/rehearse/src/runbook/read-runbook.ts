@@ -72,9 +72,11 @@ export function readRunbook(incident: AnyIncident, markdown: string, path: strin
   }
   if (!steps.some(({ kind }) => kind === "step")) {
     const [first] = steps;
-    const detail =
-      first === undefined ? "" : ` ${path}:${first.line} doesn't count, because ${explainUnrunBlock(first).reason}.`;
-    throw new UserError(`${path} has nothing to run.${detail} Put each step in a code block marked sh.`);
+    const problem =
+      first === undefined
+        ? `${path} has nothing to run.`
+        : `${path}:${first.line}: This block is untested, because ${explainUnrunBlock(first).reason}, so there's nothing to run.`;
+    throw new UserError(`${problem} Put each step in a code block marked sh.`);
   }
   const attributeNotes = steps.flatMap(({ line, unknownAttributes = [] }) =>
     unknownAttributes.length === 0

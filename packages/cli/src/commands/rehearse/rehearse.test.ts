@@ -43,7 +43,7 @@ it.each([
   [["failover", "--runbook", `${dir}/missing.md`], "missing.md: no such file"],
   [
     ["failover", "--runbook", writeTempFile("notepad.md", utf16)],
-    "notepad.md:3 doesn't count, because a rehearsal can't run sql",
+    "notepad.md:3: This block is untested, because a rehearsal can't run sql",
   ],
   [["--traffic"], "Name the incident first"],
   [["redis-full", "--runbook", "--traffic"], "--traffic is only for the PostgreSQL incidents"],
