@@ -79,7 +79,8 @@ describe("the sample shop", () => {
     if (hasVerdict("payments timeout") && hasVerdict("payments budget")) expect(staysDown).toBe(version === "broken");
 
     writeTempFile(`${version}/fieldbook.yaml`, "title: Shop\nservices:\n  shop:\n    has: [money]\n");
-    expect((await runFieldbook("ready", "--folder", output)).code).toBe(version === "broken" ? 1 : 0);
+    // The experiments only cover some items, so the rest stay unknown.
+    expect((await runFieldbook("ready", "--folder", output)).code).toBe(version === "broken" ? 1 : 2);
   });
 });
 

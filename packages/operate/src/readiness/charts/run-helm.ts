@@ -26,10 +26,8 @@ export function runHelm(dir: string, name: string, values: string): Rendering {
   const { outsideLink } = listChartFiles(dir);
   if (outsideLink !== undefined) return { problem: `its symbolic link ${outsideLink} leads outside the repository` };
   const flags = ["--skip-schema-validation", "--skip-tests", `--namespace=${unknownNamespace}`, "--values=values.yaml"];
-  const rendering = runRenderer(
-    [["helm", "template", ...flags, "--", releaseName.test(name) ? name : "release", resolve(dir)]],
-    { files: { "values.yaml": values } },
-  );
+  const args = ["template", ...flags, "--", releaseName.test(name) ? name : "release", resolve(dir)];
+  const rendering = runRenderer("helm", args, { files: { "values.yaml": values } });
   if ("text" in rendering) return { text: rendering.text.replaceAll(outsideNamespaceField, "default") };
   const isTooOld = rendering.problem.includes("unknown flag: --skip-schema-validation");
   return isTooOld ? { problem: "helm is older than 3.16" } : rendering;

@@ -144,19 +144,12 @@ export function createBuildReader(): (path: string) => Build {
 export const toRealPath = (file: string): string => join(realpathSync(dirname(file)), basename(file));
 
 /**
- * Runs `kustomize build`, or the copy that's built into kubectl. Plugins and Helm charts are off unless a flag turns
- * them on.
+ * Runs `kustomize build`. Plugins and Helm charts are off unless a flag turns them on. `kubectl kustomize` is no
+ * substitute, because Google Cloud's kubectl first asks a cluster for its version, at localhost:8080 by default.
  *
  * @param label The Kustomization's path as it should appear in locations.
  */
 export function renderBuild({ path, problem }: Build, label: string): RenderedFacts {
-  const dir = dirname(path);
-  const rendering =
-    problem === undefined
-      ? runRenderer([
-          ["kustomize", "build", "--", dir],
-          ["kubectl", "kustomize", "--", dir],
-        ])
-      : { problem };
+  const rendering = problem === undefined ? runRenderer("kustomize", ["build", "--", dirname(path)]) : { problem };
   return readRendering(rendering, { label, command: "kustomize build" });
 }

@@ -13,7 +13,7 @@ describe("a renderer", () => {
   it("gets none of this process's settings, and a home directory that's removed afterward", () => {
     const log = stubPrograms({ helm: '/usr/bin/env > "$log"' });
     for (const name of ["FIELDBOOK_DATABASE", "KUBECONFIG", "HELM_PLUGINS", "HTTPS_PROXY"]) vi.stubEnv(name, "secret");
-    expect(runRenderer([["helm"]])).toEqual({ text: "" });
+    expect(runRenderer("helm", [])).toEqual({ text: "" });
     const env = new Map(readLines(log).map((line) => line.split("=") as [string, string]));
     const names = [...env.keys()].filter((name) => !/^(?:PWD|OLDPWD|SHLVL|_.*)$/.test(name));
     expect(names.toSorted()).toEqual(["GIT_ALLOW_PROTOCOL", "HELM_PLUGINS", "HOME", "KUBECONFIG", "PATH"]);
@@ -23,7 +23,7 @@ describe("a renderer", () => {
 
   it("is killed at its timeout, even if it ignores SIGTERM", () => {
     stubPrograms({ helm: "trap '' TERM; while :; do :; done" });
-    expect(runRenderer([["helm"]], { timeoutMs: 100 })).toEqual({ problem: "helm didn't finish within 0.1 s" });
+    expect(runRenderer("helm", [], { timeoutMs: 100 })).toEqual({ problem: "helm didn't finish within 0.1 s" });
   });
 });
 
@@ -87,16 +87,13 @@ describe("a Kustomization", () => {
   const listed = ["prod/kustomization.yaml", "base/*.yaml"];
   const prod = (text = "") => ({ ...base, "prod/kustomization.yaml": `resources: [../base]\n${text}` });
 
-  it.each([
-    ["kustomize", "build"],
-    ["kubectl", "kustomize"],
-  ])("is checked on the output of %s %s instead of its sources", (program, command) => {
-    const log = stubPrograms({ [program]: `${logArguments}; echo '${healthy.replace("replicas: 2", "replicas: 1")}'` });
+  it("is checked on Kustomize's output instead of its sources", () => {
+    const log = stubPrograms({ kustomize: `${logArguments}; echo '${healthy.replace("replicas: 2", "replicas: 1")}'` });
     const data =
       "commonAnnotations: { path: 'https://a.example' }\nconfigMapGenerator: [{ literals: ['A=https://a.example'] }]";
     const dir = createDir(prod(data));
     expect(checkWeb(dir, listed).results).toBe("passed passed failed");
-    expect(readLines(log)).toEqual([command, "--", join(dir, "prod")]);
+    expect(readLines(log)).toEqual(["build", "--", join(dir, "prod")]);
   });
 
   it("is unknown without Kustomize, but still suggests services for a draft", () => {

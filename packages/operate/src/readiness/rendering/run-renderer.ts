@@ -33,33 +33,30 @@ function summarizeError(stderr: string): string {
   return message.length > maxMessageLength ? `…${message.slice(-maxMessageLength)}` : message;
 }
 
-/** Runs the first of these command lines whose program is installed. */
 export function runRenderer(
-  commands: readonly (readonly [program: string, ...args: string[]])[],
+  program: string,
+  args: readonly string[],
   { files = {}, timeoutMs = 30_000 }: RenderOptions = {},
 ): Rendering {
   const home = mkdtempSync(join(tmpdir(), "fieldbook-render-"));
   try {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(home, name), text);
-    for (const [program, ...args] of commands) {
-      const { error, status, stdout, stderr } = spawnSync(program, args, {
-        cwd: home,
-        env: createEnvironment(home),
-        stdio: ["ignore", "pipe", "pipe"],
-        encoding: "utf8",
-        timeout: timeoutMs,
-        killSignal: "SIGKILL",
-        maxBuffer: maxOutputBytes,
-      });
-      const code = error !== undefined && "code" in error ? error.code : undefined;
-      if (code === "ENOENT") continue;
-      if (code === "ETIMEDOUT") return { problem: `${program} didn't finish within ${timeoutMs / 1_000} s` };
-      if (code === "ENOBUFS") return { problem: `${program} printed more than ${maxOutputBytes / 1e6} MB` };
-      if (error !== undefined) return { problem: `${program} couldn't start (${error.message})` };
-      if (status === 0) return { text: stdout };
-      return { problem: `${program} failed (${summarizeError(stderr) || "it printed no error"})` };
-    }
-    return { problem: `${commands[0]![0]} isn't installed` };
+    const { error, status, stdout, stderr } = spawnSync(program, args, {
+      cwd: home,
+      env: createEnvironment(home),
+      stdio: ["ignore", "pipe", "pipe"],
+      encoding: "utf8",
+      timeout: timeoutMs,
+      killSignal: "SIGKILL",
+      maxBuffer: maxOutputBytes,
+    });
+    const code = error !== undefined && "code" in error ? error.code : undefined;
+    if (code === "ENOENT") return { problem: `${program} isn't installed` };
+    if (code === "ETIMEDOUT") return { problem: `${program} didn't finish within ${timeoutMs / 1_000} s` };
+    if (code === "ENOBUFS") return { problem: `${program} printed more than ${maxOutputBytes / 1e6} MB` };
+    if (error !== undefined) return { problem: `${program} couldn't start (${error.message})` };
+    if (status === 0) return { text: stdout };
+    return { problem: `${program} failed (${summarizeError(stderr) || "it printed no error"})` };
   } finally {
     rmSync(home, { recursive: true, force: true });
   }
