@@ -28,7 +28,7 @@ async function runSolution(seed: number, retries = 3): Promise<RunbookRun> {
 describe.skipIf(missing !== "")(title, { concurrent: true, retry: 0, timeout: 600_000 }, () => {
   it.for(checkout.complications)("the worked solution recovers from $name", async ({ name }) => {
     const run = await runSolution(findSeed(checkout, name));
-    expect(run.outcome, formatRun(run, true)).toBe("restored");
+    expect([run.outcome, run.verdict], formatRun(run, true)).toEqual(["restored", "passed"]);
     expect(run.timeline.failedRequests).toBeGreaterThan(0);
     expect(run.timeline.recoveredAt).toBeDefined();
   });
