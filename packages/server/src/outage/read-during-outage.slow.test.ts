@@ -1,5 +1,6 @@
 import { TcpProxy } from "@fieldbook/harness";
 import { mkdirSync, writeFileSync } from "node:fs";
+import { get } from "node:http";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Accounts } from "../accounts/accounts.ts";
@@ -8,7 +9,8 @@ import { createTestSettings } from "../accounts/team-settings.fixture.ts";
 import type { TeamSettings } from "../accounts/team-settings.ts";
 import { createUser } from "../accounts/users.fixture.ts";
 import { describeEachStore } from "../data/each-store.fixture.ts";
-import type { StoreSettings } from "../data/store.ts";
+import type { Store, StoreSettings } from "../data/store.ts";
+import { toPageDatabase } from "../edition/page-tables.ts";
 import { openFieldbookStore } from "../open-fieldbook-store.ts";
 import { createLog } from "../operations/log.ts";
 import { readSettings } from "../settings.ts";
@@ -28,6 +30,26 @@ function writeSite(folder: string): void {
   writeFileSync(join(folder, "llms.txt"), "# Ours\n");
   writeFileSync(join(folder, "search-index.json"), JSON.stringify({ handbook: [runbook] }));
 }
+
+/** Publishes a site whose only page, `pages/kafka`, used to be `pages/brokers`. */
+async function publishRenamedPage(store: Store, folder: string): Promise<void> {
+  const page = { id: "pages/kafka", file: "pages/kafka.md", title: "Kafka", hash: "1" };
+  const pages = [{ ...page, formerIds: [], reviewEveryDays: 30 }];
+  const text = { revision: "0".repeat(12), chapters: [], titles: { [page.id]: page.title }, claims: {}, pages };
+  mkdirSync(join(folder, "published"));
+  writeFileSync(join(folder, "published/text.json"), JSON.stringify(text));
+  const { file, title, hash } = page;
+  await toPageDatabase(store.db)
+    .insertInto("published_page")
+    .values({ id: "pages/brokers", file, title, hash, origin: null, reminded: "", moved_to: page.id })
+    .execute();
+}
+
+/** `fetch` can't set the Host header. */
+const getStatusAsHost = (url: string, Host: string): Promise<number | undefined> =>
+  new Promise((resolve, reject) => {
+    get(url, { headers: { Host } }, (response) => resolve(response.resume().statusCode)).on("error", reject);
+  });
 
 /** Creates a team with an owner and a reader. Its servers reach the database through a proxy. */
 async function createTeam(storeSettings: StoreSettings) {
@@ -56,7 +78,7 @@ async function createTeam(storeSettings: StoreSettings) {
         ...(form && { method: "POST", body: new URLSearchParams(form) }),
       });
   };
-  return { store, accounts, owner, reader, database, serve };
+  return { store, accounts, owner, reader, database, folder, serve };
 }
 
 describeEachStore(
@@ -148,11 +170,23 @@ describeEachStore(
       for (const token of [readerToken, "wrong"]) expect(await scrape(token)).not.toContain("fieldbook_database_up");
     });
 
-    it("keeps search working without accounts", async () => {
+    it("redirects a renamed page, but only for a reader", async () => {
+      const { store, reader, database, folder, serve } = await createTeam(await migratedSettings());
+      await publishRenamedPage(store, folder);
+      const send = await serve(teamSettings);
+      await database.close();
+      const responses = [await send("pages/brokers/", { Cookie: reader.cookie }), await send("pages/brokers/")];
+      expect(responses.map(({ headers }) => headers.get("Location"))).toEqual(["/pages/kafka/", null]);
+    });
+
+    it("keeps search working without accounts, and only sends metrics to localhost", async () => {
       const { database, serve } = await createTeam(await migratedSettings());
       const send = await serve(undefined);
       await database.close();
       await eventually(async () => expect(await (await send("search-index.json")).text()).toContain(runbook));
+      const { url } = await send("metrics");
+      await eventually(async () => expect(await getStatusAsHost(url, "localhost")).toBe(200));
+      expect(await getStatusAsHost(url, "other.example.org")).not.toBe(200);
     });
   },
   ["postgres"],
