@@ -14,6 +14,9 @@ export const htmlComment: CommentSyntax = { open: /<!--(?!-?>)/, close: /--!?>/ 
 /** Obsidian's. */
 export const percentComment: CommentSyntax = { open: /%%/, close: /%%/ };
 
+/** A line that starts with `%%` in a diagram. It's the only comment that's removed from code, because it's never drawn. */
+export const mermaidComment: CommentSyntax = { open: /%%/, close: /(?=\n)|$/ };
+
 /** A link definition that nothing uses, such as `[//]: # (text)`. It ends with its line, or with its title. */
 export const definitionComment: CommentSyntax = {
   open: /\[\/\/\]:|\[[^[\]\n^]{0,100}\]:[ \t]*(?:#|<>)(?=[\s("'])/,
@@ -24,12 +27,12 @@ export const commentSyntaxes: readonly CommentSyntax[] = [
   htmlComment,
   percentComment,
   definitionComment,
-  // Liquid and Django.
+  // Liquid and Django. Markdoc closes a condition with {% /if %}.
   { open: /\{%-?\s*comment\b[^{}]*?%\}/, close: /\{%-?\s*endcomment\s*-?%\}/, nests: true },
   { open: /\{%-?\s*(?:#|liquid\s+(?:#|comment\b))/, close: /%\}/ },
   {
     open: /\{%-?\s*(?:if|unless)\b/,
-    close: /\{%-?\s*end(?:if|unless)\s*-?%\}/,
+    close: /\{%-?\s*(?:end|\/)(?:if|unless)\s*-?%\}/,
     nests: true,
     problem: "Templates aren't run, so the text in this condition is left out.",
   },
@@ -42,6 +45,8 @@ export const commentSyntaxes: readonly CommentSyntax[] = [
   { open: /\{\{~?!/, close: /\}\}/ },
   // MDX, but not a glob such as {/*.md,/docs}.
   { open: /\{\s*\/\*(?![./,}])/, close: /\*\/\s*\}/ },
+  // Logseq and Org mode.
+  { open: /#\+begin_comment\b/, close: /#\+end_comment\b/ },
   // kramdown, CriticMarkup, ERB, and JSP.
   { open: /\{::comment\}/, close: /\{:\/(?:comment)?\}/ },
   { open: /\{>>/, close: /<<\}/ },

@@ -2,10 +2,14 @@
 import type { Element } from "hast";
 import { fromHtml } from "hast-util-from-html";
 
-const neverShownTag = /^(?:script|style|template|noscript|noembed|noframes|datalist)$/;
+/** `<ac:placeholder>` is Confluence's, for text that only the editor shows. */
+const neverShownTag = /^(?:script|style|template|noscript|noembed|noframes|datalist|ac:placeholder)$/;
 
 /** Bootstrap's, Bulma's, and Tailwind's. */
 const hidingClasses = [".hidden", ".d-none", ".is-hidden", ".invisible"];
+
+/** Bootstrap's and Tailwind's classes that show an element again on a wider screen, as in "d-none d-md-block". */
+const showingClass = /^\.(?:d-(?:sm|md|lg|x?xl)-|(?:sm|md|lg|2?xl):)(?:block|inline|flex|grid|table|visible)/;
 
 /** Quotes and commas are for JSX, as in `style={{ display: "none" }}`. */
 const hidingStyle =
@@ -26,10 +30,11 @@ export function listHidingSelectors(html: string): readonly string[] {
 function isHiddenElement({ tagName, properties }: Element, selectors: readonly string[]): boolean {
   const { hidden, style = "", className, id = "", type, open } = properties;
   const names = [`#${id}`, ...(Array.isArray(className) ? className : []).map((name) => `.${name}`)];
+  const isShownAgain = names.some((name) => showingClass.test(name));
   return (
     hidden !== undefined ||
     hides(style) ||
-    names.some((name) => hidingClasses.includes(name) || selectors.includes(name)) ||
+    names.some((name) => (hidingClasses.includes(name) && !isShownAgain) || selectors.includes(name)) ||
     (tagName === "input" && String(type).toLowerCase() === "hidden") ||
     (tagName === "dialog" && open === undefined)
   );

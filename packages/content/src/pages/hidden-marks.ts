@@ -1,7 +1,7 @@
 /** Finds the marks that can start hidden text, and where that text ends. */
 import escapeRegExp from "escape-string-regexp";
 import type { Span } from "../anchors/sentences.ts";
-import { commentSyntaxes, definitionComment, percentComment } from "./comment-syntax.ts";
+import { commentSyntaxes, definitionComment, mermaidComment, percentComment } from "./comment-syntax.ts";
 import type { CommentSyntax } from "./comment-syntax.ts";
 import { isAllowedTag } from "./embedded-html.ts";
 import { isHiddenTag, listHidingSelectors } from "./hidden-elements.ts";
@@ -68,7 +68,11 @@ export function listMarks(text: string): readonly Mark[] {
     if (mark.start >= (marks.at(-1)?.end ?? 0) && !isEscaped(text, mark.start)) marks.push(mark);
   if (marks.length === 0) return marks;
   const literal = findLiteralMarks(text, marks);
-  return marks.map((mark) => ({ ...mark, isLiteral: literal.has(mark) }));
+  return marks.map((mark) =>
+    mark.syntax === percentComment && literal.startingDiagramLine.has(mark)
+      ? { ...mark, syntax: mermaidComment }
+      : { ...mark, isLiteral: literal.all.has(mark) },
+  );
 }
 
 /** The offset after a hidden text's closing mark. With "text", the mark doesn't start hidden text after all. */

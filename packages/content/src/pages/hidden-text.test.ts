@@ -32,6 +32,8 @@ const inline = [
   '<span class="a d-none">SECRET</span>',
   "<Box style={{ display: 'none' }}>SECRET</Box>",
   "<span hidden><!-- </span> -->SECRET</span>",
+  '<span class="d-none d-md-none hover:block">SECRET</span>',
+  "<ac:placeholder>SECRET</ac:placeholder>",
   "<template>SECRET</template>",
   "<noscript>SECRET</noscript>",
   '<img hidden src="a.png" alt="SECRET">',
@@ -46,6 +48,8 @@ const blocks = [
   "<table><tr hidden><td>SECRET</td></tr></table>",
   "<pre>a <span hidden>SECRET</span></pre>",
   "<dialog>\n\nSECRET\n\n</dialog>",
+  "#+BEGIN_COMMENT\nSECRET\n#+END_COMMENT",
+  "- a\n\n  ```mermaid\n  graph TD\n    %% `SECRET %% SECRET\n  ```",
   "Text.\n[//]: # (a (b) SECRET)",
   "[//]: # (a (b)\n\nSECRET)",
   '[comment]: <> "SECRET"',
@@ -85,10 +89,20 @@ describe("removeHiddenText", () => {
     "[a](https://a.example/?q=%%a%%)",
     '<p aria-hidden="true" title="hidden" style="overflow: hidden; opacity: 0.5; font-size: 0.9em">a</p>',
     `<a ${'x="y" '.repeat(40)}`,
+    '<p class="d-none d-md-block">a</p> <p class="hidden lg:flex">b</p>',
+    "```mermaid\n%%{init: {}}%%\ngraph TD\nA[50%% full]\n```\n\n```erlang\n%% a\n```",
     "<pre>for %%i in (a) do echo %%i</pre>",
     "!!! note\n    ```\n    %% a\n    ```",
     "<div>\n```\n<!-- a\n```\n</div>",
   ])("keeps %j", (text) => expect(removeHiddenText(text).text).toBe(text));
+
+  it("doesn't show a later comment if an unclosed diagram swallows a comment's closing mark", () => {
+    expect(removeHiddenText("%%\n```mermaid\n%%\n```\n\nText %%SECRET%%.").text).not.toContain("SECRET");
+  });
+
+  it("ends Markdoc's condition at its closing tag", () => {
+    expect(removeHiddenText("a {% if $internal %}SECRET{% /if %} b").text).toBe("a b");
+  });
 
   it("keeps code as typed, and removes the same markup from prose, in any order", () => {
     let seed = 1;
@@ -129,6 +143,14 @@ describe("an edition", () => {
     expect(JSON.stringify([pages, contents, warnings.map(String)])).not.toContain("SECRET");
     expect([contents.map(({ title }) => title), files.size]).toEqual([["A", "B"], 0]);
     expect(listBlockTexts("physics/reads")).toContain("Ours.");
+  });
+
+  it("removes a diagram's comments, and keeps them in the file when the page is edited", () => {
+    const file = "```mermaid\ngraph TD\n  %% SECRET\n  A --> B\n```\n\nGo now.\n";
+    writeEdition("", { "pages/a.md": file });
+    const { pages, warnings, notices } = assemble();
+    expect([pages[0]!.blocks[0]!.text, warnings, notices]).toEqual(["graph TD\n  A --> B", [], []]);
+    expect(suggest("pages/a.md", "Go now.", "Go later.")).toBe(file.replace("now", "later"));
   });
 
   function suggest(file: string, quote: string, suggestion: string): string {

@@ -5,7 +5,7 @@
 import type { Span } from "../anchors/sentences.ts";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
-import { definitionComment, htmlComment, percentComment } from "./comment-syntax.ts";
+import { definitionComment, htmlComment, mermaidComment, percentComment } from "./comment-syntax.ts";
 import { findEnding, getLineBefore, listMarks, startsLine } from "./hidden-marks.ts";
 import type { Mark } from "./hidden-marks.ts";
 
@@ -84,7 +84,7 @@ function findHiddenSpans(source: string, allowsHtml: boolean): readonly HiddenSp
       end: span.end,
       line: 1 + countLineBreaks(text.slice(0, mark.start)),
       warning: findWarning(text, mark, end),
-      isStandard: mark.syntax === htmlComment || mark.syntax === definitionComment,
+      isStandard: [htmlComment, definitionComment, mermaidComment].some((syntax) => syntax === mark.syntax),
     });
     if (end === "unclosed") break;
     offset = end;

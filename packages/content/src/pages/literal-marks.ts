@@ -26,28 +26,43 @@ function listLiteralText(node: Nodes): string {
 }
 
 /**
+ * Matches a label that starts a line and has text after it. With a brace, it's a directive, such as `%%{init: …}%%`.
+ * Alone on its line, it may be the end of a comment that opened the diagram.
+ */
+const leadingLabels = /^[ \t]*fieldbookmark(\d+)x(?!\{|[ \t]*$)/gm;
+
+const getDiagramText = (node: Nodes): string => (node.type === "code" && node.lang === "mermaid" ? node.value : "");
+
+export interface LiteralMarks<Mark> {
+  readonly all: ReadonlySet<Mark>;
+  /** The ones that start a line of a Mermaid diagram. */
+  readonly startingDiagramLine: ReadonlySet<Mark>;
+}
+
+/**
  * Returns the marks that are in code or in a link's address. Each mark is replaced with a label, and the parser shows
  * where the labels end up. That covers code in lists, quotes, and other tools' callouts without a second parser.
  *
  * @param marks In order, and not overlapping.
  */
-export function findLiteralMarks<Mark extends Span>(text: string, marks: readonly Mark[]): ReadonlySet<Mark> {
+export function findLiteralMarks<Mark extends Span>(text: string, marks: readonly Mark[]): LiteralMarks<Mark> {
   const pieces = marks.map(
     ({ start, end }, index) => text.slice(marks[index - 1]?.end ?? 0, start) + labelMark(text.slice(start, end), index),
   );
   // The build reports the warnings.
   const source = new PageSource("", "", []);
   const tree = parsePageMarkdown(translateDialects(pieces.join("") + text.slice(marks.at(-1)?.end), source).text);
-  const collect = (): Mark[] => {
+  const collect = (getText = listLiteralText, pattern = labels): Mark[] => {
     const found: Mark[] = [];
     visit(tree, (node) => {
-      for (const [, index] of listLiteralText(node).matchAll(labels)) found.push(marks[Number(index)]!);
+      for (const [, index] of getText(node).matchAll(pattern)) found.push(marks[Number(index)]!);
     });
     return found;
   };
   const inMarkdown = collect();
+  const startingDiagramLine = new Set(collect(getDiagramText, leadingLabels));
   sanitizeHtml(tree, source);
   // A browser still hides a comment or an element inside <pre> or <code>.
   const inHtml = collect().filter(({ start }) => !/^<[!/a-z]/i.test(text.slice(start, start + 2)));
-  return new Set([...inMarkdown, ...inHtml]);
+  return { all: new Set([...inMarkdown, ...inHtml]), startingDiagramLine };
 }

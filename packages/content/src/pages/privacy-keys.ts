@@ -74,11 +74,11 @@ export function isDraftSetting({ keys, value }: Setting): boolean {
   return (key === "draft" && isTrue(value)) || (key === "published" && isFalse(value));
 }
 
-/** Turns "is_private", "isPrivate", and Digital Garden's "dg-private" into "private". */
+/** Turns "is_private", "isPrivate", Digital Garden's "dg-private", and Logseq's "private::" into "private". */
 const normalizeKey = (key: string): string =>
   key
     .toLowerCase()
-    .replaceAll(/[-_ ]/g, "")
+    .replaceAll(/[-_ :]/g, "")
     .replace(/^(?:is|dg)/, "");
 
 /** The groups whose settings apply to the whole page. `sidebar.hidden` and `search.exclude` don't. */
@@ -91,10 +91,15 @@ export function isPrivateSetting({ keys, value: written }: Setting): boolean {
   const value = written.trim();
   if (/^(?:private|confidential|passwords?)$/.test(key)) return value !== "" && !isFalse(value);
   if (/^(?:internal|internalonly|secret|restricted|protected|encrypt(?:ed)?)$/.test(key)) return isTrue(value);
+  // Grav lists the permissions that a reader needs, such as `access.site.login`.
+  if (path[0] === "access" && /^(?:site|admin)$/.test(path[1] ?? "")) return isTrue(value);
   if (!path.slice(0, path.lastIndexOf(key)).every((name) => pageGroup.test(name))) return false;
   if (/^(?:hidden|hide|unlisted|exclude|headless|unpublished|draft|archived)$/.test(key)) return isTrue(value);
-  if (/^(?:publish|published|public|visible|listed|share|permalink)$/.test(key)) return isFalse(value);
+  if (/^(?:publish|published|public|visible|listed|share|permalink|routable)$/.test(key)) return isFalse(value);
   if (key === "render") return isFalse(value) || value === "link";
+  // Fern lists the roles that can read a page, and GitBook has a condition on the reader.
+  if (key === "viewers") return value !== "" && value !== "everyone";
+  if (key === "if") return value.includes("visitor.");
   // Hugo publishes a page between these two dates.
   if (/^(?:publish|pub)date$/.test(key)) return Date.parse(value) > Date.now();
   if (/^(?:expiry|unpublish)date$/.test(key)) return Date.parse(value) <= Date.now();

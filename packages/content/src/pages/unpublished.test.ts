@@ -109,6 +109,12 @@ it.each([
   ';;;\n"private": true\n;;;',
   "{# license #}\n\n---\ninternal: on\n---",
   "Title: T\nPrivate: true",
+  "public:: false",
+  "title:: T\nprivate:: true",
+  "---\nroutable: false\n---",
+  "---\naccess:\n  site.login: true\n---",
+  "---\nviewers: [admins]\n---",
+  "---\nif: visitor.claims.isAdmin\n---",
 ])("leaves out a page with %j and its files, until its author decides", (matter) => {
   writeEdition("", { "pages/a.md": "Public.", "pages/b.md": `${matter}\n\n![](b.png)`, "pages/b.png": "" });
   const { pages, files, drafts, warnings } = assemble();
@@ -121,7 +127,7 @@ it.each([
 it("publishes a page that's only left out of menus, search, or Git", () => {
   const keys = "nav_exclude: true\nsearch: { exclude: true }\nsidebar: { hidden: true }\nhide: [toc]\nrobots: noindex";
   writeEdition("", {
-    "pages/a.md": `---\n${keys}\nprivate: false\npassword:\nstatus: draft\nexpiryDate: 2999-01-01\n---\nText.`,
+    "pages/a.md": `---\n${keys}\nprivate: false\nviewers: [everyone]\npassword:\nstatus: draft\nexpiryDate: 2999-01-01\n---\nText.`,
     ".gitignore": "pages/a.md",
   });
   expect(assemble()).toMatchObject({ pages: [{ id: "pages/a" }], warnings: [] });
