@@ -55,18 +55,19 @@ export const serviceCases: Cases = {
 
   "whatif-more-load": {
     inputs: "whatif",
-    run: "whatif --history sign-ins.csv --servers 30 --timeout 5s --load +10% --json",
+    run: "whatif --history sign-ins.csv --numbers counts --servers 30 --timeout 5s --load +10% --json",
   },
   "whatif-missing-file": { run: "whatif --history missing.csv --json" },
 
-  "slo-detected-incident": backtest("payments.yaml --history payments.csv --incidents detected.jsonl"),
-  "slo-missed-incident": backtest("payments.yaml --history payments.csv --incidents missed.jsonl"),
+  "slo-detected-incident": backtest("payments.yaml --history payments.csv --numbers counts --incidents detected.jsonl"),
+  "slo-missed-incident": backtest("payments.yaml --history payments.csv --numbers counts --incidents missed.jsonl"),
   "slo-prometheus-and-loki": backtestRules("prometheus-and-loki.yaml"),
   "slo-dead-alert": backtestRules("dead-alert.yaml"),
   "slo-rules": { inputs: "slo", run: "slo rules payments.yaml", patterns: { rules: /(?:alert|record): (.+)/g } },
   "slo-rules-missing-file": { run: "slo rules missing.yaml" },
 
   "ready-valid": ready("2026-12-01"),
+  "ready-settled": { ...ready("2026-12-01"), inputs: "ready-settled" },
   "ready-expired": ready("2027-02-01"),
   "ready-init": {
     inputs: "ready",
