@@ -51,10 +51,9 @@ export type { ItemResult, Result } from "./readiness/item-result.ts";
 export { msPerDay, parseTimestamp, startOfDay, formatDate, formatMinute } from "./input/timestamp.ts";
 export type { Timestamp } from "./input/timestamp.ts";
 export { listExpiringItems, listMissingEvidence } from "./readiness/next-steps.ts";
-export { declarationFile, mayRunRenderer, readReadinessDir } from "./readiness/read-dir.ts";
+export { declarationFile, readReadinessDir } from "./readiness/read-dir.ts";
 export type { ReadinessDir } from "./readiness/read-dir.ts";
 export { readRecords } from "./readiness/records.ts";
-export { decideReadiness } from "./readiness/settle.ts";
 export { wrapText } from "./output/wrap-text.ts";
 export { formatOscal } from "./readiness/write-oscal.ts";
 export {

@@ -1,6 +1,7 @@
 import { FileError } from "@fieldbook/kernel";
-import { mayRunRenderer, readReadinessDir } from "@fieldbook/operate";
+import { readReadinessDir } from "@fieldbook/operate";
 import type { Timestamp, ReadinessDir } from "@fieldbook/operate";
+import { mayRunRenderer } from "@fieldbook/operate/internal";
 import { once } from "node:events";
 import { dirname } from "node:path";
 import { Worker } from "node:worker_threads";

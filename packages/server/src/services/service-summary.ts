@@ -1,6 +1,7 @@
 import { capitalize } from "@fieldbook/kernel/internal";
-import { decideReadiness, listExpiringItems, listMissingEvidence, formatDate } from "@fieldbook/operate";
+import { listExpiringItems, listMissingEvidence, formatDate } from "@fieldbook/operate";
 import type { ItemResult, Loss, Result, ServiceReport } from "@fieldbook/operate";
+import { decideReadiness } from "@fieldbook/operate/internal";
 import { expiryWarningDays } from "./service-directory.ts";
 import type { ServicesSnapshot } from "./service-directory.ts";
 

@@ -100,7 +100,8 @@ async function report(
   else if (options.oscal === true) terminal.out(operate.formatOscal(result));
   else if (options.markdown === true) terminal.out(operate.formatMarkdownReport(result));
   else terminal.out(options.explain === true ? operate.formatExplanation(result) : operate.formatTextReport(result));
-  exitStatus.code = toExitCode(operate.decideReadiness(services));
+  const { decideReadiness } = await import("@fieldbook/operate/internal");
+  exitStatus.code = toExitCode(decideReadiness(services));
 }
 
 async function init(repository: string, dir: string, terminal: Terminal): Promise<void> {
