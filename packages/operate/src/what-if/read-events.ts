@@ -1,5 +1,5 @@
 import type { Account } from "@fieldbook/schema/internal";
-import { accountFor, used } from "@fieldbook/schema/internal";
+import { accountFor, unresolved, used } from "@fieldbook/schema/internal";
 import { FileError } from "@fieldbook/kernel";
 import type { TrafficRecord } from "@fieldbook/load";
 import { findTextAt } from "../input/fields.ts";
@@ -92,10 +92,24 @@ function accountForColumns(rows: readonly Row[], call: string | undefined): Acco
   return accountFor("column", columns, classify, (key) => key);
 }
 
+/**
+ * Accounts for the requests that have no result, in files where others do. A request that got no response often has no
+ * status. An `error` field is different, because it's normally empty after a success.
+ */
+function accountForMissingResults(files: readonly (readonly Row[])[]): readonly Account[] {
+  const missing = files
+    .filter((rows) => hasAny(rows, [...statusKeys, ...successKeys]))
+    .flatMap((rows) => rows.filter((row) => !hasAny([row], resultKeys)));
+  if (missing.length === 0) return [];
+  const locate = ({ location }: Row): string => `${location.path}:${location.line}`;
+  return [accountFor("request", missing, () => unresolved("with no status"), locate)];
+}
+
 interface AggregatedEvents {
   readonly records: readonly TrafficRecord[];
   readonly dependency: string;
   readonly columns: Account;
+  readonly missingResults: readonly Account[];
   /** Whether every file says which requests failed. */
   readonly hasOutcomes: boolean;
 }
@@ -170,6 +184,7 @@ export function readEvents(rows: readonly Row[], warn: (warning: string) => void
   return {
     records,
     columns,
+    missingResults: accountForMissingResults(files),
     hasOutcomes,
     dependency: call === undefined ? "dependency" : durationPattern.exec(call)![1]!,
   };

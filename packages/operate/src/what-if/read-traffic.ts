@@ -155,10 +155,11 @@ export function readTraffic(
     warn(formatLoadTestWarning("Locust"));
     return withoutInstances(readLocust(rows), "dependency", [account, accountForSchema(rows, locustKeys)]);
   }
-  const { records, dependency, columns, hasOutcomes } = readEvents(rows, warn);
+  const { records, dependency, columns, missingResults, hasOutcomes } = readEvents(rows, warn);
   const original = sources.flatMap((source) => (source.kind === "metrics" ? [] : (source.columns ?? [])));
   // Converted rows have generic columns, which are only worth showing if they have a problem.
   const isRedundant =
     original.length === sources.length && columns.entries.every(({ status }) => status !== "unresolved");
-  return withoutInstances(records, dependency, [account, ...original, ...(isRedundant ? [] : [columns])], hasOutcomes);
+  const input = [account, ...original, ...(isRedundant ? [] : [columns]), ...missingResults];
+  return withoutInstances(records, dependency, input, hasOutcomes);
 }

@@ -163,3 +163,15 @@ describe("Prometheus metrics", () => {
     );
   });
 });
+
+it.each([
+  ["status", ["200", ""], 1],
+  ["success", ["true", ""], 1],
+  ["status", ["200", "503"], 0],
+  ["status,error", ["200,", ",timeout"], 0],
+  ["error", ["", "timeout"], 0],
+])("only leaves a request unresolved if its %s doesn't give a result: %j", (header, results, count) => {
+  const text = [`time,duration_ms,${header}`, ...results.map((result) => `${start},90,${result}`)].join("\n");
+  const entries = readTraffic([{ path: "log.csv", text }]).input.flatMap((account) => account.entries);
+  expect(entries.filter(({ status }) => status === "unresolved")).toHaveLength(count);
+});
