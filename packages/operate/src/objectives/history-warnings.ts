@@ -1,5 +1,5 @@
 import type { Account } from "@fieldbook/schema/internal";
-import { accountFor, omitted, used } from "@fieldbook/schema/internal";
+import { accountFor, omitted, unresolved, used } from "@fieldbook/schema/internal";
 import type { RuleGroup, ServiceObjective, SkippedSeries, TimeSeries } from "@fieldbook/slo";
 import { minutesText, seriesText, findUnusedSeries } from "@fieldbook/slo";
 import { classifyUnusedColumn } from "../input/unread.ts";
@@ -52,11 +52,13 @@ export function listCounters(backtest: Backtest): readonly RawSeries[] {
 /** Accounts for every series and blank cell. An unused series can only matter if columns were picked by name rather than by a query. */
 export function accountForSeries(backtest: Backtest, skipped: readonly SkippedSeries[]): readonly Account[] {
   const unused = new Set(listUnused(backtest));
-  const hasColumns = listColumns(backtest).length > 0;
+  const columns = new Set(listColumns(backtest));
   const classify = (item: TimeSeries | SkippedSeries) => {
     if ("reason" in item) return omitted("unsupported");
+    // Like a blank cell, such a sample could hide failures.
+    if (columns.has(item) && !item.values.every(Number.isFinite)) return unresolved("with NaN or infinite samples");
     if (!unused.has(item)) return used();
-    return hasColumns ? classifyUnusedColumn(item, true) : omitted("not selected by any query");
+    return columns.size > 0 ? classifyUnusedColumn(item, true) : omitted("not selected by any query");
   };
   const needed = backtest.series.filter((item) => !unused.has(item));
   return [

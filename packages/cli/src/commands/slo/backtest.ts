@@ -65,6 +65,9 @@ export async function runBacktest(
       : readKnownIncidents({ path: options.incidents, text: readInputFile(options.incidents) }, zone, (rows) =>
           input.push(rows),
         );
+  if (selected.length + groups.length === 0 && incidents !== undefined && incidents.length > 0) {
+    throw new UserError("--skip leaves no SLO or alert that could detect an incident. Remove --incidents or a --skip.");
+  }
   const history = readMetricsHistory(
     options.history.flatMap((file) => resolveHistoryFiles(file, options.thousands)),
     zone,

@@ -167,3 +167,28 @@ it.each<[string, Record<string, Column>]>([
   const { code, out } = await backtest(columns, "--numbers", kind);
   expect([code, out]).toEqual([2, expect.stringMatching(/^checkout: unknown\n.*errors with no requests/)]);
 });
+
+it("gives no verdict if exported errors are NaN for a while", async () => {
+  const write = (name: string, get: Column): string => {
+    const values = Array.from({ length: 120 }, (_, minute) => [1_796_083_200 + 60 * minute, String(get(minute))]);
+    const data = { resultType: "matrix", result: [{ metric: {}, values }] };
+    return `${name}=${writeTempFile(`${name}.json`, JSON.stringify({ status: "success", data }))}`;
+  };
+  const files = [write("total", () => 100), write("bad", (minute) => (minute > 30 && minute < 90 ? "NaN" : 0))];
+  const history = files.flatMap((file) => ["--history", file]);
+  const args = ["slo", "backtest", writeTempFile("slo.yaml", slo), ...history, "--numbers", "rates"];
+  const { code, err } = await runFieldbook(...args);
+  expect([code, err]).toEqual([2, expect.stringContaining("1 with NaN or infinite samples (bad)")]);
+  expect((await runFieldbook(...args, "--skip-unread")).code).toBe(0);
+});
+
+it("gives no verdict on incidents if every SLO is skipped", async () => {
+  const incidents = writeTempFile(
+    "incidents.csv",
+    "title,started_at,resolved_at\nDown,2026-12-01 00:30,2026-12-01 01:00",
+  );
+  const args = [...asCounts, "--skip", "checkout"];
+  const { code, err } = await backtest(counts, ...args, "--incidents", incidents);
+  expect([code, err]).toEqual([2, expect.stringContaining("Remove --incidents")]);
+  expect((await backtest(counts, ...args)).code).toBe(0);
+});
