@@ -102,6 +102,10 @@ function checkRules(
     const message = `${ruleNames[kind]} ${suspect.value} may never fire: ${suspect.mayNeverFire!}`;
     return toResult("unknown", message, { place: suspect.location });
   }
+  const unrendered = unmatched.find((fact) => fact.kind === "alert" && fact.isUnrendered === true);
+  // A source that wasn't rendered may hold the service's only working alert, or a dead one.
+  if (kind === "alert" && unrendered !== undefined)
+    return toResult("unknown", unrendered.value, { place: unrendered.location });
   const [first] = canFire;
   if (first !== undefined) {
     // The other alerts may or may not cover what the dead one was meant to catch.
@@ -118,10 +122,7 @@ function checkRules(
     return toResult("unknown", `${ruleNames[kind]} ${unused.value} exists, but ${unused.caveat!}`, {
       place: unused.location,
     });
-  if (dead !== undefined) {
-    const mayHaveOthers = unmatched.some(({ isUnrendered }) => isUnrendered === true);
-    return toResult(mayHaveOthers ? "unknown" : "failed", describeDead(dead), { place: dead.location });
-  }
+  if (dead !== undefined) return toResult("failed", describeDead(dead), { place: dead.location });
   if (!coveredKinds.has(kind)) return toResult("unknown", `no file has an ${ruleNames[kind]}`);
   const others = unmatched.filter((fact) => fact.kind === kind);
   if (others.length === 0) return toResult("failed", `no ${ruleNames[kind]} has this service in its "service" label`);

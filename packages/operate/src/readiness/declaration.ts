@@ -30,10 +30,15 @@ const changeSchema = v.union(
 
 const isMap = (value: unknown): boolean => typeof value === "object" && value !== null && !Array.isArray(value);
 
+const fileSchema = v.pipe(
+  v.custom<unknown>((value) => !isMap(value), 'expected a file. A drop: entry goes below a line that says "items:"'),
+  textSchema,
+);
+
 const schema = v.strictObject({
   title: textSchema,
   handbook: v.optional(v.pipe(textSchema, v.regex(/^https?:\/\//, "a link must start with https:// or http://"))),
-  files: v.optional(v.array(textSchema, "expected a list of files"), []),
+  files: v.optional(v.array(fileSchema, "expected a list of files"), []),
   services: v.pipe(
     v.nullable(v.custom<Readonly<Record<string, unknown>>>(isMap, "expected names, each followed by a colon"), {}),
     v.record(

@@ -103,3 +103,8 @@ it.each([
   expect(text).toContain('{"service":"web","item":"alerts-raised","waived":"your reason","until":"2027-03-22"');
   expect(text).toContain("- { drop: one-owner, why: your reason }");
 });
+
+it("says where a drop: line goes if it's pasted at the end of a draft", () => {
+  const text = "title: Ours\nservices:\n  web:\nfiles:\n  - web.yaml\n  - { drop: one-owner, why: your reason }";
+  expect(() => readDeclaration(text, "fieldbook.yaml", items, handbook)).toThrow(/:6: .*a line that says "items:"/);
+});

@@ -84,7 +84,8 @@ export function listSettlements(services: readonly ServiceReport[], now: Timesta
           lines: shown.slice(0, 1).map(({ waiver }) => waiver),
         },
     {
-      title: "If an item doesn't apply to any of your services, drop it under items: in fieldbook.yaml.",
+      title:
+        "If an item doesn't apply to any of your services, drop it under items: in fieldbook.yaml. Add that key if it's missing.",
       lines: shown.slice(0, 1).map(({ drop }) => drop),
     },
   ].filter(({ lines }) => lines.length > 0);

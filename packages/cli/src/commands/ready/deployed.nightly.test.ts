@@ -294,9 +294,16 @@ describe("nested alerting rules", () => {
   });
 });
 
-it("skips a file with a circular alias", async () => {
-  expect(await check({ ...base(good), "a.yaml": object("A", "a: &a [*a]") })).toBe("passed passed passed");
-});
+it(
+  "skips a file with a circular alias, and passes nothing if a Kustomization uses it",
+  { timeout: 60_000 },
+  async () => {
+    const files = { ...base(good), "base/a.yaml": object("A", "a: &a [*a]") };
+    expect(await check(files)).toBe("passed passed passed");
+    const used = { ...files, "base/kustomization.yaml": "resources: [web.yaml, a.yaml]" };
+    expect(await check(used)).toBe("unknown unknown unknown");
+  },
+);
 
 it("drafts without a file that wouldn't fit in memory, and says so", async () => {
   writeTempFile("huge/web.yaml", good);

@@ -17,6 +17,8 @@ export interface Build {
   readonly path: string;
   /** A component is only deployed as part of another build. */
   readonly isComponent: boolean;
+  /** Whether its own file could be parsed. If not, it may include any file below it. */
+  readonly isParsed: boolean;
   readonly files: ReadonlySet<string>;
   /** The patches and plugin configs among those files. */
   readonly patchFiles: ReadonlySet<string>;
@@ -113,7 +115,7 @@ function readBuild(path: string, readIncluded: (path: string) => Build): Build {
   const documents = loadFile(path);
   follow(documents, join(basename(dirname(path)), basename(path)), false);
   const isComponent = documents?.[0]?.["kind"] === "Component";
-  return { path, isComponent, files, patchFiles, dataFiles, problem: problems[0] };
+  return { path, isComponent, isParsed: documents !== undefined, files, patchFiles, dataFiles, problem: problems[0] };
 }
 
 /** Creates a function that reads each Kustomization once. */
@@ -128,6 +130,7 @@ export function createBuildReader(): (path: string) => Build {
       builds.set(path, {
         path,
         isComponent: false,
+        isParsed: true,
         files: new Set([path]),
         patchFiles: none,
         dataFiles: none,

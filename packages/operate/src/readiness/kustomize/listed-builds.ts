@@ -24,13 +24,14 @@ export interface ListedFile extends FileFacts {
   readonly isInBuild?: boolean;
 }
 
-/** Finds the closest Kustomization above a file, if it includes the file. */
+/** Finds the closest Kustomization above a file, if it may include the file. */
 export function findOwner(file: string, read = createBuildReader()): Build | undefined {
   const path = toRealPath(file);
   if (isKustomization(path)) return read(path);
   for (let dir = dirname(path); ; dir = dirname(dir)) {
     const found = findKustomization(dir);
-    if (found !== undefined) return read(found).files.has(path) ? read(found) : undefined;
+    const build = found === undefined ? undefined : read(found);
+    if (build !== undefined) return build.files.has(path) || !build.isParsed ? build : undefined;
     if (dir === dirname(dir)) return undefined;
   }
 }
@@ -51,11 +52,13 @@ export function applyBuilds(listed: readonly ListedFile[]): {
 } {
   const read = createBuildReader();
   const labels = new Map<Build, string>();
+  const ownerPaths = new Map<string, string>();
   for (const { file, facts, coveredKinds } of listed) {
     const owner = findOwner(file, read);
     const isManifest = facts.some(isSetting) || coveredKinds.has("component");
-    if (owner !== undefined && (owner.isComponent || isKustomization(file) || isManifest))
-      labels.set(owner, join(dirname(file), relative(dirname(toRealPath(file)), owner.path)));
+    if (owner === undefined || !(owner.isComponent || isKustomization(file) || isManifest)) continue;
+    labels.set(owner, join(dirname(file), relative(dirname(toRealPath(file)), owner.path)));
+    ownerPaths.set(file, owner.path);
   }
   const builds = listTopBuilds([...labels.keys()]);
   const roots = builds.filter(({ isComponent }) => !isComponent);
@@ -67,7 +70,7 @@ export function applyBuilds(listed: readonly ListedFile[]): {
   const others = listed.flatMap((entry): readonly ListedFile[] => {
     const path = toRealPath(entry.file);
     if (roots.some((build) => build.path === path)) return [];
-    const owners = builds.filter(({ files }) => files.has(path));
+    const owners = builds.filter(({ files }) => files.has(ownerPaths.get(entry.file) ?? path));
     if (owners.length === 0) return [entry];
     const isUnused = owners.every(({ isComponent }) => isComponent);
     if (isUnused && !isKustomization(path)) return [{ ...entry, facts: entry.facts.flatMap(toUnused) }];

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { onTestFinished, vi } from "vitest";
 import { checkServices } from "../check-services.ts";
 import type { ItemResult } from "../item-result.ts";
-import type { Item } from "../item.ts";
+import type { FactKind, Item } from "../item.ts";
 import { readReadinessDir } from "../read-dir.ts";
 
 export type Files = Readonly<Record<string, string>>;
@@ -29,10 +29,13 @@ export function stubPrograms(scripts: Files): string {
   return log;
 }
 
-const items = (["probe", "limit", "copies"] as const).map((id): Item => ({ id, says: id, evidence: id, shownBy: id }));
-
-/** Checks the probe, the limit, and the replicas of the service "web". */
-export function checkWeb(dir: string, listed: readonly string[]) {
+/** Checks the service "web", with one item for each kind of fact. */
+export function checkWeb(
+  dir: string,
+  listed: readonly string[],
+  kinds: readonly FactKind[] = ["probe", "limit", "copies"],
+) {
+  const items = kinds.map((id): Item => ({ id, says: id, evidence: id, shownBy: id }));
   writeFileSync(join(dir, "fieldbook.yaml"), JSON.stringify({ title: "A", services: { web: null }, files: listed }));
   const read = readReadinessDir(dir, items, { checks: new Map(), claims: new Map() }, undefined);
   const findings: readonly ItemResult[] = checkServices(read.declaration, read.evidence, Date.UTC(2027, 0))[0]!

@@ -25,20 +25,21 @@ export interface Source {
 function toUnrendered({ label, command }: Source, problem: string): RenderedFacts {
   const location = { path: label, line: 1 };
   const fix = `list rendered manifests instead, from ${command}`;
+  const value = `${label} wasn't rendered; ${fix}`;
   const settings = [...settingKinds, "runbook" as const].map((kind): Fact => ({
     kind,
     service: "",
     appliesTo: () => true,
-    value: `${label} wasn't rendered; ${fix}`,
+    value,
     location,
     distance: distances.name,
     mayBeUnmet: true,
     isUnrendered: true,
   }));
-  const unreadAlert = { ...toUnreadAlert(location), isUnrendered: true };
+  const unreadRule = { ...toUnreadAlert(location), isUnrendered: true };
   return {
     isRendered: false,
-    facts: [...settings, unreadAlert, { ...unreadAlert, kind: "objective" }],
+    facts: [...settings, { ...unreadRule, value }, { ...unreadRule, kind: "objective" }],
     coveredKinds: new Set(),
     skipped: [{ path: label, reason: `wasn't rendered, because ${problem}; ${fix}` }],
   };

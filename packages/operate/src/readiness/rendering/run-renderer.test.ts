@@ -60,6 +60,7 @@ describe("a chart", () => {
     [{}, "helm isn't installed"],
     [{ helm: "echo 'Error: unknown flag: --skip-schema-validation' >&2; exit 1" }, "helm is older than 3.16"],
     [{ helm: `echo '${healthy}'; echo 'Error: no value' >&2; exit 1` }, "helm failed (no value)"],
+    [{ helm: "echo 'fatal error: stack overflow\n\nruntime stack:\na()' >&2; exit 2" }, "helm failed (stack overflow)"],
     [{ helm: "echo 'a: ['" }, "of its output is invalid"],
   ])("is unknown with %j, despite another manifest or a sign-off", (scripts, reason) => {
     stubPrograms(scripts);
@@ -70,6 +71,16 @@ describe("a chart", () => {
       expect([results, warnings]).toEqual(["unknown unknown unknown", expect.stringContaining(reason)]);
       expect(findings[0]!.says).toContain("list rendered manifests instead, from helm template");
     }
+  });
+
+  it("keeps another file's alert from passing, since it may have a dead one", () => {
+    stubPrograms({});
+    const alerts = "groups: [{ rules: [{ alert: Down, expr: up == 0, labels: { service: web } }] }]";
+    const dir = createDir({ ...chart, "alerts.yaml": alerts });
+    expect(checkWeb(dir, ["alerts.yaml"], ["alert"]).results).toBe("passed");
+    expect(checkWeb(dir, ["alerts.yaml", "chart/Chart.yaml"], ["alert"]).findings).toMatchObject([
+      { result: "unknown", says: expect.stringContaining("list rendered manifests") as string },
+    ]);
   });
 
   it("isn't rendered if it links to a file outside the repository", () => {
@@ -105,6 +116,20 @@ describe("a Kustomization", () => {
       expect([results, warnings]).toEqual(["unknown unknown unknown", expect.stringContaining("isn't installed")]);
     }
   });
+
+  // Kustomize accepts a duplicate key, so the Kustomization may still change the manifest.
+  it.each([healthy, healthy.replace("replicas: 2", "replicas: 1")])(
+    "leaves the manifests below it unknown if it can't be parsed (%#)",
+    (manifest) => {
+      stubPrograms({});
+      const kustomization = "resources: [web.yaml]\nnamespace: a\nnamespace: b";
+      const dir = createDir({ ...prod(), "base/kustomization.yaml": kustomization, "base/web.yaml": manifest });
+      for (const files of [["base/web.yaml"], ["prod/kustomization.yaml", "base/web.yaml"]]) {
+        const { results, warnings } = checkWeb(dir, files);
+        expect([results, warnings]).toEqual(["unknown unknown unknown", expect.stringContaining("as plain YAML")]);
+      }
+    },
+  );
 
   const url = "https://files.example/a.yaml";
 

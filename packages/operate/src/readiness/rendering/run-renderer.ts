@@ -27,9 +27,10 @@ const createEnvironment = (home: string): NodeJS.ProcessEnv => ({
   GIT_ALLOW_PROTOCOL: "none",
 });
 
-/** Returns a program's error without the warnings before it. */
+/** Returns a program's error without the warnings before it, or the stack trace or advice after it. */
 function summarizeError(stderr: string): string {
-  const message = toSingleLine(stderr.split(/^error: /im)[1] ?? stderr).replace(/\.$/, "");
+  const error = stderr.split(/^(?:fatal )?error: /im)[1]?.split(/^(?:runtime stack:|Use --debug)/m)[0] ?? stderr;
+  const message = toSingleLine(error.trim()).replace(/\.$/, "");
   return message.length > maxMessageLength ? `…${message.slice(-maxMessageLength)}` : message;
 }
 
