@@ -43,7 +43,9 @@ export const system = defineSystem({
 
 it.each([
   [["campaign", "--runs", "3", "--search", "feedback"], "? unknown: no violations in 3 runs, unknown in 3"],
-  [["shrink", "--runs", "3"], "3 runs had no verdict"],
+  [["campaign", "--from", "2", "--runs", "3"], "seed 2 has no verdict. It gave up."],
+  [["shrink", "--runs", "3"], `3 runs had no verdict.\nTo see why: fieldbook campaign ${undecidedSystem} --runs 3`],
+  [["shrink", "--runs", "3", "--json"], '"verdict": "unknown"'],
   [["shrink", "--seed", "1"], "1 run had no verdict"],
   [["mutants"], "undecided has no mutants"],
 ])("exits 2 from %j when nothing was decided", async ([command, ...options], message) => {

@@ -12,7 +12,7 @@ import type { Terminal } from "../terminal.ts";
 import { UserError, formatVerdict } from "../terminal.ts";
 import { toCounterexample, saveCounterexample } from "./save-counterexample.ts";
 import type { SystemOptions } from "./system-options.ts";
-import { addSystemOptions, checkSystemName, readSettings } from "./system-options.ts";
+import { addSystemOptions, checkSystemName, formatFlags, readSettings } from "./system-options.ts";
 import { readSavedTest } from "./test/saved-test.ts";
 import { getExitCode, summarizeRuns } from "./property-verdict.ts";
 
@@ -60,7 +60,10 @@ export function addShrink(program: Command, terminal: Terminal, exitStatus: Exit
     if (shrunk === undefined) {
       const verdict = summarizeRuns({ violated: 0, unknown });
       const undecided = unknown > 0 ? `, but ${pluralize(unknown, "run")} had no verdict` : "";
-      terminal.out(`${formatVerdict(verdict)}: nothing to shrink; no run violates a property${undecided}.\n`);
+      const seeds = options.seed === undefined ? `--runs ${options.runs}` : `--from ${options.seed} --runs 1`;
+      const advice = unknown > 0 ? `To see why: fieldbook campaign ${name}${formatFlags(options)} ${seeds}\n` : "";
+      const text = `${formatVerdict(verdict)}: nothing to shrink; no run violates a property${undecided}.\n${advice}`;
+      terminal.out(options.json === true ? `${JSON.stringify({ verdict, unknown }, null, 2)}\n` : text);
       exitStatus.code = getExitCode(verdict);
       return;
     }

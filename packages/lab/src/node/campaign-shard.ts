@@ -56,6 +56,7 @@ const fields: Readonly<Record<string, (value: unknown) => boolean>> = {
   events: isCount,
   violated: isCount,
   unknown: isCount,
+  firstUnknown: (value) => value === undefined || has({ seed: isCount, says: isString })(value),
   violations: isListOf(
     has({ seed: isCount, property: isString, kind: (kind) => typeof kind === "string", says: isString }),
   ),

@@ -30,6 +30,8 @@ export interface SystemTally {
   readonly events: number;
   readonly violated: number;
   readonly unknown: number;
+  /** The first run without a verdict, if there is one. */
+  readonly firstUnknown?: Pick<Violation, "seed" | "says">;
   /** The first ten violations. */
   readonly violations: readonly Violation[];
   /** The first ten seeds whose runs hung. These count as violations. */
@@ -99,6 +101,7 @@ function tallyRun({ seed, run, verdict, property, kind, says }: SystemRun): Syst
     events: run.events,
     violated: verdict === "violated" ? 1 : 0,
     unknown: verdict === "unknown" ? 1 : 0,
+    ...(verdict === "unknown" && { firstUnknown: { seed, says } }),
     violations: verdict === "violated" ? [{ seed, property, kind, says }] : [],
     endlessSeeds: [],
     marks,
@@ -133,12 +136,14 @@ export function mergeSystemTallies(a: SystemTally, b: SystemTally): SystemTally 
     const closest = existing === undefined || mark.reached / mark.of > existing.reached / existing.of ? mark : existing;
     marks[label] = { runs: (existing?.runs ?? 0) + mark.runs, reached: closest.reached, of: closest.of };
   }
+  const firstUnknown = a.firstUnknown ?? b.firstUnknown;
   return {
     firstSeed: a.firstSeed,
     runs: a.runs + b.runs,
     events: a.events + b.events,
     violated: a.violated + b.violated,
     unknown: a.unknown + b.unknown,
+    ...(firstUnknown !== undefined && { firstUnknown }),
     violations: keepFirst(a.violations, b.violations),
     endlessSeeds: keepFirst(a.endlessSeeds, b.endlessSeeds),
     marks,

@@ -20,6 +20,7 @@ export interface CampaignRequest {
 
 export function describeTally({ system, settings, seeds, rerunArgs }: CampaignRequest, tally: SystemTally): string {
   const { mutant } = settings;
+  const { firstUnknown } = tally;
   const loadedSystem = typeof system === "string" ? undefined : system;
   const verdict = summarizeRuns(tally);
   const unknown = tally.unknown > 0 ? `, unknown in ${count(tally.unknown)}` : "";
@@ -28,6 +29,7 @@ export function describeTally({ system, settings, seeds, rerunArgs }: CampaignRe
     `${formatVerdict(verdict)}${tally.violated > 0 ? "" : ": violated"} in ${count(tally.violated)} of ` +
       `${count(tally.runs)} runs${unknown}; ${count(tally.events)} events`,
     ...describeViolations(loadedSystem, settings, tally),
+    ...(firstUnknown === undefined ? [] : [`  seed ${firstUnknown.seed} has no verdict. ${firstUnknown.says}`]),
     ...(tally.runs < seeds ? describeStop(tally.firstSeed + tally.runs, seeds - tally.runs) : []),
     "",
     ...describeRecovery(tally),
