@@ -105,7 +105,7 @@ export function readIncidentScripts(nodes: readonly Code[], path: string): Incid
   for (const block of blocks) assertKnownOptions(block, path);
   const fault = findOnly(blocks, "fault", path);
   if (fault === undefined || fault.code.trim() === "") {
-    const hint = 'Put the commands that break the shop in a code block marked "sh fault".';
+    const hint = 'Put the commands that break the shop in a code block marked "sh fault", with a blank line above it.';
     throw new ContentError({ path, line: fault?.line ?? 1 }, "There's no fault to run.", hint);
   }
   return {

@@ -32,6 +32,14 @@ const includePattern = new RegExp(
   "iu",
 );
 
+/** The tags that open a code block in Jekyll, Hugo, and Jira. A page shows their commands as prose. */
+const codeTagPattern = /(?:\{\{[<%]|\{%-?)\s*highlight\b|\{code:/iu;
+
+function findUnreadable(text: string): RunbookStep["unreadable"] {
+  if (includePattern.test(text)) return "include";
+  return codeTagPattern.test(text) ? "tag" : undefined;
+}
+
 const getLine = (node: Nodes): number => node.position?.start.line ?? 1;
 
 function createUnreadable(unreadable: RunbookStep["unreadable"], line: number): Code {
@@ -56,8 +64,11 @@ function exposeCommands(tree: Root): void {
     if (isHtmlCode(node)) return [{ type: "code", value: toText(node), position: node.position }];
     if (isIncludeDirective(node)) return [createUnreadable("include", getLine(node))];
     if (node.type !== "text") return [node];
-    const lines = node.value.split("\n").flatMap((text, index) => (includePattern.test(text) ? index : []));
-    return [node, ...lines.map((index) => createUnreadable("include", getLine(node) + index))];
+    const blocks = node.value.split("\n").flatMap((text, index) => {
+      const unreadable = findUnreadable(text);
+      return unreadable === undefined ? [] : createUnreadable(unreadable, getLine(node) + index);
+    });
+    return [node, ...blocks];
   });
 }
 

@@ -20,7 +20,7 @@ export interface RunbookStep {
   /** The attributes that mean nothing to a rehearsal or a page, such as another tool's `cwd=/tmp`. */
   readonly unknownAttributes?: readonly string[];
   /** Set if this isn't a code block on the page, but may stand for one. */
-  readonly unreadable?: "include" | "fence" | undefined;
+  readonly unreadable?: "include" | "tag" | "fence" | undefined;
   /** The name in `sh id=NAME`. Incidents refer to the handbook's steps by it, so that a title can be reworded. */
   readonly id?: string | undefined;
   /** The nearest heading, numbered bold text, or list item above it, without its number. */

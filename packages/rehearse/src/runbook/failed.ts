@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 import type { Rehearsal } from "../rehearsal.ts";
+import { quoteIfNeeded } from "../sandbox/quote.ts";
 import type { CommandResult } from "../sandbox/shell.ts";
 import { truncate } from "../timeline/format-timeline.ts";
 import type { Step } from "./read-runbook.ts";
@@ -17,6 +18,8 @@ export interface WatchedResult extends CommandResult {
   readonly failure: string | undefined;
   /** `false` if the step replaced our ERR trap, so that we may have missed a failure. */
   readonly isWatched: boolean;
+  /** The output of `bash -n`. The step's own output can hide a syntax error, or run it into an unfinished line. */
+  readonly parseErrors: string;
 }
 
 /** These errors end a script, but an interactive shell only drops the rest of the line, and runs no trap. */
@@ -26,7 +29,9 @@ function findExpansionError(code: string, output: string): string | undefined {
     ({ 1: message = "", 2: name }) =>
       code.includes(`\${${name}:?`) ||
       code.includes(`\${${name}?`) ||
-      /: (?:unbound variable|bad substitution|parameter (?:null or )?not set)$|\(error token is /u.test(message),
+      /: (?:(?:unbound|readonly) variable|bad substitution|parameter (?:null or )?not set)$|\(error token is /u.test(
+        message,
+      ),
   )?.[1];
 }
 
@@ -42,9 +47,11 @@ function explainFailure({ code, line }: Step, { failures = [], output }: Command
 /** Runs a step in a shell that has run `readWatchScript`. */
 export async function runWatched(operator: Operator, step: Step): Promise<WatchedResult> {
   const { code, title, line } = step;
-  await operator.type(`_step_line=${line}`);
+  const parsed = await operator.type(
+    `_step_line=${line}; "$BASH" -O extglob -n <<< ${quoteIfNeeded(code)} 2>&1 || true`,
+  );
   const result = await operator.typeAndRecord(code, title === "" ? `Line ${line}` : title);
   const isWatched =
     result.ended !== undefined || !/^unwatched$/mu.test((await operator.type("set -E; _watch_failures")).output);
-  return { ...result, failure: explainFailure(step, result), isWatched };
+  return { ...result, failure: explainFailure(step, result), isWatched, parseErrors: parsed.output };
 }

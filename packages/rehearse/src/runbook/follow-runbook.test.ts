@@ -89,10 +89,12 @@ it("fails a step that an expansion error cut short", async () => {
   const { steps } = await follow([
     ["echo 'bash: PID: set it first'; PID=1; : ${PID:?set it first}"],
     ["echo $((1 / 0))\ntrue"],
+    ["readonly HOST=db1; HOST=db2\ntrue"],
   ]);
   expect(steps.map(({ failed }) => failed)).toEqual([
     expect.stringContaining("set it first"),
     expect.stringContaining("division by 0"),
+    expect.stringContaining("readonly variable"),
   ]);
 });
 
@@ -239,6 +241,9 @@ it.each([
   ["echo 'psql: error: fix.sql: No such file or directory'", "fix.sql wasn't found"],
   ["ssh() { :; }\nssh -t db1", '"ssh -t db1" ends at once'],
   ["ls <dir>", "it has a syntax error"],
+  ["printf '{}'\nls <dir>", "it has a syntax error"],
+  ["bash -c 'ls <dir>' || true", "it has a syntax error"],
+  ["cat <<SQL\n  SELECT 1;\n  SQL\nwipe", "a here-document never ends"],
   ["$ true\nshop=# DROP TABLE orders;", '"shop=# DROP TABLE orders;" was skipped'],
 ])("gives another reason that %j is untested", async (code, reason) => {
   expect((await follow([[code]])).steps[0]!.untested).toContain(reason);

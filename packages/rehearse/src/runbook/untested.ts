@@ -1,7 +1,7 @@
 // Notices when part of a step couldn't run, which leaves the runbook without a verdict.
 import type { RunbookStep } from "@fieldbook/content/internal/runbook-steps";
 import { stripVTControlCharacters } from "node:util";
-import type { CommandResult } from "../sandbox/shell.ts";
+import type { WatchedResult } from "./failed.ts";
 import { sessionLanguages } from "./prompts.ts";
 
 /** The reason that a step can't count toward a pass. */
@@ -29,7 +29,7 @@ const listMissingPaths = (output: string): readonly string[] =>
  *   message only counts if it's about a name in this code.
  */
 export function explainUntested(
-  { output, notFound = [], isExit127 }: CommandResult,
+  { output, notFound = [], isExit127, parseErrors }: WatchedResult,
   codeSoFar: string,
 ): string | undefined {
   const plain = stripVTControlCharacters(output);
@@ -37,8 +37,10 @@ export function explainUntested(
   const printed = listMissingPaths(plain).filter((path) => words.has(path.slice(path.lastIndexOf("/") + 1)));
   const names = [...new Set([...notFound, ...printed])];
   if (names.length > 0) return `${names.join(", ")} ${names.length === 1 ? "wasn't" : "weren't"} found`;
-  if (/^bash: (?:eval: |-c: )?(?:line \d+: )?(?:syntax error|unexpected EOF)/mu.test(plain))
-    return "it has a syntax error";
+  if (parseErrors.includes("here-document")) return "a here-document never ends, so it swallows the rest of the step";
+  // `bash -n` doesn't look inside a string that the step passes to `ssh` or `eval`.
+  const printedSyntaxError = /^bash: (?:eval: |-c: )?(?:line \d+: )?(?:syntax error|unexpected EOF)/mu.test(plain);
+  if (printedSyntaxError || /syntax error|unexpected/u.test(parseErrors)) return "it has a syntax error";
   return isExit127 ? "it exited with 127, which usually means that a command wasn't found" : undefined;
 }
 
@@ -52,6 +54,9 @@ export function explainLogin(code: string): string | undefined {
 export function explainUnrunBlock({ unreadable, language }: RunbookStep): StepProblem {
   if (unreadable === "include") {
     return { reason: "it includes another file", fix: "Replace the include with its text." };
+  }
+  if (unreadable === "tag") {
+    return { reason: "it's another tool's tag for a code block", fix: "Replace the tag with a Markdown fence." };
   }
   if (unreadable === "fence") {
     const fix = "Put a blank line above the fence, and indent it like the text above it.";
