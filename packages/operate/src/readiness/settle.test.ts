@@ -108,3 +108,14 @@ it("says where a drop: line goes if it's pasted at the end of a draft", () => {
   const text = "title: Ours\nservices:\n  web:\nfiles:\n  - web.yaml\n  - { drop: one-owner, why: your reason }";
   expect(() => readDeclaration(text, "fieldbook.yaml", items, handbook)).toThrow(/:6: .*a line that says "items:"/);
 });
+
+it.each([
+  ["expired", "failed"],
+  ["failed", "failed"],
+  ["unknown", "unknown"],
+  ["waived", "passed"],
+] as const)("gives a service with one %s item the verdict %s", (result, verdict) => {
+  const [finding] = check([], []).services[0]!.findings;
+  const findings = [result, "passed" as const].map((each) => ({ ...finding!, result: each }));
+  expect(decideReadiness([{ findings }])).toBe(verdict);
+});
