@@ -120,7 +120,7 @@ export function findServices(repository: string, dir: string): DiscoveredService
   const serviceSources =
     components[0]?.value === "catalog"
       ? components
-      : [...components, ...facts.filter(({ kind }) => kind === "objective")];
+      : [...components, ...facts.filter(({ kind, isUnrendered }) => kind === "objective" && isUnrendered !== true)];
   // Compose services for local development often have different names than their charts.
   const charts = components.length === 0 || components[0]!.value === "Compose" ? readChartNames(root, files) : [];
   const names = charts.length > 0 ? charts : serviceSources.map(({ service }) => service);

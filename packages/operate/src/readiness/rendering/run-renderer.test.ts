@@ -110,7 +110,9 @@ describe("a Kustomization", () => {
   it("is unknown without Kustomize, but still suggests services for a draft", () => {
     stubPrograms({});
     const dir = createDir(prod());
-    expect(findServices(dir, dir)).toMatchObject({ services: ["web"], files: ["prod/kustomization.yaml"] });
+    const draft = findServices(dir, dir);
+    expect(draft).toMatchObject({ services: ["web"], files: ["prod/kustomization.yaml"] });
+    expect(draft.input.at(-1)).toMatchObject({ unit: "workload", total: 1 });
     for (const files of [listed, ["base/web.yaml"]]) {
       const { results, warnings } = checkWeb(dir, files);
       expect([results, warnings]).toEqual(["unknown unknown unknown", expect.stringContaining("isn't installed")]);
