@@ -13,8 +13,8 @@ const listWindows = (text: string, length: number): string[] =>
   Array.from({ length: Math.max(0, text.length - length + 1) }, (_, start) => text.slice(start, start + length));
 
 /** Lists the pieces that give away part of a value. A report cuts long values at either end. */
-function listPieces({ value, isUrl }: Secret): string[] {
-  if (isUrl) return [];
+function listPieces({ value, isExact }: Secret): string[] {
+  if (isExact) return [];
   const forms = [...listTextForms(value), ...listEncodedForms(value)];
   const prefixes = listWindows(value, minPrefixLength)
     .slice(0, partLength - minPrefixLength)
@@ -69,10 +69,35 @@ export function createMask(secrets: readonly Secret[], publicText?: string): Mas
   };
 }
 
-/** Hides the password and credential parameters of any URL, wherever the service got it. */
+/** Hides the password, token, and credential parameters of any URL, wherever the service got it. */
 export const hideUrlCredentials: Mask = (text) =>
   text
     .replaceAll(/(:\/\/[^\s/:@"']*:)(?![$]|\{\{|HIDDEN)[^\s/"']+@/g, "$1HIDDEN@")
+    .replaceAll(/(?<=:\/\/)[\w.-]+(?=@)/g, (user) => (listRandomParts(user).length > 0 ? "HIDDEN" : user))
     .replaceAll(/([?&]([\w.-]+)=)(?![$]|\{\{|HIDDEN)[^\s&"'\\]{8,}/g, (whole, start: string, name: string) =>
       credentialName.test(name) ? `${start}HIDDEN` : whole,
     );
+
+const minTokenLength = 20;
+const uuid = /^[\da-f]{8}-[\da-f]{4}-/i;
+
+/** Whether a path segment may be a token. One that a report has cut off may be any length. */
+const mayBeToken = (segment: string): boolean =>
+  (segment.length >= minTokenLength || segment.endsWith("...")) &&
+  !uuid.test(segment) &&
+  listRandomParts(segment).length > 0;
+
+/**
+ * Hides the tokens in the path of a URL or a call, such as a webhook's from a config file.
+ *
+ * @param publicText Segments that also occur here are left alone.
+ */
+export const hidePathTokens = (text: string, publicText: string): string =>
+  text.replaceAll(
+    /(\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) |https?:\/\/[^\s/"']+)(\/[^\s?#"'\\]*)/g,
+    (_, start: string, path: string) =>
+      start +
+      path.replaceAll(/[^/]+/g, (segment) =>
+        mayBeToken(segment) && !publicText.includes(segment) ? "HIDDEN" : segment,
+      ),
+  );

@@ -45,6 +45,19 @@ it.each([
   ["HOOK=https://chat.example/?a=1&token=x7y8", "GET /?token=x7y8", "GET /?token=$HOOK"],
   ["DB=postgres://me:p%40ss@db.example/orders", "bad p@ss for db.example/orders", "bad $DB for db.example/orders"],
   ["BASE=https://a.example\nHOOK=${BASE}/hooks/abcdef", "POST /hooks/abcdef", "POST $HOOK"],
+  ["DB_PASSWORD='Xk9$QRT7z'", "bad Xk9$QRT7z, or Xk9$Q...", "bad $DB_PASSWORD, or $DB_PASSWORD..."],
+  ["SMTP=smtp://me:a$BCD1@mail.example", "bad a$BCD1", "bad $SMTP"],
+  ["DB=$DATABASE_URL?sslmode=disable", "Use $DATABASE_URL.", "Use $DATABASE_URL."],
+  ["WORDS=swordfish, marlin", "got marlin", "got $WORDS"],
+  ['LOGIN={"account":"ann","pw":"tr0ub4"}', "account tr0ub4", "account $LOGIN"],
+  ["", 'call="POST /hooks/T0A/MadeUpConfigSecret0123456"', 'call="POST /hooks/T0A/HIDDEN"'],
+  ["", "POST /hooks/MadeUpConfigSecre... failed", "POST /hooks/HIDDEN failed"],
+  ["", "https://t.example/bot12:madeup0token-abcdefgh/send", "https://t.example/HIDDEN/send"],
+  [
+    "",
+    "https://ghp_madeup0token@git.example ssh://git@git.example",
+    "https://HIDDEN@git.example ssh://git@git.example",
+  ],
   ["DSN=host=db password=x7y8z", "rejected x7y8z", "rejected $DSN"],
   [
     "",
@@ -66,6 +79,12 @@ it("leaves a report alone if its settings are short values, common words, or its
     "case 1.1: true, 3000 orders in the database at auth.payments.example. Use $DATABASE_URL and a password.";
   const result = createResult("lost POST /api/v1/orders @1a2b3c (auth.payments.example, orders)", text);
   expect(createRedactor(env, "POST /api/v1/orders").hideInResult(result)).toEqual(result);
+});
+
+it("leaves IDs, words, and file names in paths alone", () => {
+  const text = `PUT /v1/orders/4f9a01bc/3f2b8c1d-0000-4000-8000-123456789abc, GET /posts/a-long-title-from-2024,
+    and file:///app/chunks/4f9a01bc4f9a01bc4f9a01bc.js`;
+  expect(createRedactor("").hideInText(text)).toBe(text);
 });
 
 it("gives a route with a secret the same key after the secret changes, and still matches its old key", () => {

@@ -1,7 +1,7 @@
 // Keeps the user's settings out of everything that the command prints or writes, which often ends up in CI's logs.
 import type { Finding, Result, Step } from "../types.ts";
 import type { Setting } from "./env-files.ts";
-import { createMask, hideUrlCredentials } from "./mask.ts";
+import { createMask, hidePathTokens, hideUrlCredentials } from "./mask.ts";
 import type { Mask } from "./mask.ts";
 import { listRandomParts, listSecrets } from "./secret-values.ts";
 import type { Secret } from "./secret-values.ts";
@@ -70,7 +70,7 @@ export class Redactor {
     const [text, command] = [createMask(secrets, names), createMask(inCommands, names)];
     return (this.#masks = {
       names,
-      text: (line) => hideUrlCredentials(text(line)),
+      text: (line) => hidePathTokens(hideUrlCredentials(text(line)), names),
       command: (line) => hideUrlCredentials(command(line)),
     });
   }

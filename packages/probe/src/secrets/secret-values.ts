@@ -9,8 +9,8 @@ export interface Secret {
   readonly value: string;
   /** Whether it's declared to be a credential, by its variable's name or its place in a URL. */
   readonly isCredential: boolean;
-  /** Whether it's a whole URL. Its host isn't secret, so only an exact match is hidden. */
-  readonly isUrl?: boolean;
+  /** Whether only an exact match is hidden, because part of it isn't secret, such as a URL's host. */
+  readonly isExact?: boolean;
 }
 
 /** A name only ever causes more to be hidden. `AUTH_HOST` and `KEY_PREFIX` don't match. */
@@ -33,6 +33,12 @@ export const listRandomParts = (value: string): string[] =>
     (part) => /\d/.test(part) || part.length >= 20 || (part.length >= 12 && /[a-z].*[A-Z].*[A-Z]/.test(part)),
   );
 
+/** Lists the items in a comma-separated list, or the strings in JSON, which a service uses one at a time. */
+const listItems = (value: string): string[] =>
+  /^[[{]/.test(value)
+    ? [...value.matchAll(/"((?:\\.|[^"\\])*)"(\s*:)?/g)].flatMap(([, text, colon]) => (colon ? [] : text!))
+    : value.split(/\s*,\s*/);
+
 function splitValue(placeholder: string, value: string, isCredential: boolean): Secret[] {
   const urls = [...value.matchAll(url)];
   const describe = (parts: readonly string[], isSecret: boolean): Secret[] =>
@@ -44,6 +50,7 @@ function splitValue(placeholder: string, value: string, isCredential: boolean): 
     const passwords = [...value.matchAll(/(?:password|pwd|key)=([^\s;&]+)|^[\w-]+:(\S+)@/gi)];
     return [
       { placeholder, value, isCredential },
+      ...describe(listItems(value), isCredential),
       ...describe(
         passwords.map((match) => match[1] ?? match[2]!),
         true,
@@ -51,7 +58,7 @@ function splitValue(placeholder: string, value: string, isCredential: boolean): 
     ];
   }
   return [
-    { placeholder, value, isCredential: false, isUrl: true },
+    { placeholder, value, isCredential: false, isExact: true },
     ...describe(value.replaceAll(url, "\0").split("\0"), false),
     ...urls.flatMap(([, user = "", password = "", path = "", query = ""]) => [
       ...describe([password], true),
@@ -65,13 +72,16 @@ function splitValue(placeholder: string, value: string, isCredential: boolean): 
 
 /** @param settings Each has a variable's name, or a placeholder in braces. */
 export function listSecrets(settings: readonly Setting[]): Secret[] {
-  const secrets = settings.flatMap(([name, value]) =>
+  const secrets = settings.flatMap(([name, value]) => {
+    const split = (text: string): Secret[] =>
+      splitValue(name.startsWith("{{") ? name : `$${name}`, text.trim(), credentialName.test(name));
     // A variable that a value refers to is hidden under its own name.
-    value.split(reference).flatMap((part) => {
-      const placeholder = name.startsWith("{{") ? name : `$${name}`;
-      return splitValue(placeholder, part.trim(), credentialName.test(name));
-    }),
-  );
+    const parts = value.split(reference).flatMap(split);
+    if (!reference.test(value)) return parts;
+    // Not every loader expands variables, so the dollar sign in "Xk9$QRT7z" may be part of a password.
+    const unexpanded = split(value).filter((secret) => secret.value.replace(reference, "") !== "");
+    return [...parts, ...unexpanded.map((secret) => ({ ...secret, isExact: !secret.isCredential }))];
+  });
   const byValue = new Map<string, Secret>();
   for (const secret of secrets) {
     const { value, isCredential } = secret;
