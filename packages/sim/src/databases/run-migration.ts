@@ -1,4 +1,4 @@
-// A migration command is the only user code that runs on the real network, so it's kept away from real databases.
+// A migration command runs outside the simulator, so it has to be kept away from real files and databases.
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -28,8 +28,9 @@ export interface Migration {
 const timeoutMs = 600_000;
 
 /**
- * Guards programs that aren't Node, if the user opted out of isolation. libpq and most other drivers send PGOPTIONS when they connect, and a server rejects
- * a session that selects a text search configuration it doesn't have. Only the private server has this one.
+ * Guards programs that aren't Node, if the user opted out of isolation. libpq and most other drivers send PGOPTIONS
+ * when they connect, and a server rejects a session that selects a text search configuration it doesn't have. Only the
+ * private server has this one.
  */
 const marker = "pg_catalog.fieldbook_only_migrates_its_private_database";
 

@@ -95,13 +95,13 @@ it("has no verdict if only a GraphQL query succeeds", async () => {
 it.each(["/payments/capture", "/payments/authorize", "/events/register"])("ignores the words in %s", async (path) => {
   const act = () => post("/login/200").then(() => post(`${path}/401`));
   const verdict = await getVerdict(withShop(echoStatus, act));
-  expect(verdict).toBe(`pass POST shop${path}/:id never succeeded, even without faults. It got a 401.`);
+  expect(verdict).toContain(`No verdict: POST shop${path}/:id never succeeded, even without faults. It got a 401.`);
 });
 
-it("warns about a step that never succeeds", async () => {
+it("has no verdict if one write never succeeds", async () => {
   const respond: http.RequestListener = ({ url }, response) => response.writeHead(url === "/cart" ? 200 : 400).end();
   const verdict = await getVerdict(withShop(respond, () => post("/cart").then(() => post())));
-  expect(verdict).toBe("pass POST shop/orders never succeeded, even without faults. It got a 400.");
+  expect(verdict).toMatch(/^No verdict: POST shop.orders never succeeded.* 400.*"expectErrors: true"/);
 });
 
 it.each([

@@ -24,21 +24,21 @@ function selectTested(outcomes: readonly RequestOutcome[]): RequestOutcome[] {
   return outcomes.filter(({ server }) => servers.has(server));
 }
 
-/** Only the test's author can tell an intended error from a mistake, so these routes don't affect the verdict. */
-function warnAboutFailedRoutes(outcomes: readonly RequestOutcome[]): string[] {
-  const routes = Map.groupBy(
-    outcomes.filter(({ request }) => request),
-    routeOf,
-  );
-  return [...routes]
-    .filter(
-      ([, group]) => group.some(isUnderTest) && group.every(({ kind }) => kind === "failed" || kind === "rejected"),
-    )
-    .slice(0, maxRouteWarnings)
-    .map(([route, group]) => `${route} never succeeded, even without faults. It got ${group[0]!.result}.`);
-}
+/** Lists the first outcome of each route that always got an error. */
+const listFailedRoutes = (outcomes: readonly RequestOutcome[]): RequestOutcome[] =>
+  [
+    ...Map.groupBy(
+      outcomes.filter(({ request }) => request),
+      routeOf,
+    ).values(),
+  ]
+    .filter((group) => group.some(isUnderTest) && group.every(({ kind }) => kind === "failed" || kind === "rejected"))
+    .map((group) => group[0]!);
 
-/** Throws if none of the fault-free run's requests clearly succeeded. Returns warnings if some failed. */
+const describeFailedRoute = (outcome: RequestOutcome): string =>
+  `${routeOf(outcome)} never succeeded, even without faults. It got ${outcome.result}.`;
+
+/** Throws if none of the fault-free run's requests clearly succeeded, or if one of the test's writes never did. Returns warnings for other errors. */
 export function assertRequestsSucceed(baseline: RunResult): string[] {
   const all = listRequestOutcomes(baseline).filter(({ phase }) => phase !== "startup");
   const own = selectTested(all.filter(({ client }) => client === "test"));
@@ -49,18 +49,27 @@ export function assertRequestsSucceed(baseline: RunResult): string[] {
     "write request from the test": selectTested(own.filter(isWriteRequest)),
     "HTTP request between hosts": own.length > 0 ? [] : calls,
   }).filter(([, group]) => group.length > 0 && group.every(({ kind }) => kind !== "succeeded"));
+  const reject = (reason: string): never => {
+    throw new NoVerdictError(
+      `${reason} Fix the requests or the service, or pass "expectErrors: true" if that's intended.\n\n${formatEvidence(baseline)}`,
+    );
+  };
   if (groups.length > 0) {
     const failed = groups.find(([, group]) => group.every(({ kind }) => kind === "failed"));
     const [name, group] = failed ?? groups[0]!;
-    throw new NoVerdictError(
-      `every ${name} ${failed ? "failed" : "got an error or a redirect"}, even without faults. ${describe(group[0]!)}. ` +
-        `Fix the requests or the service, or pass "expectErrors: true" if that's intended.\n\n${formatEvidence(baseline)}`,
+    reject(
+      `every ${name} ${failed ? "failed" : "got an error or a redirect"}, even without faults. ${describe(group[0]!)}.`,
     );
   }
+  // A sign-in that works says nothing about a checkout that always gets a 401.
+  const [failedWrite] = listFailedRoutes(own.filter(isWriteRequest));
+  if (failedWrite !== undefined) reject(describeFailedRoute(failedWrite));
   const serverError = own.filter(isUnderTest).find(({ response }) => (response?.status ?? 0) >= 500)?.response;
   return [
     ...(serverError ? [`A request got a ${serverError.status} response without faults.`] : []),
-    ...warnAboutFailedRoutes([...own, ...calls]),
+    ...listFailedRoutes([...own, ...calls])
+      .slice(0, maxRouteWarnings)
+      .map(describeFailedRoute),
   ];
 }
 
