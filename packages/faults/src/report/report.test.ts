@@ -55,10 +55,14 @@ describe("the gate", () => {
     expect([toExitCode(getVerdict(gated)), gated.warnings.length]).toEqual([1, 1]);
   });
 
-  it("has no verdict in any format if a result is unknown, and prints the entry that accepts it", () => {
-    const partial = buildReport(createFinding("timeout", "passed"), createFinding("jitter", "unknown"));
+  it("has no verdict in any format if a result is unknown, and prints the entries that accept it", () => {
+    const partial = buildReport(
+      createFinding("timeout", "passed"),
+      createFinding("jitter", "unknown"),
+      createFinding("recovery", "unknown"),
+    );
     expect(formatText(partial)).toMatch(
-      /No verdict.*\n {2}- \{ check: "jitter", dependency: "payments", request: "POST \/checkout"/,
+      /No verdict.*\naccept:\n {2}- \{ check: "jitter", dependency: "payments", request: "POST \/checkout".*\n {2}- \{ check: "recovery"/,
     );
     expect(JSON.parse(formatJson(partial))).toMatchObject({ verdict: "unknown" });
     expect(formatText(buildReport(...failing.findings))).not.toContain("No verdict");

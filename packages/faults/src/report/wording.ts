@@ -54,13 +54,17 @@ export function formatTotals({ findings, durationMs, hasBaseline }: Report): str
 
 /** Returns the lines that settle a run without a verdict, or none if it has one. */
 export function describeNoVerdict(report: Report): string[] {
-  const first = report.findings.find(({ blocking }) => blocking);
-  if (first === undefined || getVerdict(report) !== "unknown") return [];
-  const { check, dependency, request } = first;
-  const fields = Object.entries({ check, dependency, request }).filter(([, value]) => value !== undefined);
-  const entry = fields.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(", ");
+  if (getVerdict(report) !== "unknown") return [];
+  const entries = report.findings
+    .filter(({ blocking }) => blocking)
+    .map(({ check, dependency, request }) => {
+      const fields = Object.entries({ check, dependency, request }).filter(([, value]) => value !== undefined);
+      const entry = fields.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(", ");
+      return `  - { ${entry}, reason: WHY, until: YYYY-MM-DD }`;
+    });
   return [
-    "No verdict. Follow the advice under each unknown result, or list it under accept in faults.yaml:",
-    `  - { ${entry}, reason: WHY, until: YYYY-MM-DD }`,
+    "No verdict. Follow the advice under each unknown result, or accept it in your config file. If you have none, save these lines as faults.yaml, and put that name before your flags:",
+    "accept:",
+    ...new Set(entries),
   ];
 }

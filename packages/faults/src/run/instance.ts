@@ -33,6 +33,7 @@ export interface Host {
   readonly trust: Trust | undefined;
   readonly warn: (text: string) => void;
   readonly status: (text: string) => void;
+  readonly hideSecrets: (log: string) => string;
 }
 
 /** An instance of the service that failed before it served its sample requests. */
@@ -133,7 +134,10 @@ export class Instance {
         ?.log(15)
         .replaceAll(/\u001B\[[\d;]*[A-Za-z]|[^\P{Cc}\n\t]/gu, "")
         .slice(-3000) ?? "";
-    const tail = log === "" ? "The service printed nothing." : `Its log ends with:\n${log.replaceAll(/^/gm, "  ")}`;
+    const tail =
+      log === ""
+        ? "The service printed nothing."
+        : `Its log ends with:\n${this.#host.hideSecrets(log).replaceAll(/^/gm, "  ")}`;
     return new StartError([problem, ...problems, tail].join("\n"));
   }
 

@@ -24,6 +24,8 @@ import { startAll } from "./start-all.ts";
 import { createTrust } from "./trust.ts";
 
 export interface RunOptions {
+  /** Hides the user's settings in a log that an error quotes. */
+  readonly hideSecrets?: (log: string) => string;
   /** Defaults to every experiment. */
   readonly only?: readonly ExperimentName[] | undefined;
   /** The maximum number of instances that run at once. */
@@ -183,6 +185,7 @@ export async function runFaults(config: Config, options: RunOptions): Promise<Ru
     trust,
     warn,
     status: (text) => options.onProgress?.(text),
+    hideSecrets: options.hideSecrets ?? ((log) => log),
   };
   try {
     const { discovery, unused } = await runDiscovery(host);

@@ -51,6 +51,13 @@ describe("a service that can't be tested", () => {
     expect([code, err]).toEqual([2, expect.stringMatching(message)]);
   });
 
+  it("hides the values from .env in its log", async () => {
+    writeTempFile("secrets/.env", "API_KEY=made-up-key-0123456789");
+    const config = writeTempFile("secrets/faults.yaml", "start: cat .env");
+    const { code, err } = await runFieldbook("faults", config, ...flags);
+    expect([code, err]).toEqual([2, expect.stringContaining("API_KEY=$API_KEY")]);
+  });
+
   it("doesn't listen", async () => {
     const config = writeTempFile("faults.yaml", "start: sleep 600\nstartTimeout: 300 ms");
     const { code, err } = await runFieldbook("faults", config, ...flags);

@@ -2,6 +2,7 @@ import { whichTool } from "../../which-tool.ts";
 import type { Config, ConfigFlags, ExperimentName, Report } from "@fieldbook/faults";
 import * as faults from "@fieldbook/faults";
 import { toExitCode } from "@fieldbook/kernel/verdict";
+import { findSettings, Redactor } from "@fieldbook/probe";
 import type { Command } from "commander";
 import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
 import { totalmem } from "node:os";
@@ -144,7 +145,11 @@ async function run(config: Config, options: FaultsOptions, terminal: Terminal): 
     line.clear();
     terminal.err(`Warning: ${text}\n`);
   };
-  const result = await faults.runFaults(config, { only, instances, onProgress, onWarning }).finally(() => line.clear());
+  const hideSecrets = (log: string): string =>
+    new Redactor([], findSettings(config.dir, [], [[config.start].flat().join(" ")])).hideInText(log);
+  const result = await faults
+    .runFaults(config, { only, instances, onProgress, onWarning, hideSecrets })
+    .finally(() => line.clear());
   const report = faults.applyGate(result, { ...config, baseline });
   const format = json === true ? faults.formatJson : markdown === true ? faults.formatMarkdown : faults.formatText;
   terminal.out(junit === true ? faults.formatJunit(report) : format(report));
