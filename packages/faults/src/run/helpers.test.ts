@@ -37,6 +37,7 @@ describe("the socket guards", () => {
   it("stop at a local port, unless it's allowed, the service's own, or a caller's", () => {
     const outbound = socket("established", "127.0.0.1", 5000, "127.0.0.1");
     expect(() => assertNoLocalConnection([wildcardListener, outbound], [80])).toThrow("--allow-port 443");
+    expect(() => assertNoLocalConnection([socket("established", "::1", 5000, "::1")], [])).toThrow("--allow-port 443");
     expect(() => assertNoLocalConnection([outbound], [443])).not.toThrow();
     expect(() => assertNoLocalConnection([socket("listening", "::", 443, "::"), outbound], [])).not.toThrow();
     expect(() =>

@@ -104,6 +104,7 @@ describe("without namespaces", { timeout: 130_000 }, () => {
     ['await fs.promises.rm(new URL("photo", import.meta.url));', "tried to change"],
     ['fs.createWriteStream(homedir() + "/photo").on("error", () => {});', "tried to change"],
     ['fs.symlinkSync(homedir(), tmpdir() + "/link"); fs.writeFileSync(tmpdir() + "/link/photo", "");', "link/photo"],
+    ['fs.renameSync("photo", tmpdir() + "/trash");', "tried to change"],
     [openSqlite, "tried to open a SQLite database"],
     ['process.dlopen({}, "addon.node");', "tried to load the native addon"],
   ])("blocks %s", async (action, reason) => {
