@@ -1,11 +1,11 @@
 /** Applies the lists of files that MkDocs and Jekyll don't publish. */
-import ignore from "ignore";
-import type { Ignore } from "ignore";
 import { posix } from "node:path";
 import { isMap, isNode, parseDocument } from "yaml";
 import type { Document } from "yaml";
 import { ContentError } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
+import { jekyllRules, mkdocsRules } from "./exclusion-rules.ts";
+import type { Matcher } from "./exclusion-rules.ts";
 
 export interface Exclusion {
   /** The config file's path in the edition. */
@@ -13,31 +13,38 @@ export interface Exclusion {
   readonly key: string;
   /** The directory that the patterns are relative to. */
   readonly root: string;
-  readonly patterns: Ignore;
+  readonly matches: Matcher;
 }
 
 const mkdocsConfig = /(?:^|\/)mkdocs[\w.-]*\.ya?ml$/;
 const jekyllConfig = /(?:^|\/)_config\.ya?ml$/;
 
 /**
- * Returns a config's text for a key, which may come from a file that it inherits.
+ * Returns a config's value for a key, which may come from a file that it inherits.
  *
- * @throws ContentError if the file has the key but can't be parsed
+ * @param telltale The key that shows that the value matters, even in invalid YAML.
+ * @throws ContentError if the file has that key but can't be parsed
  */
-function readValue(dir: EditionDir, config: string, key: string, seen: readonly string[] = []): string | undefined {
+function readValue(
+  dir: EditionDir,
+  config: string,
+  key: string,
+  telltale = key,
+  seen: readonly string[] = [],
+): unknown {
   const text = dir.read(config);
   const document: Document = parseDocument(text, { logLevel: "silent" });
-  if (document.errors.length > 0 && new RegExp(`^\\W*${key}\\W*:`, "m").test(text)) {
+  if (document.errors.length > 0 && new RegExp(`(?:^|[{,])\\W*${telltale}\\W*:`, "m").test(text)) {
     const location = { path: dir.resolvePath(config), line: document.errors[0]!.linePos?.[0].line ?? 1 };
-    const problem = `This isn't valid YAML, so there's no way to tell which pages ${key} keeps private.`;
+    const problem = `This isn't valid YAML, so there's no way to tell which pages ${telltale} keeps private.`;
     throw new ContentError(location, problem, "Check its indentation, quotes, and brackets.");
   }
   if (!isMap(document.contents)) return undefined;
   const value = document.get(key, true);
-  if (isNode(value)) return [value.toJS(document) as unknown].flat().join("\n");
+  if (isNode(value)) return value.toJS(document);
   const inherited = posix.join(posix.dirname(config), String(document.get("INHERIT")));
   return dir.has(inherited) && !seen.includes(inherited)
-    ? readValue(dir, inherited, key, [...seen, config])
+    ? readValue(dir, inherited, key, telltale, [...seen, config])
     : undefined;
 }
 
@@ -51,16 +58,14 @@ function findRoots(dir: EditionDir, config: string, declared: string): readonly 
 
 function readExclusions(dir: EditionDir, config: string): readonly Exclusion[] {
   const isJekyll = jekyllConfig.test(config);
-  return (isJekyll ? ["exclude"] : ["exclude_docs", "draft_docs"]).flatMap((key) => {
-    const lines = readValue(dir, config, key)?.split("\n") ?? [];
-    if (lines.length === 0) return [];
-    // MkDocs's manual has shown comments after patterns. Jekyll's patterns all start at the root.
-    const written = lines.map((line) => line.replace(/\s+#.*/, "").trim()).filter((line) => line !== "");
-    const patterns = ignore({ ignoreCase: false, allowRelativePaths: true }).add(
-      isJekyll ? written.map((line) => posix.join("/", line)) : written,
-    );
-    const declared = readValue(dir, config, isJekyll ? "source" : "docs_dir") ?? (isJekyll ? "." : "docs");
-    return findRoots(dir, config, declared).map((root) => ({ config, key, root, patterns }));
+  return (isJekyll ? jekyllRules : mkdocsRules).flatMap(({ key, telltale = key, compile }) => {
+    const value = readValue(dir, config, key, telltale);
+    const matches = value === undefined ? undefined : compile(value, dir.resolvePath(config));
+    if (matches === undefined) return [];
+    const source = readValue(dir, config, isJekyll ? "source" : "docs_dir");
+    const declared = typeof source === "string" ? source : isJekyll ? "." : "docs";
+    const name = telltale === key ? key : `${key}.${telltale}`;
+    return findRoots(dir, config, declared).map((root) => ({ config, key: name, root, matches }));
   });
 }
 
@@ -79,12 +84,16 @@ function listExclusions(dir: EditionDir): readonly Exclusion[] {
 export const hasExclusions = (dir: EditionDir, file: string): boolean =>
   listExclusions(dir).some(({ config }) => config === file);
 
-/** Returns the config setting that excludes a file, if there is one. */
-export function findExclusion(dir: EditionDir, file: string): Exclusion | undefined {
-  return listExclusions(dir).find(({ config, root, patterns }) => {
+/**
+ * Returns the config setting that excludes a file, if there is one.
+ *
+ * @param usesDefaults Whether it's a page that doesn't set `published` itself.
+ */
+export function findExclusion(dir: EditionDir, file: string, usesDefaults: boolean): Exclusion | undefined {
+  return listExclusions(dir).find(({ config, root, matches }) => {
     // The answers are beside the pages, so a top-level config names them from the edition's root.
     const isAnswer = file.startsWith("answers/") && posix.dirname(config) === ".";
     const path = posix.relative(isAnswer ? "/" : `/${root}`, `/${file}`);
-    return path !== "" && !path.startsWith("../") && patterns.ignores(path);
+    return path !== "" && !path.startsWith("../") && matches(path, usesDefaults);
   });
 }

@@ -6,6 +6,8 @@ import { parseDocument } from "yaml";
 export interface Setting {
   readonly keys: readonly string[];
   readonly value: string;
+  /** Whether it's in a header like Pelican's, which has no delimiters. */
+  readonly isBare?: boolean;
 }
 
 /** YAML between `---`, TOML between `+++`, and JSON between `;;;`. Without its end, it runs to a blank line. */
@@ -65,6 +67,14 @@ export function readSettings(matter: string): readonly Setting[] {
     .map(([, key = "", value = ""]) => ({ keys: key.split("."), value }));
 }
 
+/** Lists the settings in a file's front matter. */
+export function readFileSettings(file: string): readonly Setting[] {
+  const matter = readRawFrontMatter(file) ?? "";
+  // Logseq's properties have two colons.
+  const isBare = /^[\w-]+:(?!:)/.test(file.trimStart());
+  return readSettings(matter).map((setting) => ({ ...setting, isBare }));
+}
+
 const isTrue = (value: string): boolean => /^(?:true|yes|y|on|1)$/i.test(value.trim());
 const isFalse = (value: string): boolean => /^(?:false|no|n|off|0|never)$/i.test(value.trim());
 
@@ -85,7 +95,7 @@ const normalizeKey = (key: string): string =>
 const pageGroup = /^(?:params|extra|meta|metadata|build|cascade|\d+)$/;
 
 /** Whether another tool would keep a page with this setting from its readers. */
-export function isPrivateSetting({ keys, value: written }: Setting): boolean {
+export function isPrivateSetting({ keys, value: written, isBare }: Setting): boolean {
   const path = keys.flatMap((key) => key.split(".")).map(normalizeKey);
   const key = path.findLast((name) => !/^\d+$/.test(name)) ?? "";
   const value = written.trim();
@@ -99,10 +109,14 @@ export function isPrivateSetting({ keys, value: written }: Setting): boolean {
   if (key === "render") return isFalse(value) || value === "link";
   // Fern lists the roles that can read a page, and GitBook has a condition on the reader.
   if (key === "viewers") return value !== "" && value !== "everyone";
+  // Mintlify lists the groups that can.
+  if (key === "groups") return value !== "" && !isFalse(value);
   if (key === "if") return value.includes("visitor.");
   // Hugo publishes a page between these two dates.
   if (/^(?:publish|pub)date$/.test(key)) return Date.parse(value) > Date.now();
   if (/^(?:expiry|unpublish)date$/.test(key)) return Date.parse(value) <= Date.now();
+  // Pelican doesn't publish a draft. In YAML front matter, it's the status of a proposal that people should read.
+  if (key === "status" && isBare && /^draft$/i.test(value)) return true;
   if (key === "status") return /^(?:private|hidden|confidential|unpublished)$/i.test(value);
   return (
     /^(?:visibility|access|audience)$/.test(key) &&

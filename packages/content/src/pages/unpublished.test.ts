@@ -109,6 +109,9 @@ it.each([
   ';;;\n"private": true\n;;;',
   "{# license #}\n\n---\ninternal: on\n---",
   "Title: T\nPrivate: true",
+  "Title: T\nStatus: draft",
+  "Title: A: B\nStatus: Hidden",
+  '---\ngroups: ["admin"]\n---',
   "public:: false",
   "title:: T\nprivate:: true",
   "---\nroutable: false\n---",
@@ -127,7 +130,7 @@ it.each([
 it("publishes a page that's only left out of menus, search, or Git", () => {
   const keys = "nav_exclude: true\nsearch: { exclude: true }\nsidebar: { hidden: true }\nhide: [toc]\nrobots: noindex";
   writeEdition("", {
-    "pages/a.md": `---\n${keys}\nprivate: false\nviewers: [everyone]\npassword:\nstatus: draft\nexpiryDate: 2999-01-01\n---\nText.`,
+    "pages/a.md": `---\n${keys}\nprivate: false\nviewers: [everyone]\npassword:\ngroups: []\ndate: 2999-01-01\nstatus: draft\nexpiryDate: 2999-01-01\n---\nText.`,
     ".gitignore": "pages/a.md",
   });
   expect(assemble()).toMatchObject({ pages: [{ id: "pages/a" }], warnings: [] });
@@ -139,6 +142,15 @@ it.each<Record<string, string>>([
   { "mkdocs.yml": "INHERIT: common.yml", "common.yml": "exclude_docs: pay.*" },
   { "pages/mkdocs.yml": "exclude_docs: '**/pay.md'" },
   { "_config.yml": "exclude: [hr/pay.md]" },
+  { "mkdocs.yml": "plugins:\n  - search\n  - exclude:\n      glob: ['h*[!n].md', open.md]" },
+  { "mkdocs.yml": "plugins:\n  exclude:\n    regex: '.*/pay'" },
+  { "_config.yml": "defaults:\n- { scope: { path: '*/pay.md' }, values: { published: false } }" },
+  {
+    "pages/_config.yml": `defaults:
+      - { scope: { path: hr/open.md }, values: { published: true } }
+      - { scope: { path: "", type: pages }, values: { published: false } }
+      - { scope: { path: hr/open.md, type: posts }, values: { published: false } }`,
+  },
 ])("leaves out a page that %j excludes", (config) => {
   writeEdition("", { ...config, "pages/hr/pay.md": "Secret.", "pages/hr/open.md": "Public." });
   expect(assemble()).toMatchObject({ pages: [{ id: "pages/hr/open" }], warnings: [{ path: "ours/pages/hr/pay.md" }] });
@@ -158,6 +170,34 @@ it("applies a directory's keys to its pages, and doesn't attach an excluded file
   });
   const { pages, files } = assemble();
   expect([pages.map(({ id }) => id), files.size]).toEqual([["pages/a"], 0]);
+});
+
+it("lets a page override Jekyll's defaults, which don't cover its images", () => {
+  writeEdition("", {
+    "_config.yml": "defaults: [{ values: { published: false } }]",
+    "pages/a.md": "---\npublished: true\n---\n![](a.png)",
+    "pages/a.png": "",
+    "pages/b.md": "Secret.",
+  });
+  const { pages, files } = assemble();
+  expect([pages.map(({ id }) => id), files.size]).toEqual([["pages/a"], 1]);
+});
+
+it("applies Eleventy's directory data, but not other JSON", () => {
+  writeEdition("", {
+    "pages/a/a.json": '{ "password": "example", "panels": [{ "private": true }] }',
+    "pages/a/x.md": "Public.",
+    "pages/b/b.json": '{ "permalink": false }',
+    "pages/b/deep/x.md": "Secret.",
+    "pages/c/c.11tydata.json": '{ "draft": true }',
+    "pages/c/x.md": "Secret.",
+  });
+  expect(assemble().pages.map(({ id }) => id)).toEqual(["pages/a/x"]);
+});
+
+it("stops if it can't read the exclude plugin's pattern", () => {
+  writeEdition("", { "mkdocs.yml": "plugins: [{ exclude: { regex: ['(?P<a>b)'] } }]", "pages/a.md": "Secret." });
+  expect(catchErrorMessage()).toContain("Rewrite it as a glob");
 });
 
 it("stops if it can't read the exclusions", () => {

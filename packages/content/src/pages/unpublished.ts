@@ -4,7 +4,13 @@ import { ContentError } from "../content-error.ts";
 import type { EditionDir } from "../editions/edition-dir.ts";
 import { findExclusion } from "./excluded-files.ts";
 import { removeHiddenMarkup } from "./hidden-text.ts";
-import { isDraftSetting, isPrivateSetting, readRawFrontMatter, readSettings } from "./privacy-keys.ts";
+import {
+  isDraftSetting,
+  isPrivateSetting,
+  readFileSettings,
+  readRawFrontMatter,
+  readSettings,
+} from "./privacy-keys.ts";
 import type { Setting } from "./privacy-keys.ts";
 
 /** The reason that another tool would keep a file private. It never has a key's value, which may be a password. */
@@ -22,25 +28,34 @@ function readPageSettings(dir: EditionDir, file: string): readonly Setting[] {
   if (!dir.has(file)) return [];
   const text = dir.read(file);
   // A license comment often comes before the front matter.
-  const matter =
-    readRawFrontMatter(text) ??
-    (/^\s*(?:<!--|%%|[{[])/.test(text) ? readRawFrontMatter(removeHiddenMarkup(text).text) : undefined);
-  return readSettings(matter ?? "");
+  const mayStartWithComment = readRawFrontMatter(text) === undefined && /^\s*(?:<!--|%%|[{[])/.test(text);
+  return readFileSettings(mayStartWithComment ? removeHiddenMarkup(text).text : text);
 }
 
 const listAncestors = (file: string): readonly string[] =>
   file.includes("/") ? [posix.dirname(file), ...listAncestors(posix.dirname(file))] : [];
 
-/** Material for MkDocs and Hugo can set a key for a whole directory. */
+/** Lists the files in which Material for MkDocs, Hugo, and Eleventy set keys for a whole directory. */
+function listDirectorySettings(dir: EditionDir, parent: string): readonly (readonly [string, readonly Setting[]])[] {
+  const read = (file: string): readonly Setting[] => (dir.has(file) ? readSettings(dir.read(file)) : []);
+  const [meta, index, data] = [`${parent}/.meta.yml`, `${parent}/_index.md`, `${parent}/${posix.basename(parent)}`];
+  return [
+    [meta, read(meta)],
+    [index, readPageSettings(dir, index).filter(({ keys }) => keys[0] === "cascade")],
+    [`${data}.11tydata.json`, read(`${data}.11tydata.json`)],
+    // A file with this name may be ordinary data, such as a service's config with a password in it.
+    [
+      `${data}.json`,
+      read(`${data}.json`).filter(({ keys }) => /^(?:permalink|draft|published|private)$/.test(keys.join("."))),
+    ],
+  ];
+}
+
 function findInheritedPrivacy(dir: EditionDir, file: string): Privacy | undefined {
-  for (const parent of listAncestors(file)) {
-    const [meta, index] = [`${parent}/.meta.yml`, `${parent}/_index.md`];
-    const inMeta = dir.has(meta) ? readSettings(dir.read(meta)).find(isPrivateSetting) : undefined;
-    const setting =
-      inMeta ?? readPageSettings(dir, index).find((item) => item.keys[0] === "cascade" && isPrivateSetting(item));
-    if (setting === undefined) continue;
-    const cause = `The key "${setting.keys.join(".")}" in ${inMeta === undefined ? index : meta}`;
-    return { cause, fix: "remove that key", line: 1 };
+  for (const [source, settings] of listAncestors(file).flatMap((parent) => listDirectorySettings(dir, parent))) {
+    const keys = settings.find(isPrivateSetting)?.keys;
+    if (keys !== undefined)
+      return { cause: `The key "${keys.join(".")}" in ${source}`, fix: "remove that key", line: 1 };
   }
   return undefined;
 }
@@ -58,7 +73,8 @@ export function findPrivacy(dir: EditionDir, file: string): "draft" | Privacy | 
       .findIndex((line) => line.includes(keys.at(-1)!));
     return { cause: `The key "${keys.join(".")}"`, fix: "remove that key", line: Math.max(1, index + 1) };
   }
-  const exclusion = findExclusion(dir, file);
+  const setsPublished = settings.some((setting) => setting.keys.join(".") === "published");
+  const exclusion = findExclusion(dir, file, isMarkdownFile(file) && !setsPublished);
   if (exclusion !== undefined)
     return { cause: `${exclusion.key} in ${exclusion.config}`, fix: "change that setting", line: 1 };
   return isMarkdownFile(file) ? findInheritedPrivacy(dir, file) : undefined;
