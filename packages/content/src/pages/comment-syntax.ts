@@ -11,8 +11,11 @@ export interface CommentSyntax {
 
 export const htmlComment: CommentSyntax = { open: /<!--(?!-?>)/, close: /--!?>/ };
 
-/** Obsidian's. */
-export const percentComment: CommentSyntax = { open: /%%/, close: /%%/ };
+/** Obsidian's, but not a shell's parameter expansion, such as `${file%%.*}`. */
+export const percentComment: CommentSyntax = {
+  open: /%%(?!(?<=\$\{!?(?:[\w\\]+|[@*])(?:\[[^\]\n]*\])?%+)[^\n]*\})/,
+  close: /%%/,
+};
 
 /** A line that starts with `%%` in a diagram. It's the only comment that's removed from code, because it's never drawn. */
 export const mermaidComment: CommentSyntax = { open: /%%/, close: /(?=\n)|$/ };
@@ -52,4 +55,6 @@ export const commentSyntaxes: readonly CommentSyntax[] = [
   { open: /\{>>/, close: /<<\}/ },
   { open: /<%#/, close: /%>/ },
   { open: /<%--/, close: /--%>/ },
+  // Confluence's wiki markup.
+  { open: /\{excerpt:[^{}\n]*\bhidden=true[^{}\n]*\}/, close: /\{excerpt\}/ },
 ];

@@ -1,16 +1,20 @@
 /** Finds the marks that can start hidden text, and where that text ends. */
 import escapeRegExp from "escape-string-regexp";
 import type { Span } from "../anchors/sentences.ts";
+import { findAttributeTarget, isHidingList } from "./attribute-lists.ts";
 import { commentSyntaxes, definitionComment, mermaidComment, percentComment } from "./comment-syntax.ts";
 import type { CommentSyntax } from "./comment-syntax.ts";
 import { isAllowedTag } from "./embedded-html.ts";
-import { isHiddenTag, listHidingSelectors } from "./hidden-elements.ts";
+import { isHiddenMacro, isHiddenTag, listHidingSelectors } from "./hidden-elements.ts";
 import { findLiteralMarks } from "./literal-marks.ts";
 
-/** A comment's opening characters, or an HTML tag. */
+/** A comment's opening characters, an HTML tag, an attribute list, or a block's opening fence. */
 export interface Mark extends Span {
   readonly syntax?: CommentSyntax | undefined;
   readonly tag?: { readonly name: string; readonly role: "hides" | "opens" | "closes" };
+  /** The colons, backticks, or tildes that open a hidden block. */
+  readonly fence?: string | undefined;
+  readonly isAttributeList?: boolean;
   /** Whether it's in code or in a link's address. */
   readonly isLiteral?: boolean;
 }
@@ -19,6 +23,10 @@ const tagPattern =
   /<(?<slash>\/?)(?<name>[a-z][\w:.-]*)(?<attributes>(?:[\s/](?:=\s*"[^"]*"|=\s*'[^']*'|=(?!\s*["'])|[^<>=])*)?)>/gi;
 
 const openers = new RegExp(commentSyntaxes.map(({ open }) => `(${open.source})`).join("|"), "gi");
+
+/** Without a fence, a list has to start like one, so that `${hidden}` stays text. */
+const attributeListPattern =
+  /(?<fence>(?<!:):{3,}|(?<!`)`{3,}|(?<!~)~{3,})[ \t]*(?:\{(?<list>[^{}\n]*)\}|(?<name>[\w-]+)(?=[ \t:]*$))|(?<!\$)\{(?<bare>(?:[:.#]|\s+\.|\s*[\w-]+=)[^{}\n]*)\}/gm;
 
 const voidTag = /^(?:area|br|col|embed|hr|img|input|link|meta|source|track|wbr)$/;
 
@@ -49,22 +57,42 @@ function listComments(text: string): readonly Mark[] {
 }
 
 /** Lists the tags that hide something, and the other tags with their names, which decide where each one closes. */
-function listTags(text: string): readonly Mark[] {
-  const selectors = listHidingSelectors(text);
+function listTags(text: string, selectors: readonly string[]): readonly Mark[] {
   const tags = [...text.matchAll(tagPattern)].map(({ 0: written, index, groups }) => {
     const name = groups!["name"]!.toLowerCase();
-    const opening = isHiddenTag(name, groups!["attributes"]!, selectors) ? "hides" : "opens";
+    const end = index + written.length;
+    const isHidden = isHiddenTag(name, groups!["attributes"]!, selectors) || isHiddenMacro(name, text.slice(end));
+    const opening = isHidden ? "hides" : "opens";
     const role = groups!["slash"] === "" ? opening : "closes";
-    return { start: index, end: index + written.length, tag: { name, role } } as const;
+    return { start: index, end, tag: { name, role } } as const;
   });
   const hiding = new Set(tags.filter(({ tag }) => tag.role === "hides").map(({ tag }) => tag.name));
-  return tags.filter(({ tag }) => hiding.has(tag.name));
+  // Confluence's markup is XML, so a macro that ends in "/>" has no closing tag.
+  const isEmptyMacro = ({ tag, end }: Mark): boolean =>
+    tag?.role === "opens" && tag.name.startsWith("ac:") && text[end - 2] === "/";
+  return tags.filter((mark) => hiding.has(mark.tag.name) && !isEmptyMacro(mark));
+}
+
+/** Lists the hiding attribute lists, and the fences of Pandoc's `::: {.hidden}` and MyST's `{comment}` blocks. */
+function listAttributeMarks(text: string, selectors: readonly string[]): readonly Mark[] {
+  return [...text.matchAll(attributeListPattern)].flatMap(({ 0: written, index: start, groups }): Mark[] => {
+    const { fence, list, name, bare } = groups!;
+    const end = start + written.length;
+    if (fence === undefined) return isHidingList(bare!, selectors) ? [{ start, end, isAttributeList: true }] : [];
+    // A word after colons is a class, but after backticks it's a language.
+    const attributes = list ?? (fence.startsWith(":") ? `.${name}` : "");
+    const isHidden = list === "comment" || isHidingList(attributes, selectors);
+    const isCodeSpan = fence.startsWith("`") && /^.*`/.test(text.slice(end));
+    return isHidden && !isCodeSpan && startsLine(text, start) ? [{ start, end, fence }] : [];
+  });
 }
 
 /** Lists a text's marks in order. */
 export function listMarks(text: string): readonly Mark[] {
   const marks: Mark[] = [];
-  for (const mark of [...listComments(text), ...listTags(text)].toSorted((a, b) => a.start - b.start))
+  const selectors = listHidingSelectors(text);
+  const found = [...listComments(text), ...listTags(text, selectors), ...listAttributeMarks(text, selectors)];
+  for (const mark of found.toSorted((a, b) => a.start - b.start))
     if (mark.start >= (marks.at(-1)?.end ?? 0) && !isEscaped(text, mark.start)) marks.push(mark);
   if (marks.length === 0) return marks;
   const literal = findLiteralMarks(text, marks);
@@ -76,7 +104,7 @@ export function listMarks(text: string): readonly Mark[] {
 }
 
 /** The offset after a hidden text's closing mark. With "text", the mark doesn't start hidden text after all. */
-export type Ending = number | "unclosed" | "text";
+type Ending = number | "unclosed" | "text";
 
 function findCommentEnd(text: string, { end }: Span, { open, close, nests }: CommentSyntax): Ending {
   const pattern = new RegExp(nests ? `${close.source}|(${open.source})` : close.source, "gi");
@@ -137,11 +165,39 @@ function findElementEnd(text: string, mark: Mark, name: string, later: readonly 
   return isPlaceholder && !startsLine(text, mark.start) ? "text" : "unclosed";
 }
 
+/** Blocks between colons can nest, and can have code blocks in them. Any other fence ends as a code block does. */
+function findFenceEnd(text: string, { end }: Span, fence: string): Ending {
+  const open = [fence];
+  const fences = /\n[ \t>]*(:{3,}|`{3,}|~{3,})(.*)/g;
+  fences.lastIndex = end;
+  for (const { 0: line, 1: marks = "", 2: rest = "", index } of text.matchAll(fences)) {
+    const innermost = open.at(-1)!;
+    const isInCode = !innermost.startsWith(":");
+    const isBare = rest.trim() === "";
+    if (isBare && marks.startsWith(isInCode ? innermost : ":")) open.pop();
+    else if (!isInCode && !(marks.startsWith("`") && rest.includes("`"))) open.push(marks);
+    if (open.length === 0) return index + line.length;
+  }
+  return "unclosed";
+}
+
 /** @param later The marks after this one. */
-export function findEnding(text: string, mark: Mark, later: readonly Mark[]): Ending {
-  const { syntax, tag } = mark;
+function findEnding(text: string, mark: Mark, later: readonly Mark[]): Ending {
+  const { syntax, tag, fence } = mark;
+  if (fence !== undefined) return findFenceEnd(text, mark, fence);
   if (syntax === percentComment) return findPercentEnd(text, mark, later);
   if (syntax === definitionComment) return findDefinitionEnd(text, mark);
   if (syntax !== undefined) return findCommentEnd(text, mark, syntax);
   return tag?.role === "hides" ? findElementEnd(text, mark, tag.name, later) : "text";
+}
+
+/** Returns the text that a mark hides. It can start before the mark, because an attribute list follows its text. */
+export function findHiddenRange(
+  text: string,
+  mark: Mark,
+  later: readonly Mark[],
+): { readonly start: number; readonly end: number | "unclosed" } | undefined {
+  if (mark.isAttributeList) return findAttributeTarget(text, mark);
+  const end = findEnding(text, mark, later);
+  return end === "text" ? undefined : { start: mark.start, end };
 }

@@ -8,6 +8,15 @@ import { removeHiddenMarkup, removeHiddenText } from "./hidden-text.ts";
 const inline = [
   "<!-- SECRET -->",
   "%%SECRET%%",
+  " %% ${f%%.*} SECRET %%",
+  "[a [b] <!-- c --> `]` SECRET]{.hidden}",
+  "[SECRET]{#a .b .content-hidden}",
+  '[SECRET]{style="display: none"}',
+  " **a *SECRET***{: .d-none} ",
+  "[SECRET](a.md){:hidden}",
+  "[SECRET][id]{: hidden}",
+  '<span v-if="false">SECRET</span>',
+  "{excerpt:hidden=true}SECRET{excerpt}",
   "%% it`s SECRET` %%",
   "%% 50%% SECRET %%",
   "{# SECRET #}",
@@ -59,6 +68,18 @@ const blocks = [
   "It costs 50%% SECRET %%",
   "At 50%% of disk. %%SECRET%%",
   "https://a.example/%%SECRET%%",
+  "SECRET {# a #}\nSECRET\n{: .d-none }",
+  "{: hidden}\nSECRET\nSECRET",
+  "- SECRET\n\n- SECRET\n{: .hidden}",
+  "```\nSECRET\n\nSECRET\n```\n{: .hidden}",
+  "## SECRET {: .d-none}",
+  "::: {.hidden}\n::: note\na\n:::\n\n```\n:::\n```\nSECRET\n:::",
+  "::: hidden\nSECRET\n:::",
+  ':::: {.content-hidden when-format="html"}\nSECRET\n::::',
+  "```{comment}\nSECRET\n```",
+  "````{comment}\n```\na\n```\nSECRET\n````",
+  ":::{comment}\nSECRET\n:::",
+  '<ac:structured-macro ac:name="excerpt">\n<ac:parameter ac:name="name">a</ac:parameter><ac:parameter ac:name="hidden">true</ac:parameter><ac:structured-macro ac:name="toc"/>SECRET</ac:structured-macro>',
 ];
 
 describe("removeHiddenText", () => {
@@ -66,21 +87,55 @@ describe("removeHiddenText", () => {
     const { text, spans } = removeHiddenText(`Before.\n\n${markup}\n\nAfter %%SECRET%% \`%%code%%\`.\n`);
     expect(text).not.toContain("SECRET");
     expect(text).toMatch(/^Before\.\n[^]*\nAfter `%%code%%`\.\n$/);
-    expect(spans.filter(({ warning }) => warning)).toEqual([]);
+    expect(spans.filter(({ warning }) => warning && !warning.problem.includes("touches a word"))).toEqual([]);
   });
 
-  it.each(["<!--", "%%", "{# ", "{/* ", "{% comment %}", "<div hidden>", "<template>", "[//]: # (", "{% if a %}"])(
-    "leaves out everything after an unclosed %j, with a warning",
-    (mark) => {
-      const { text, spans } = removeHiddenText(`Before.\n\n${mark}SECRET\n\nSECRET`);
-      expect(text.trim()).toBe("Before.");
-      expect(spans).toMatchObject([{ line: 3 }]);
-      expect(spans[0]!.warning?.problem).toContain("never closed");
-    },
+  it.each([
+    ["Use %%time or %%bash.", true],
+    ["Call.%%Their fault%%", true],
+    ["Call%% their fault %%", true],
+    ["Call. %% Their fault %%", false],
+    ["%%\nTheir fault\n%%", false],
+  ])("hides the pair in %j, and only warns if it touches a word", (source, warns) => {
+    expect(removeHiddenText(source).spans.map(({ warning }) => warning !== undefined)).toEqual([warns]);
+  });
+
+  it.each([
+    ["# Title\nSECRET\n{: .hidden}\nText.", "# Title\nText."],
+    ["- a\n- {: .hidden} SECRET\n  - SECRET\n- b", "- a\n- b"],
+    ["> a\n>\n> SECRET\n> {: .hidden}\n\nb", "> a\n>\n\nb"],
+    ["[a] and [SECRET]{.hidden} b", "[a] and b"],
+    ["${f%%.*} %% SECRET %% ${g%%/*}", "${f%%.*} ${g%%/*}"],
+  ])("keeps the neighbors of the hidden text in %j", (source, text) =>
+    expect(removeHiddenText(source).text).toBe(text),
   );
 
   it.each([
+    "<!--",
+    "%%",
+    "{# ",
+    "{/* ",
+    "{% comment %}",
+    "<div hidden>",
+    "<template>",
+    "[//]: # (",
+    "{% if a %}",
+    "::: {.hidden}\n",
+  ])("leaves out everything after an unclosed %j, with a warning", (mark) => {
+    const { text, spans } = removeHiddenText(`Before.\n\n${mark}SECRET\n\nSECRET`);
+    expect(text.trim()).toBe("Before.");
+    expect(spans).toMatchObject([{ line: 3 }]);
+    expect(spans[0]!.warning?.problem).toContain("never closed");
+  });
+
+  it.each([
     "Disk at 50%% and memory at 60%%.\n\nThen 70%% ",
+    "Use ${f%%.*} and ${list[0]%%/*}, then ${1%%%*}.",
+    '<div hidden="until-found">a</div>',
+    "Add {: .hidden} to ${hidden}, or `[a]{.hidden}`.\n{: .note}\n\n{:hidden => true}\n\n% ls",
+    "````md\n```{comment}\na\n```\n\n::: {.hidden}\nb\n{: .hidden}\n````",
+    '::: {.content-hidden when-format="pdf"}\na\n:::\n\n[b]{.d-none .d-md-block} <b v-if="falsey">c</b>',
+    '<ac:structured-macro><ac:parameter ac:name="hidden">false</ac:parameter>a</ac:structured-macro>',
     "Count ${#array[@]} and ${#name}.",
     "## A {#a}\n\n## B {#b .wide}\n\n::claim{#c}\n\n{{#include a}}",
     String.raw`\%\% and \{# and \<!-- a`,
@@ -124,7 +179,7 @@ describe("an edition", () => {
 
   it("keeps a table and a paragraph whole, and reports what it left out", () => {
     const table = "| A |\n| - |\n%% a %%\n| b |\n";
-    writeEdition("", { "pages/a.md": `${table}\nOne %% a\nb\n\nc %% two\n{# a\nb\nc #}\nthree.\n\n## %%a%%` });
+    writeEdition("", { "pages/a.md": `${table}\nOne %% a\nb\n\nc %% two\n{# a\nb\nc #}\nthree.\n\n## %% a %%` });
     const { pages, warnings, notices } = assemble();
     expect(pages[0]!.blocks.slice(0, 2).map(({ text }) => text)).toEqual(["A\nb", "One two\nthree."]);
     expect(warnings.map(String)).toEqual([expect.stringMatching(/a.md:6: .*later paragraph/)]);
@@ -143,6 +198,26 @@ describe("an edition", () => {
     expect(JSON.stringify([pages, contents, warnings.map(String)])).not.toContain("SECRET");
     expect([contents.map(({ title }) => title), files.size]).toEqual([["A", "B"], 0]);
     expect(listBlockTexts("physics/reads")).toContain("Ours.");
+  });
+
+  it("shows text that's only hidden in print or until it's found", () => {
+    const style = "<style>@media print { .a { display: none } .b { display: none } } .b { display: none }</style>";
+    writeEdition("", {
+      "pages/a.md": `${style}\n\n<p class="a">A</p>\n\n<p class="b">B</p>\n\n<p hidden="until-found">C</p>`,
+    });
+    const [page] = assemble().pages;
+    expect(page!.blocks.map(({ text }) => text)).toEqual(["A", "C"]);
+    expect(JSON.stringify(page)).not.toContain("until-found");
+  });
+
+  it("leaves no trace of a comment in an image's alt text", () => {
+    writeEdition("", {
+      "pages/a.md": "![Map <!-- SECRET -->](missing.png) ![B <!-- SECRET -->](b.png)",
+      "pages/b.png": "",
+    });
+    const page = assemble().pages[0]!;
+    expect(page.blocks[0]!.text).toContain("Map");
+    expect(JSON.stringify(page.blocks)).not.toMatch(/SECRET|!--/);
   });
 
   it("removes a diagram's comments, and keeps them in the file when the page is edited", () => {

@@ -6,7 +6,7 @@ import type { Span } from "../anchors/sentences.ts";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { definitionComment, htmlComment, mermaidComment, percentComment } from "./comment-syntax.ts";
-import { findEnding, getLineBefore, listMarks, startsLine } from "./hidden-marks.ts";
+import { findHiddenRange, getLineBefore, listMarks, startsLine } from "./hidden-marks.ts";
 import type { Mark } from "./hidden-marks.ts";
 
 export interface HiddenSpan extends Span {
@@ -38,13 +38,20 @@ function findWarning(text: string, mark: Mark, end: number | "unclosed"): Hidden
   const { start, syntax, tag } = mark;
   const hint = "If readers should see the mark itself, put it in backticks.";
   if (end === "unclosed") {
-    const problem = `This ${tag ? `hidden <${tag.name}>` : "comment"} is never closed, so everything after it is left out.`;
+    const kind = syntax ? "comment" : "hidden block";
+    const problem = `This ${tag ? `hidden <${tag.name}>` : kind} is never closed, so everything after it is left out.`;
     return { problem, hint: `Close it. ${hint}` };
   }
   if (syntax?.problem !== undefined) return { problem: syntax.problem, hint: "Keep only the text that readers need." };
   if (tag?.name === "script" || tag?.name === "style")
     return { problem: `The HTML element <${tag.name}> isn't supported, so it's left out.`, hint };
-  if (syntax !== percentComment || startsLine(text, start) || !/\n\s*\n/.test(text.slice(start, end))) return undefined;
+  if (syntax !== percentComment) return undefined;
+  // It may be ordinary text, as in "%%time and %%bash".
+  if (/[\p{L}\p{N}]%%|%%[\p{L}\p{N}]/u.test(text.slice(Math.max(0, start - 1), start + 3))) {
+    const problem = "This %% touches a word, but it's read as a comment, so the text up to the next %% is left out.";
+    return { problem, hint: `If it's a comment, put a space on each side of this %%. ${hint}` };
+  }
+  if (startsLine(text, start) || !/\n\s*\n/.test(text.slice(start, end))) return undefined;
   const problem = "This %% starts a comment that ends in a later paragraph, so the text between them is left out.";
   return { problem, hint: `If it's a comment, start it on its own line. ${hint}` };
 }
@@ -75,10 +82,15 @@ function findHiddenSpans(source: string, allowsHtml: boolean): readonly HiddenSp
   let marks = listMarks(text);
   let offset = 0;
   for (let index = 0; index < marks.length; index += 1) {
-    const mark = marks[index]!;
-    const end = mark.isLiteral || mark.start < offset ? "text" : findEnding(text, mark, marks.slice(index + 1));
-    if (end === "text") continue;
+    const found = marks[index]!;
+    const range =
+      found.isLiteral || found.start < offset ? undefined : findHiddenRange(text, found, marks.slice(index + 1));
+    if (range === undefined) continue;
+    const { start, end } = range;
+    const mark = { ...found, start };
     const span = toSpan(text, mark, end, allowsHtml);
+    // The text before an attribute list may have had comments in it.
+    while ((spans.at(-1)?.start ?? -1) >= start) spans.pop();
     spans.push({
       start: Math.max(span.start, spans.at(-1)?.end ?? 0),
       end: span.end,
@@ -125,7 +137,7 @@ export const removeHiddenMarkup = (source: string): VisibleText =>
 
 /**
  * Reports the spans that the author may not have meant to hide. Other tools' markup only gets a notice, in case it's
- * ordinary text, such as `LIKE '%%a%%'`.
+ * ordinary text, such as `{# a #}`.
  *
  * @param location The text's first line.
  */

@@ -1,8 +1,16 @@
 import type { Nodes, Root } from "mdast";
+import { visit } from "unist-util-visit";
 import { sanitizeHtml, toBlocks } from "./embedded-html.ts";
 import { readPageMarkdown } from "./page-markdown.ts";
 import type { PageSource } from "./page-source.ts";
 import { inlineReferences } from "./references.ts";
+
+/** A removed comment leaves `<!---->` behind, which is plain text in an image's alt text or in a tooltip. */
+function removeEmptyComments(node: Nodes): void {
+  const clean = (label: string): string => label.replaceAll(/[ \t]*<!---->/g, "").trim();
+  if (node.type === "image" && node.alt) node.alt = clean(node.alt);
+  if ((node.type === "image" || node.type === "link") && node.title) node.title = clean(node.title);
+}
 
 /** Parses and sanitizes a page. The result is stored with the built site, so it must not have the source's comments. */
 export function parseBody(text: string, lines: readonly number[], source: PageSource): Root {
@@ -10,6 +18,7 @@ export function parseBody(text: string, lines: readonly number[], source: PageSo
   mapPositions(tree, lines);
   inlineReferences(tree, source);
   sanitizeHtml(tree, source);
+  visit(tree, removeEmptyComments);
   tree.children = toBlocks(tree.children);
   return tree;
 }
