@@ -110,7 +110,7 @@ function readListedFiles(dir: string, declaration: Declaration, onProblem: OnPro
 }
 
 /**
- * Reads `fieldbook.yaml`, the files it lists, and every .jsonl and .csv file next to it.
+ * Reads `fieldbook.yaml`, the files it lists, and every .jsonl, .ndjson, and .csv file next to it.
  *
  * @param today Records after this date are rejected. Undefined when checking as of another date.
  * @param onProblem Called for each problem outside `fieldbook.yaml`. Everything else is still used.
@@ -137,7 +137,7 @@ export function readReadinessDir(
   // Records for an item that has since been dropped are still accepted.
   const itemIds = new Set([...items, ...declaration.items].map(({ id }) => id));
   const records = readdirSync(dir)
-    .filter((file) => /\.(jsonl|csv)$/i.test(file))
+    .filter((file) => /\.(jsonl|ndjson|csv)$/i.test(file))
     .toSorted()
     .map((file) => join(dir, file))
     .flatMap((file) =>
@@ -161,7 +161,7 @@ export function readReadinessDir(
     ({ file, facts: fileFacts, coveredKinds, skipped }) =>
       !isReferenced(file) && fileFacts.length + coveredKinds.size + skipped.length === 0,
   );
-  const otherRecords = readdirSync(dir).filter((file) => /\.(?:json|ndjson|tsv|xlsx?)$/i.test(file));
+  const otherRecords = readdirSync(dir).filter((file) => /\.(?:json|tsv|xlsx?)$/i.test(file));
   const skipped = [
     ...files.flatMap((file) => file.skipped),
     ...unrecognized.map(({ file }) => ({ path: file, reason: "has nothing that a readiness item uses" })),

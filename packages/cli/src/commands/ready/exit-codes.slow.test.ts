@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync } from "node:fs";
+import { appendFileSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { runFieldbook, useTempDir } from "../../fieldbook.fixture.ts";
@@ -27,5 +27,7 @@ it("applies every item to a drafted service, and passes once the printed lines a
   const { code, out } = await runFieldbook("ready", "--folder", folder);
   expect([code, out]).toEqual([2, expect.stringContaining('"item":"backup-was-restored"')]);
   appendFileSync(join(folder, "records.jsonl"), out.match(/^ +\{.*$/gm)!.join("\n"));
+  expect((await runFieldbook("ready", "--folder", folder)).code).toBe(0);
+  renameSync(join(folder, "records.jsonl"), join(folder, "records.ndjson"));
   expect((await runFieldbook("ready", "--folder", folder)).code).toBe(0);
 });
