@@ -72,20 +72,25 @@ function exposeCommands(tree: Root): void {
   });
 }
 
-/** Lists the lines that open a fence that's shown as prose, such as one in the middle of an HTML block. */
-function listUnreadFences({ text, lines }: VisibleText, blocks: readonly RunbookStep[]): readonly number[] {
+/** The code elements of MDX and Confluence. The parser drops their tags, so they're found in the text. */
+const codeElementPattern = /^[^`]*<(?:CodeBlock\b[^>]*\blanguage=|ac:plain-text-body\b)/u;
+
+/** Lists the fences and code elements that are shown as prose, such as a fence in the middle of an HTML block. */
+function listUnreadCode({ text, lines }: VisibleText, blocks: readonly RunbookStep[]): readonly Code[] {
   const isInBlock = (line: number): boolean =>
     blocks.some(
       (block) =>
         block.unreadable === undefined && line >= block.line && line <= block.line + block.code.split("\n").length + 1,
     );
-  const unread: number[] = [];
+  const unread: Code[] = [];
   let isOpen = false;
   for (const [index, lineText] of text.split("\n").entries()) {
+    const line = lines[index]!;
+    if (codeElementPattern.test(lineText) && !isInBlock(line)) unread.push(createUnreadable("tag", line));
     const [, marks, info = ""] = fenceLine.exec(lineText.replace(/^.*>(?=\s*(?:```|~~~))/u, "")) ?? [];
-    if (marks === undefined || isInBlock(lines[index]!)) continue;
+    if (marks === undefined || isInBlock(line)) continue;
     isOpen = !isOpen || info.trim() !== "";
-    if (isOpen) unread.push(lines[index]!);
+    if (isOpen) unread.push(createUnreadable("fence", line));
   }
   return unread;
 }
@@ -99,13 +104,9 @@ export function readRunbookPage(markdown: string, path: string): RunbookPage {
   exposeCommands(tree);
   const { blocks, uncheckedLines } = readRunbookBlocks(tree.children);
   const withFences = [...blocks];
-  for (const line of listUnreadFences(visible, blocks)) {
-    const next = withFences.findIndex((block) => block.line > line);
-    withFences.splice(
-      next < 0 ? withFences.length : next,
-      0,
-      ...readRunbookBlocks([createUnreadable("fence", line)]).blocks,
-    );
+  for (const code of listUnreadCode(visible, blocks)) {
+    const next = withFences.findIndex((block) => block.line > getLine(code));
+    withFences.splice(next < 0 ? withFences.length : next, 0, ...readRunbookBlocks([code]).blocks);
   }
   const unchecked = `This expectation isn't checked. Put it right below its step, with the expected text in backticks in its first sentence.`;
   const notes = [

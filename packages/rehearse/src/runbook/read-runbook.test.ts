@@ -114,6 +114,8 @@ describe("a page", () => {
     "{% highlight sh %}\nwipe\n{% endhighlight %}",
     "{{< highlight sh >}}\nwipe\n{{< /highlight >}}",
     "{code:bash}\nwipe\n{code}",
+    '<CodeBlock language="sh">\nwipe\n</CodeBlock>',
+    '<ac:structured-macro ac:name="code"><ac:plain-text-body>wipe</ac:plain-text-body></ac:structured-macro>',
     "![[Shared steps]]",
     '::answer{id="a-manual-failover"}',
     '::recipe[Wipes.]{file="wipe.sh"}',
