@@ -3,6 +3,7 @@ import { suggestNames } from "@fieldbook/schema";
 import type { RootContent } from "mdast";
 import type { Block, Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
+import type { SourceLocation } from "../content-error.ts";
 import { isLeadersBlock } from "../leaders/leaders-blocks.ts";
 import { getSectionBody, isWarning } from "../parse/answers.ts";
 import { isCutHeading } from "../parse/former-ids.ts";
@@ -146,6 +147,13 @@ function placeLostEntry(
 const listCoveredBlocks = (found: FoundBlock | undefined, indexes: readonly number[] = []): readonly Block[] =>
   found === undefined ? [] : [found.block, ...indexes.map((index) => found.chapter.blocks[index]!)];
 
+function getChapter(id: string, chapters: readonly Chapter[], location: SourceLocation): Chapter {
+  const chapter = chapters.find((item) => item.id === id);
+  if (chapter !== undefined) return chapter;
+  const ids = chapters.map((item) => item.id);
+  throw new ContentError(location, `Unknown page "${id}".`, suggestNames(id, ids));
+}
+
 /** @throws ContentError if the target never existed or the text is invalid */
 export function readPatches(
   entry: BlockEntry,
@@ -158,11 +166,7 @@ export function readPatches(
   const action = parseAction<BlockAction>(entry, ["replace", "before", "after", "hide"], location);
   const id = getTarget(entry);
   const [page = "", blockId = ""] = id.split("#");
-  const home = chapters.find((chapter) => chapter.id === page);
-  if (home === undefined) {
-    const ids = chapters.map((item) => item.id);
-    throw new ContentError(location, `Unknown page "${page}".`, suggestNames(page, ids));
-  }
+  const home = getChapter(page, chapters, location);
   const rewordedHashes = listRewordedSplits(entry.pin, vocabulary);
   const merge = findMerge(id, chapters, vocabulary);
   const target = { action, home, blockId, pin: entry.pin, pinnedText: base.text(entry.pin), rewordedHashes, merge };
@@ -194,6 +198,7 @@ export function readPatches(
     removeCopiedEvidence(node, { chapter: home, vocabulary, path: location.path, notices, companies }),
   );
   const hasMoved = found !== undefined && (found.chapter.id !== page || isMergedPage === true);
+  const covered = listCoveredBlocks(found, answer?.bodyIndexes ?? parts?.indexes);
   const override: Override = {
     edition: plan.title,
     target: "block",
@@ -204,12 +209,7 @@ export function readPatches(
     entry: ["blocks", index],
     ...(isMissing && entry.pin === undefined ? { state: "base gone" } : base.checkPin(entry.pin, current, location)),
     now: current,
-    isBasePrivate: base.isPrivate(
-      entry.pin,
-      current,
-      found?.chapter ?? home,
-      listCoveredBlocks(found, answer?.bodyIndexes ?? parts?.indexes),
-    ),
+    isBasePrivate: base.isPrivate(entry.pin, current, found?.chapter ?? home, covered),
     ours: text?.trim(),
     ...(hasMoved && { movedTo: `${found.chapter.id}#${found.block.id}` }),
     ...(isMergedPage && { keepsOriginal: true }),
