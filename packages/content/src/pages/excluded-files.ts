@@ -22,21 +22,21 @@ const jekyllConfig = /(?:^|\/)_config\.ya?ml$/;
 /**
  * Returns a config's value for a key, which may come from a file that it inherits.
  *
- * @param telltale The key that shows that the value matters, even in invalid YAML.
+ * @param hidingKey The key that hides pages. If invalid YAML mentions it, the build stops.
  * @throws ContentError if the file has that key but can't be parsed
  */
 function readValue(
   dir: EditionDir,
   config: string,
   key: string,
-  telltale = key,
+  hidingKey = key,
   seen: readonly string[] = [],
 ): unknown {
   const text = dir.read(config);
   const document: Document = parseDocument(text, { logLevel: "silent" });
-  if (document.errors.length > 0 && new RegExp(`(?:^|[{,])\\W*${telltale}\\W*:`, "m").test(text)) {
+  if (document.errors.length > 0 && new RegExp(`(?:^|[{,])\\W*${hidingKey}\\W*:`, "m").test(text)) {
     const location = { path: dir.resolvePath(config), line: document.errors[0]!.linePos?.[0].line ?? 1 };
-    const problem = `This isn't valid YAML, so there's no way to tell which pages ${telltale} keeps private.`;
+    const problem = `This isn't valid YAML, so there's no way to tell which pages ${hidingKey} keeps private.`;
     throw new ContentError(location, problem, "Check its indentation, quotes, and brackets.");
   }
   if (!isMap(document.contents)) return undefined;
@@ -44,7 +44,7 @@ function readValue(
   if (isNode(value)) return value.toJS(document);
   const inherited = posix.join(posix.dirname(config), String(document.get("INHERIT")));
   return dir.has(inherited) && !seen.includes(inherited)
-    ? readValue(dir, inherited, key, telltale, [...seen, config])
+    ? readValue(dir, inherited, key, hidingKey, [...seen, config])
     : undefined;
 }
 
@@ -58,13 +58,13 @@ function findRoots(dir: EditionDir, config: string, declared: string): readonly 
 
 function readExclusions(dir: EditionDir, config: string): readonly Exclusion[] {
   const isJekyll = jekyllConfig.test(config);
-  return (isJekyll ? jekyllRules : mkdocsRules).flatMap(({ key, telltale = key, compile }) => {
-    const value = readValue(dir, config, key, telltale);
+  return (isJekyll ? jekyllRules : mkdocsRules).flatMap(({ key, hidingKey = key, compile }) => {
+    const value = readValue(dir, config, key, hidingKey);
     const matches = value === undefined ? undefined : compile(value, dir.resolvePath(config));
     if (matches === undefined) return [];
     const source = readValue(dir, config, isJekyll ? "source" : "docs_dir");
     const declared = typeof source === "string" ? source : isJekyll ? "." : "docs";
-    const name = telltale === key ? key : `${key}.${telltale}`;
+    const name = hidingKey === key ? key : `${key}.${hidingKey}`;
     return findRoots(dir, config, declared).map((root) => ({ config, key: name, root, matches }));
   });
 }

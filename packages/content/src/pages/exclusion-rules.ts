@@ -11,7 +11,7 @@ interface ExclusionRule {
   /** The top-level key in the config file. */
   readonly key: string;
   /** The key inside it that excludes files, if the top-level key has other uses. */
-  readonly telltale?: string;
+  readonly hidingKey?: string;
   /** Returns `undefined` if the value has nothing to do with excluding files. */
   readonly compile: (value: unknown, configPath: string) => Matcher | undefined;
 }
@@ -88,10 +88,10 @@ function compileDefaults(defaults: unknown): Matcher | undefined {
 export const mkdocsRules: readonly ExclusionRule[] = [
   { key: "exclude_docs", compile: (value) => compileGitignore(listPatterns(value)) },
   { key: "draft_docs", compile: (value) => compileGitignore(listPatterns(value)) },
-  { key: "plugins", telltale: "exclude", compile: compileExcludePlugin },
+  { key: "plugins", hidingKey: "exclude", compile: compileExcludePlugin },
 ];
 
 export const jekyllRules: readonly ExclusionRule[] = [
   { key: "exclude", compile: (value) => compileRooted(listPatterns(value)) },
-  { key: "defaults", telltale: "published", compile: compileDefaults },
+  { key: "defaults", hidingKey: "published", compile: compileDefaults },
 ];

@@ -42,7 +42,7 @@ export const journalSchema = v.object({
   users: v.record(v.string(), userSchema),
   erasedPosts: strings,
   erasedThreads: strings,
-  /** What happened to each person's texts, by `getPersonKey`. */
+  /** The changes to each person's texts, by `getPersonKey`. */
   erasedPeople: v.record(v.string(), v.picklist(["kept", "deleted"])),
   /** The identity hashes of users in an earlier release's `blocked.txt`, by user ID. That file has no teams or times. */
   earlierBlocks: v.record(v.string(), strings),

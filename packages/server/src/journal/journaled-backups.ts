@@ -49,7 +49,7 @@ export interface RestoreOptions {
   readonly withoutJournal?: boolean;
 }
 
-/** What a restore changed, compared to the backup. */
+/** The differences between a backup and the restored data. */
 interface Adjustments extends ReappliedAccess {
   /** When this team's journal was last updated, as Unix time in milliseconds. */
   readonly journalTime?: number;

@@ -13,7 +13,7 @@ import { byRestore, readAccess } from "./read-access.ts";
 
 type Tx = Transaction<AccountTables>;
 
-/** What a restore took away from a user, compared to the backup. */
+/** The access that a user had in the backup, and lost in the restore. */
 export interface UserChanges {
   /** The address that the account has now. */
   readonly email: string;

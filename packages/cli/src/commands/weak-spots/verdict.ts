@@ -5,7 +5,7 @@ import { describeGuesses, isLoadOrCapacity } from "@fieldbook/playground/interna
 
 export interface SearchVerdict {
   readonly verdict: ToolVerdict;
-  /** What the user can do to get a verdict, unless the report's summary already says so. */
+  /** Advice on how to get a verdict, unless the report's summary already says so. */
   readonly toSettle?: string;
 }
 
