@@ -8,8 +8,9 @@ const neverShownTag = /^(?:script|style|template|noscript|noembed|noframes|datal
 /** Bootstrap's, Bulma's, and Tailwind's. */
 const hidingClasses = [".hidden", ".d-none", ".is-hidden", ".invisible"];
 
-/** Bootstrap's and Tailwind's classes that show an element again on a wider screen, as in "d-none d-md-block". */
-const showingClass = /^\.(?:d-(?:sm|md|lg|x?xl)-|(?:sm|md|lg|2?xl):)(?:block|inline|flex|grid|table|visible)/;
+/** Classes that show an element again on a wider screen, such as "d-md-block" or "md:flex", but not "md:flex-row". */
+const showingClass =
+  /^\.(?:d-(?:sm|md|lg|x?xl)-|(?:sm|md|lg|2?xl):)(?:(?:inline-)?(?:block|flex|grid|table)|inline|table-(?:cell|row|caption|\w+-group)|visible)$/;
 
 /** Quotes and commas are for JSX, as in `style={{ display: "none" }}`. */
 const hidingStyle =

@@ -42,6 +42,7 @@ const inline = [
   "<Box style={{ display: 'none' }}>SECRET</Box>",
   "<span hidden><!-- </span> -->SECRET</span>",
   '<span class="d-none d-md-none hover:block">SECRET</span>',
+  '<span class="hidden md:flex-row lg:grid-cols-2 xl:table-auto">SECRET</span>',
   "<ac:placeholder>SECRET</ac:placeholder>",
   "<template>SECRET</template>",
   "<noscript>SECRET</noscript>",
@@ -145,6 +146,7 @@ describe("removeHiddenText", () => {
     '<p aria-hidden="true" title="hidden" style="overflow: hidden; opacity: 0.5; font-size: 0.9em">a</p>',
     `<a ${'x="y" '.repeat(40)}`,
     '<p class="d-none d-md-block">a</p> <p class="hidden lg:flex">b</p>',
+    '<p class="d-none d-md-table-cell">a</p> <p class="hidden lg:inline-flex">b</p>',
     "```mermaid\n%%{init: {}}%%\ngraph TD\nA[50%% full]\n```\n\n```erlang\n%% a\n```",
     "<pre>for %%i in (a) do echo %%i</pre>",
     "!!! note\n    ```\n    %% a\n    ```",
@@ -203,7 +205,7 @@ describe("an edition", () => {
   it("shows text that's only hidden in print or until it's found", () => {
     const style = "<style>@media print { .a { display: none } .b { display: none } } .b { display: none }</style>";
     writeEdition("", {
-      "pages/a.md": `${style}\n\n<p class="a">A</p>\n\n<p class="b">B</p>\n\n<p hidden="until-found">C</p>`,
+      "pages/a.md": `${style}\n\n<p class="a">A</p>\n\n<p class="b md:block">B</p>\n\n<p hidden="until-found">C</p>`,
     });
     const [page] = assemble().pages;
     expect(page!.blocks.map(({ text }) => text)).toEqual(["A", "C"]);
