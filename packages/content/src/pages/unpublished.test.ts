@@ -146,6 +146,11 @@ it.each<Record<string, string>>([
   { "mkdocs.yml": "plugins:\n  exclude:\n    regex: '.*/pay'" },
   { "_config.yml": "defaults:\n- { scope: { path: '*/pay.md' }, values: { published: false } }" },
   {
+    "_config.yml": `defaults:
+      - { scope: { path: hr/pay.md, type: pages }, values: { published: no } }
+      - { scope: { path: hr/pay.md }, values: { published: true } }`,
+  },
+  {
     "pages/_config.yml": `defaults:
       - { scope: { path: hr/open.md }, values: { published: true } }
       - { scope: { path: "", type: pages }, values: { published: false } }
