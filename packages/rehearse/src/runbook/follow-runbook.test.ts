@@ -241,12 +241,18 @@ it.each([
   ["echo 'psql: error: fix.sql: No such file or directory'", "fix.sql wasn't found"],
   ["ssh() { :; }\nssh -t db1", '"ssh -t db1" ends at once'],
   ["ls <dir>", "it has a syntax error"],
+  ["[[ a =! b ]]\nwipe", "it has a syntax error"],
   ["printf '{}'\nls <dir>", "it has a syntax error"],
   ["bash -c 'ls <dir>' || true", "it has a syntax error"],
   ["cat <<SQL\n  SELECT 1;\n  SQL\nwipe", "a here-document never ends"],
   ["$ true\nshop=# DROP TABLE orders;", '"shop=# DROP TABLE orders;" was skipped'],
 ])("gives another reason that %j is untested", async (code, reason) => {
   expect((await follow([[code]])).steps[0]!.untested).toContain(reason);
+});
+
+it("doesn't mistake the shell's other output, or an extended glob, for a syntax error", async () => {
+  const { steps } = await follow([["set -v; shopt -s extglob"], [": @(a|b) # An unexpected here-document."]]);
+  expect(steps.map(({ untested }) => untested)).toEqual([undefined, undefined]);
 });
 
 it.each([

@@ -37,10 +37,13 @@ export function explainUntested(
   const printed = listMissingPaths(plain).filter((path) => words.has(path.slice(path.lastIndexOf("/") + 1)));
   const names = [...new Set([...notFound, ...printed])];
   if (names.length > 0) return `${names.join(", ")} ${names.length === 1 ? "wasn't" : "weren't"} found`;
-  if (parseErrors.includes("here-document")) return "a here-document never ends, so it swallows the rest of the step";
+  // A background job's output, or the echo from `set -v`, can be mixed in with the parser's messages.
+  if (/line \d+: warning: here-document/u.test(parseErrors))
+    return "a here-document never ends, so it swallows the rest of the step";
   // `bash -n` doesn't look inside a string that the step passes to `ssh` or `eval`.
   const printedSyntaxError = /^bash: (?:eval: |-c: )?(?:line \d+: )?(?:syntax error|unexpected EOF)/mu.test(plain);
-  if (printedSyntaxError || /syntax error|unexpected/u.test(parseErrors)) return "it has a syntax error";
+  if (printedSyntaxError || /line \d+: (?:syntax error|unexpected|conditional)/u.test(parseErrors))
+    return "it has a syntax error";
   return isExit127 ? "it exited with 127, which usually means that a command wasn't found" : undefined;
 }
 
