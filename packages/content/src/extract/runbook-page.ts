@@ -33,7 +33,7 @@ const includePattern = new RegExp(
 );
 
 /** The tags that open a code block in Jekyll, Hugo, and Jira. A page shows their commands as prose. */
-const codeTagPattern = /(?:\{\{[<%]|\{%-?)\s*highlight\b|\{code:/iu;
+const codeTagPattern = /(?:\{\{[<%]|\{%-?)\s*highlight\b|\{code:[a-z]/iu;
 
 function findUnreadable(text: string): RunbookStep["unreadable"] {
   if (includePattern.test(text)) return "include";
@@ -73,7 +73,7 @@ function exposeCommands(tree: Root): void {
 }
 
 /** The code elements of MDX and Confluence. The parser drops their tags, so they're found in the text. */
-const codeElementPattern = /^[^`]*<(?:CodeBlock\b[^>]*\blanguage=|ac:plain-text-body\b)/u;
+const codeElementPattern = /^[^`]*<(?:CodeBlock\b[^>]*(?:\blanguage=|$)|ac:plain-text-body\b)/u;
 
 /** Lists the fences and code elements that are shown as prose, such as a fence in the middle of an HTML block. */
 function listUnreadCode({ text, lines }: VisibleText, blocks: readonly RunbookStep[]): readonly Code[] {

@@ -115,6 +115,7 @@ describe("a page", () => {
     "{{< highlight sh >}}\nwipe\n{{< /highlight >}}",
     "{code:bash}\nwipe\n{code}",
     '<CodeBlock language="sh">\nwipe\n</CodeBlock>',
+    '<CodeBlock\n  language="sh">\nwipe\n</CodeBlock>',
     '<ac:structured-macro ac:name="code"><ac:plain-text-body>wipe</ac:plain-text-body></ac:structured-macro>',
     "![[Shared steps]]",
     '::answer{id="a-manual-failover"}',
@@ -132,6 +133,8 @@ describe("a page", () => {
     `{% comment %}\n${wipe}\n{% endcomment %}`,
     `<template>\n\n${wipe}\n\n</template>`,
     `~~~~text\n${wipe}\n~~~~`,
+    block("text", '<CodeBlock language="sh">'),
+    "The response is {code: 200}.",
     "Write `{% include a.md %}`, and see ![[chart.png]].",
   ])("has no step in %j", (markdown) => {
     expect(listRest(markdown)).toEqual([]);
