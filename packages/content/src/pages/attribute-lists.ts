@@ -6,14 +6,18 @@ import { parsePageMarkdown, readIndentedMarkdown } from "./page-markdown.ts";
 
 const attribute = /[.#][\w:-]+|[\w-]+(?:=(?:"[^"\n]*"|'[^'\n]*'|[\w-]+))?/g;
 
-/** Quarto's conditions that leave the text in its HTML output. */
-const showsInHtml = /\bwhen-format=(?!["']?html)|\bunless-format=["']?html/;
+/** Quarto's conditions that are false for its HTML output. */
+const isOtherFormat = /\bwhen-format=(?!["']?html)|\bunless-format=["']?html/;
+
+/** Quarto's conditions that depend on how it's run, such as `when-profile="internal"`. */
+const buildCondition = /\b(?:when|unless)-(?!format)\w+=/;
 
 /** @param list The text between the braces. */
 export function isHidingList(list: string, selectors: readonly string[]): boolean {
   if (!/^:?\s*$/.test(list.replaceAll(attribute, ""))) return false;
   const items: readonly string[] = list.match(attribute) ?? [];
-  if (items.includes(".content-hidden") && !showsInHtml.test(list)) return true;
+  if (items.includes(".content-hidden") && !isOtherFormat.test(list)) return true;
+  if (items.includes(".content-visible") && (isOtherFormat.test(list) || buildCondition.test(list))) return true;
   const classes = items.filter((item) => item.startsWith(".")).map((item) => item.slice(1));
   const others = items.filter((item) => !item.startsWith(".")).map((item) => item.replace(/^#/, "id="));
   if (classes.length > 0) others.push(`class="${classes.join(" ")}"`);
@@ -38,7 +42,10 @@ function findOpeningBracket(text: string): number | undefined {
   return undefined;
 }
 
-/** A list on its own line applies to the block above it, or else to the one below it. */
+/**
+ * A list on its own line applies to the block above it, or else to the one below it. Its column tells nested blocks
+ * apart: under `- a`, an indented list hides the item's paragraph, and one in column 1 hides all the items.
+ */
 function findBlock(text: string, { start, end }: Span, column: number): Span | undefined {
   const above = text.slice(0, start - column + 1);
   // MkDocs indents the body of a callout.
@@ -53,6 +60,14 @@ function findBlock(text: string, { start, end }: Span, column: number): Span | u
   return { start, end: end + parse(text.slice(end)).children[0]!.position!.end.offset! };
 }
 
+/** Returns the list item whose marker is the first one on a line. */
+function findListItem(text: string, lineStart: number): Span {
+  const rest = text.slice(lineStart);
+  let [node]: readonly Nodes[] = readIndentedMarkdown(rest).children;
+  while (node?.type === "blockquote" || node?.type === "list") [node] = node.children;
+  return { start: lineStart + rest.search(/[^ \t>]/), end: lineStart + node!.position!.end.offset! };
+}
+
 /** Returns the text that a hiding attribute list applies to, together with the list. */
 export function findAttributeTarget(text: string, list: Span): Span | undefined {
   const before = text.slice(0, list.start);
@@ -61,12 +76,7 @@ export function findAttributeTarget(text: string, list: Span): Span | undefined 
   const endsLine = /^[ \t]*(?:\n|$)/.test(text.slice(list.end));
   if (endsLine && /^[ \t>]*$/.test(lead)) return findBlock(text, list, lead.length + 1);
   // kramdown puts a list item's attributes right after its marker.
-  if (/^[ \t>]*(?:[-*+]|\d+[.)]) +$/.test(lead)) {
-    const start = lineStart + lead.search(/[^ \t>]/);
-    let [node]: readonly Nodes[] = readIndentedMarkdown(text.slice(lineStart)).children;
-    while (node?.type === "blockquote" || node?.type === "list") [node] = node.children;
-    return { start, end: lineStart + node!.position!.end.offset! };
-  }
+  if (/^[ \t>]*(?:[-*+]|\d+[.)]) +$/.test(lead)) return findListItem(text, lineStart);
   const nodes = listLastNodes(readIndentedMarkdown(before));
   const span = nodes.find(
     ({ type, position }) =>
@@ -77,6 +87,10 @@ export function findAttributeTarget(text: string, list: Span): Span | undefined 
   const label = /^\]\[[^[\]]*\]$/.test(lead.slice(lead.lastIndexOf("]["))) ? before.lastIndexOf("][") + 1 : list.start;
   const bracket = lead.endsWith("]") ? findOpeningBracket(before.slice(0, label)) : undefined;
   if (bracket !== undefined) return { start: bracket, end: list.end };
-  const heading = endsLine ? nodes.find(({ type }) => type === "heading") : undefined;
-  return heading && { start: getStart(heading), end: list.end };
+  const block = endsLine ? nodes.find(({ type }) => type === "heading" || type === "paragraph") : undefined;
+  if (block === undefined) return undefined;
+  // In markdown-it, a list at the end of an item's first paragraph applies to the whole item.
+  const item = nodes.find((node) => node.type === "listItem" && node.children[0] === block);
+  if (item !== undefined) return findListItem(text, before.lastIndexOf("\n", getStart(item)) + 1);
+  return { start: getStart(block), end: list.end };
 }

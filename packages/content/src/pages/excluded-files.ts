@@ -20,18 +20,18 @@ const mkdocsConfig = /(?:^|\/)mkdocs[\w.-]*\.ya?ml$/;
 const jekyllConfig = /(?:^|\/)_config\.ya?ml$/;
 
 /**
- * Returns a config's value for a key, which may come from a file that it inherits.
+ * Lists a config's values for a key. MkDocs merges a mapping with the inherited one, and replaces any other value.
  *
  * @param hidingKey The key that hides pages. If invalid YAML mentions it, the build stops.
  * @throws ContentError if the file has that key but can't be parsed
  */
-function readValue(
+function readValues(
   dir: EditionDir,
   config: string,
   key: string,
   hidingKey = key,
   seen: readonly string[] = [],
-): unknown {
+): readonly unknown[] {
   const text = dir.read(config);
   const document: Document = parseDocument(text, { logLevel: "silent" });
   if (document.errors.length > 0 && new RegExp(`(?:^|[{,])\\W*${hidingKey}\\W*:`, "m").test(text)) {
@@ -39,13 +39,14 @@ function readValue(
     const problem = `This isn't valid YAML, so there's no way to tell which pages ${hidingKey} keeps private.`;
     throw new ContentError(location, problem, "Check its indentation, quotes, and brackets.");
   }
-  if (!isMap(document.contents)) return undefined;
+  if (!isMap(document.contents)) return [];
   const value = document.get(key, true);
-  if (isNode(value)) return value.toJS(document);
+  const own: readonly unknown[] = isNode(value) ? [value.toJS(document)] : [];
+  if (isNode(value) && !isMap(value)) return own;
   const inherited = posix.join(posix.dirname(config), String(document.get("INHERIT")));
   return dir.has(inherited) && !seen.includes(inherited)
-    ? readValue(dir, inherited, key, hidingKey, [...seen, config])
-    : undefined;
+    ? [...own, ...readValues(dir, inherited, key, hidingKey, [...seen, config])]
+    : own;
 }
 
 /** Returns the directories that a config's pages may be in now. A team often renames its `docs` to `pages`. */
@@ -59,13 +60,15 @@ function findRoots(dir: EditionDir, config: string, declared: string): readonly 
 function readExclusions(dir: EditionDir, config: string): readonly Exclusion[] {
   const isJekyll = jekyllConfig.test(config);
   return (isJekyll ? jekyllRules : mkdocsRules).flatMap(({ key, hidingKey = key, compile }) => {
-    const value = readValue(dir, config, key, hidingKey);
-    const matches = value === undefined ? undefined : compile(value, dir.resolvePath(config));
-    if (matches === undefined) return [];
-    const source = readValue(dir, config, isJekyll ? "source" : "docs_dir");
+    const values = readValues(dir, config, key, hidingKey);
+    const matchers = values.flatMap((value) => compile(value, dir.resolvePath(config)) ?? []);
+    if (matchers.length === 0) return [];
+    const [source] = readValues(dir, config, isJekyll ? "source" : "docs_dir");
     const declared = typeof source === "string" ? source : isJekyll ? "." : "docs";
     const name = hidingKey === key ? key : `${key}.${hidingKey}`;
-    return findRoots(dir, config, declared).map((root) => ({ config, key: name, root, matches }));
+    return findRoots(dir, config, declared).flatMap((root) =>
+      matchers.map((matches) => ({ config, key: name, root, matches })),
+    );
   });
 }
 

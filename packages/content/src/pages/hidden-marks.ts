@@ -26,7 +26,10 @@ const openers = new RegExp(commentSyntaxes.map(({ open }) => `(${open.source})`)
 
 /** Without a fence, a list has to start like one, so that `${hidden}` stays text. */
 const attributeListPattern =
-  /(?<fence>(?<!:):{3,}|(?<!`)`{3,}|(?<!~)~{3,})[ \t]*(?:\{(?<list>[^{}\n]*)\}|(?<name>[\w-]+)(?=[ \t:]*$))|(?<!\$)\{(?<bare>(?:[:.#]|\s+\.|\s*[\w-]+=)[^{}\n]*)\}/gm;
+  /(?<fence>(?<!:):{3,}|(?<!`)`{3,}|(?<!~)~{3,})[ \t]*(?:(?:[\w-]+(?:\[[^\]\n]*\])?[ \t]*)?\{(?<list>[^{}\n]*)\}|(?<name>[\w-]+)(?=[ \t:]*$))|(?<!\$)\{(?<bare>(?:[:.#]|\s+\.|\s*[\w-]+=)[^{}\n]*)\}/gm;
+
+/** MyST puts a block's classes among the options below its opening fence. */
+const classOption = /^.*(?:\n[ \t>]*:[\w-]+:.*)*?\n[ \t>]*:class:(.*)/;
 
 const voidTag = /^(?:area|br|col|embed|hr|img|input|link|meta|source|track|wbr)$/;
 
@@ -81,7 +84,9 @@ function listAttributeMarks(text: string, selectors: readonly string[]): readonl
     if (fence === undefined) return isHidingList(bare!, selectors) ? [{ start, end, isAttributeList: true }] : [];
     // A word after colons is a class, but after backticks it's a language.
     const attributes = list ?? (fence.startsWith(":") ? `.${name}` : "");
-    const isHidden = list === "comment" || isHidingList(attributes, selectors);
+    const classes = list === undefined ? "" : (classOption.exec(text.slice(end))?.[1] ?? "");
+    const isHidden =
+      list === "comment" || [attributes, `class="${classes.trim()}"`].some((each) => isHidingList(each, selectors));
     const isCodeSpan = fence.startsWith("`") && /^.*`/.test(text.slice(end));
     return isHidden && !isCodeSpan && startsLine(text, start) ? [{ start, end, fence }] : [];
   });
@@ -138,7 +143,10 @@ function findPercentEnd(text: string, mark: Mark, later: readonly Mark[]): Endin
   const all = later.filter(({ syntax }) => syntax === percentComment);
   const prose = all.filter(({ isLiteral }) => !isLiteral);
   const delimiters = prose.filter((other) => !isPercentage(text, other));
-  const hasSpareDelimiter = delimiters.length % 2 === 1;
+  // A line that ends with its own closing mark doesn't depend on how the rest of the page pairs up.
+  const onLine = delimiters.filter(({ start }) => !text.slice(mark.end, start).includes("\n"));
+  const closesLine = onLine.length % 2 === 1 && /^[ \t]*(?:\n|$)/.test(text.slice(onLine.at(-1)!.end));
+  const hasSpareDelimiter = closesLine || delimiters.length % 2 === 1;
   const [first] = hasSpareDelimiter ? delimiters : prose;
   const isInParagraph = first !== undefined && !/\n\s*\n/.test(text.slice(mark.end, first.start));
   // In "It costs 50%% too much %%", the last mark has nothing else to pair with.

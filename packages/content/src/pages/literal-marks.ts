@@ -31,7 +31,8 @@ function listLiteralText(node: Nodes): string {
  */
 const leadingLabels = /^[ \t]*fieldbookmark(\d+)x(?!\{|[ \t]*$)/gm;
 
-const getDiagramText = (node: Nodes): string => (node.type === "code" && node.lang === "mermaid" ? node.value : "");
+const getDiagramText = (node: Nodes): string =>
+  node.type === "code" && /^\{?mermaid\}?$/.test(node.lang ?? "") ? node.value : "";
 
 export interface LiteralMarks<Mark> {
   readonly all: ReadonlySet<Mark>;

@@ -140,6 +140,10 @@ it.each<Record<string, string>>([
   { "mkdocs.yml": "x: !!python/name:a.b\nexclude_docs: |\n  /hr/*.md  # People\n  !open.md" },
   { "mkdocs.yaml": "docs_dir: pages/hr\ndraft_docs: /pay.md" },
   { "mkdocs.yml": "INHERIT: common.yml", "common.yml": "exclude_docs: pay.*" },
+  {
+    "mkdocs.yml": "INHERIT: common.yml\nplugins: { search: {} }",
+    "common.yml": "plugins: { exclude: { glob: '*pay*' } }",
+  },
   { "pages/mkdocs.yml": "exclude_docs: '**/pay.md'" },
   { "_config.yml": "exclude: [hr/pay.md]" },
   { "mkdocs.yml": "plugins:\n  - search\n  - exclude:\n      glob: ['h*[!n].md', open.md]" },
