@@ -79,13 +79,10 @@ export const hideUrlCredentials: Mask = (text) =>
     );
 
 const minTokenLength = 20;
-const uuid = /^[\da-f]{8}-[\da-f]{4}-/i;
 
 /** Whether a path segment may be a token. One that a report has cut off may be any length. */
 const mayBeToken = (segment: string): boolean =>
-  (segment.length >= minTokenLength || segment.endsWith("...")) &&
-  !uuid.test(segment) &&
-  listRandomParts(segment).length > 0;
+  (segment.length >= minTokenLength || segment.endsWith("...")) && listRandomParts(segment).length > 0;
 
 /**
  * Hides the tokens in the path of a URL or a call, such as a webhook's from a config file.

@@ -82,9 +82,14 @@ it("leaves a report alone if its settings are short values, common words, or its
 });
 
 it("leaves IDs, words, and file names in paths alone", () => {
-  const text = `PUT /v1/orders/4f9a01bc/3f2b8c1d-0000-4000-8000-123456789abc, GET /posts/a-long-title-from-2024,
+  const text = `PUT /v1/orders/4f9a01bc, GET /posts/a-long-title-from-2024,
     and file:///app/chunks/4f9a01bc4f9a01bc4f9a01bc.js`;
   expect(createRedactor("").hideInText(text)).toBe(text);
+});
+
+it("hides a UUID in a path, which is the only secret of some ping URLs", () => {
+  const text = "GET https://ping.example/3f2b8c1d-0000-4000-8000-123456789abc/fail";
+  expect(createRedactor("").hideInText(text)).toBe("GET https://ping.example/HIDDEN/fail");
 });
 
 it("gives a route with a secret the same key after the secret changes, and still matches its old key", () => {
