@@ -35,6 +35,9 @@ const includePattern = new RegExp(
 /** The tags that open a code block in Jekyll, Hugo, and Jira. A page shows their commands as prose. */
 const codeTagPattern = /(?:\{\{[<%]|\{%-?)\s*highlight\b|\{code:[a-z]/iu;
 
+/** Jira opens and closes a block with the same tag, which doesn't need a language. */
+const jiraBlock = /^\{(code|noformat)(?::[a-z][^}\n]*)?\}([^]*?)(?:\{\1\}|(?![^]))/gmu;
+
 function findUnreadable(text: string): RunbookStep["unreadable"] {
   if (includePattern.test(text)) return "include";
   return codeTagPattern.test(text) ? "tag" : undefined;
@@ -64,16 +67,19 @@ function exposeCommands(tree: Root): void {
     if (isHtmlCode(node)) return [{ type: "code", value: toText(node), position: node.position }];
     if (isIncludeDirective(node)) return [createUnreadable("include", getLine(node))];
     if (node.type !== "text") return [node];
-    const blocks = node.value.split("\n").flatMap((text, index) => {
-      const unreadable = findUnreadable(text);
-      return unreadable === undefined ? [] : createUnreadable(unreadable, getLine(node) + index);
-    });
+    const blocks = node.value
+      .replaceAll(jiraBlock, "{code:any}$2")
+      .split("\n")
+      .flatMap((text, index) => {
+        const unreadable = findUnreadable(text);
+        return unreadable === undefined ? [] : createUnreadable(unreadable, getLine(node) + index);
+      });
     return [node, ...blocks];
   });
 }
 
 /** The code elements of MDX and Confluence. The parser drops their tags, so they're found in the text. */
-const codeElementPattern = /^[^`]*<(?:CodeBlock\b[^>]*(?:\blanguage=|$)|ac:plain-text-body\b)/u;
+const codeElementPattern = /<(?:CodeBlock\b|Code\s+\w+=|ac:plain-text-body\b)/u;
 
 /** Lists the fences and code elements that are shown as prose, such as a fence in the middle of an HTML block. */
 function listUnreadCode({ text, lines }: VisibleText, blocks: readonly RunbookStep[]): readonly Code[] {
@@ -86,7 +92,8 @@ function listUnreadCode({ text, lines }: VisibleText, blocks: readonly RunbookSt
   let isOpen = false;
   for (const [index, lineText] of text.split("\n").entries()) {
     const line = lines[index]!;
-    if (codeElementPattern.test(lineText) && !isInBlock(line)) unread.push(createUnreadable("tag", line));
+    const prose = lineText.replaceAll(/`[^`]+`/gu, "");
+    if (codeElementPattern.test(prose) && !isInBlock(line)) unread.push(createUnreadable("tag", line));
     const [, marks, info = ""] = fenceLine.exec(lineText.replace(/^.*>(?=\s*(?:```|~~~))/u, "")) ?? [];
     if (marks === undefined || isInBlock(line)) continue;
     isOpen = !isOpen || info.trim() !== "";

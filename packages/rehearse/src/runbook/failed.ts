@@ -6,21 +6,13 @@ import { quoteIfNeeded } from "../sandbox/quote.ts";
 import type { CommandResult } from "../sandbox/shell.ts";
 import { truncate } from "../timeline/format-timeline.ts";
 import type { Step } from "./read-runbook.ts";
+import type { WatchedResult } from "./watched-result.ts";
 
 type Operator = Pick<Rehearsal, "type" | "typeAndRecord">;
 
 const maxCommandChars = 60;
 
 export const readWatchScript = (): string => readFileSync(new URL("watch-failures.sh", import.meta.url), "utf8");
-
-export interface WatchedResult extends CommandResult {
-  /** The reason that `set -e` would have stopped the step. */
-  readonly failure: string | undefined;
-  /** `false` if the step replaced our ERR trap, so that we may have missed a failure. */
-  readonly isWatched: boolean;
-  /** The output of `bash -n`. The step's own output can hide a syntax error, or run it into an unfinished line. */
-  readonly parseErrors: string;
-}
 
 /** These errors end a script, but an interactive shell only drops the rest of the line, and runs no trap. */
 function findExpansionError(code: string, output: string): string | undefined {

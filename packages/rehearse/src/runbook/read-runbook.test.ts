@@ -114,6 +114,10 @@ describe("a page", () => {
     "{% highlight sh %}\nwipe\n{% endhighlight %}",
     "{{< highlight sh >}}\nwipe\n{{< /highlight >}}",
     "{code:bash}\nwipe\n{code}",
+    "{code}\nwipe\n{code}",
+    "{noformat}\nwipe\n{noformat}",
+    "As `root`: <CodeBlock>wipe</CodeBlock>",
+    '<Code code="wipe" />',
     '<CodeBlock language="sh">\nwipe\n</CodeBlock>',
     '<CodeBlock\n  language="sh">\nwipe\n</CodeBlock>',
     '<ac:structured-macro ac:name="code"><ac:plain-text-body>wipe</ac:plain-text-body></ac:structured-macro>',
@@ -134,7 +138,7 @@ describe("a page", () => {
     `<template>\n\n${wipe}\n\n</template>`,
     `~~~~text\n${wipe}\n~~~~`,
     block("text", '<CodeBlock language="sh">'),
-    "The response is {code: 200}.",
+    "The response is {code: 200}. Replace {code} in `<CodeBlock>`.",
     "Write `{% include a.md %}`, and see ![[chart.png]].",
   ])("has no step in %j", (markdown) => {
     expect(listRest(markdown)).toEqual([]);

@@ -1,7 +1,7 @@
 // Notices when part of a step couldn't run, which leaves the runbook without a verdict.
 import type { RunbookStep } from "@fieldbook/content/internal/runbook-steps";
 import { stripVTControlCharacters } from "node:util";
-import type { WatchedResult } from "./failed.ts";
+import type { WatchedResult } from "./watched-result.ts";
 import { sessionLanguages } from "./prompts.ts";
 
 /** The reason that a step can't count toward a pass. */
