@@ -136,6 +136,8 @@ function testServing(project: Project): void {
 
   it("opens the data of a 0.5.0 server, with an edition that isn't a project", async () => {
     loseData(project);
+    // That release didn't record which database was the team's.
+    fs.rmSync(join(dataDir, "serve", "store"));
     // Written by 0.5.0, with a new edition and the steps in team-steps.ts.
     const released = fs.readFileSync(new URL("testdata/server-0.5.0.gz", import.meta.url));
     fs.writeFileSync(join(dataDir, "fieldbook.sqlite"), gunzipSync(released));

@@ -17,6 +17,4 @@ export async function disputeWithRun(store: Store, run: ClaimRun): Promise<strin
 }
 
 export { startThread } from "../threads/write-threads.ts";
-
-/** @deprecated Import it from `@fieldbook/trials`. */
-export { startPostgres } from "@fieldbook/trials";
+export { ensureStoreId } from "../data/store-id.ts";

@@ -1,5 +1,5 @@
 import { openFieldbookStore } from "@fieldbook/server";
-import { startThread } from "@fieldbook/server/testing";
+import { ensureStoreId, startThread } from "@fieldbook/server/testing";
 import { connect, freePort, startPostgres } from "@fieldbook/trials";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -86,6 +86,7 @@ it.each([
   async ({ name, hasAccounts, accounts, isShown }) => {
     const dataDir = mkdtempSync(join(dir, name));
     const store = await openFieldbookStore({ dataDir });
+    await ensureStoreId(store);
     const thread = { kind: "question", chapter: "", title: "Unannounced", body: "Why?" } as const;
     await startThread(store, { id: "p-ada", name: "Ada", role: "owner" }, thread);
     if (hasAccounts && store.handle.kind === "sqlite") {
