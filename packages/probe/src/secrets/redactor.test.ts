@@ -87,6 +87,13 @@ it("leaves IDs, words, and file names in paths alone", () => {
   expect(createRedactor("").hideInText(text)).toBe(text);
 });
 
+it("shows a refused host from a setting, so that its advice can be pasted, but not a secret beside it", () => {
+  const advice = "cache-b.internal:6380 was refused. Add --ignore cache-b.internal:6380.";
+  const result = { findings: [], coverage: [], notes: [], unknown: [advice, "Add --ignore k8Xw2pQ7zR4m.example."] };
+  const redactor = createRedactor("CACHES=cache-a.internal,cache-b.internal\nTOKEN=k8Xw2pQ7zR4m");
+  expect(redactor.hideInResult(result).unknown).toEqual([advice, "Add --ignore $TOKEN.example."]);
+});
+
 it("hides a UUID in a path, which is the only secret of some ping URLs", () => {
   const text = "GET https://ping.example/3f2b8c1d-0000-4000-8000-123456789abc/fail";
   expect(createRedactor("").hideInText(text)).toBe("GET https://ping.example/HIDDEN/fail");

@@ -31,6 +31,9 @@ function mapStrings<Value>(value: Value, map: (text: string, field: string) => s
 
 const listNames = ({ key, route }: Finding): string[] => [key, route];
 
+/** Lists the hosts, sockets, and tables that the user is told to paste. A placeholder there wouldn't work. */
+const listSuggestedNames = (reason: string): string[] => reason.match(/(?<=--ignore )\S+/g) ?? [];
+
 interface Masks {
   /** The keys, routes, and tables that the masks leave alone. */
   readonly names: string;
@@ -83,6 +86,7 @@ export class Redactor {
     const masks = this.#getMasks([
       ...result.findings.flatMap(listNames),
       ...result.coverage.flatMap(({ tables }) => tables),
+      ...result.unknown.flatMap(listSuggestedNames),
     ]);
     return mapStrings(result, (text, field) => {
       if (ownFields.has(field)) return text;

@@ -34,7 +34,7 @@ async function createRealData() {
     { host: "127.0.0.1", port: await freePort() },
     { host: "127.0.0.77", port: 6380 },
     { path: join(realDir, "socket") },
-    { path: `/tmp/.s.PGSQL.test${process.pid}` },
+    { path: `/tmp/.s.PGSQL.test.${process.pid}` },
   ];
   const servers = addresses.map((address) => createServer(() => connections++).listen(address));
   await Promise.all(servers.map((server) => once(server, "listening")));
@@ -76,7 +76,7 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
     const { exitCode, output } = await probe(real.args);
     expect(output).toMatch(/was refused.*--ignore other-ports/);
     expect(output).toContain("127.0.0.77:6380 was refused. Add --redis");
-    expect(output).toContain(`/tmp/.s.PGSQL.test${process.pid} was refused`);
+    expect(output).toContain(`/tmp/.s.PGSQL.test.${process.pid} was refused`);
     expect(output).toMatch(/used the SQLite file .*--ignore real\.db/);
     expect(output).toContain("Refused during --migrate");
     expect([exitCode, real.inspect()]).toEqual([2, untouched]);
@@ -85,7 +85,7 @@ describe.skipIf(!canIsolate)("probe --run (needs Linux namespaces)", { timeout: 
   it("isolates an ordinary user's service too, and passes once its strays are ignored", async () => {
     const real = await createRealData();
     const prefix = process.getuid!() === 0 ? ["unshare", "--map-user=1000", "--map-group=1000"] : [];
-    const ignored = ["other-ports", "127.0.0.77:6380", `/tmp/.s.PGSQL.test${process.pid}`, "real.db"];
+    const ignored = ["other-ports", "127.0.0.77:6380", `/tmp/.s.PGSQL.test.${process.pid}`, "real.db"];
     const { exitCode, output } = await probe([...real.args, ...ignored.map((name) => `--ignore=${name}`)], { prefix });
     expect([exitCode, real.inspect()], output).toEqual([0, untouched]);
   });
