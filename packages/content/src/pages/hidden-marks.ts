@@ -146,7 +146,7 @@ function findPercentEnd(text: string, mark: Mark, later: readonly Mark[]): Endin
   // A line that ends with its own closing mark doesn't depend on how the rest of the page pairs up.
   const onLine = delimiters.filter(({ start }) => !text.slice(mark.end, start).includes("\n"));
   const closesLine = onLine.length % 2 === 1 && /^[ \t]*(?:\n|$)/.test(text.slice(onLine.at(-1)!.end));
-  const hasSpareDelimiter = closesLine || delimiters.length % 2 === 1;
+  const hasSpareDelimiter = (closesLine && !isPercentage(text, mark)) || delimiters.length % 2 === 1;
   const [first] = hasSpareDelimiter ? delimiters : prose;
   const isInParagraph = first !== undefined && !/\n\s*\n/.test(text.slice(mark.end, first.start));
   // In "It costs 50%% too much %%", the last mark has nothing else to pair with.

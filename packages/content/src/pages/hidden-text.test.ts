@@ -115,6 +115,7 @@ describe("removeHiddenText", () => {
     ["- a\n  - b\n  - SECRET\n    SECRET {.hidden}\n    - SECRET\n- c", "- a\n  - b\n- c"],
     ["- a\n\n  SECRET {.hidden}\n- b", "- a\n\n- b"],
     ["%% 50%% SECRET %%\na\n\nIt costs 50%% SECRET %%", "a\n\nIt costs 50"],
+    ["Disk is 50%% full. %%\nSECRET\n%%\n\nAfter. %% SECRET %%\n", "Disk is 50%% full.\n\nAfter.\n"],
     ["[a] and [SECRET]{.hidden} b", "[a] and b"],
     ["${f%%.*} %% SECRET %% ${g%%/*}", "${f%%.*} ${g%%/*}"],
   ])("keeps the neighbors of the hidden text in %j", (source, text) =>
