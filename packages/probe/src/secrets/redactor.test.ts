@@ -94,6 +94,12 @@ it("shows a refused host from a setting, so that its advice can be pasted, but n
   expect(redactor.hideInResult(result).unknown).toEqual([advice, "Add --ignore $TOKEN.example."]);
 });
 
+it("hides a password that's also part of a refused host's name", () => {
+  const unknown = ["Add --ignore billingdb.internal:5432."];
+  const result = { findings: [], coverage: [], notes: ["password=billingdb"], unknown };
+  expect(createRedactor("DB_PASSWORD=billingdb").hideInResult(result).notes).toEqual(["password=$DB_PASSWORD"]);
+});
+
 it("hides a UUID in a path, which is the only secret of some ping URLs", () => {
   const text = "GET https://ping.example/3f2b8c1d-0000-4000-8000-123456789abc/fail";
   expect(createRedactor("").hideInText(text)).toBe("GET https://ping.example/HIDDEN/fail");

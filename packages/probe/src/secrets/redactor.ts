@@ -83,10 +83,12 @@ export class Redactor {
   }
 
   hideInResult(result: Result): Result {
+    const hasCredential = (name: string): boolean =>
+      this.#secrets.some(({ value, isCredential }) => isCredential && name.includes(value));
     const masks = this.#getMasks([
       ...result.findings.flatMap(listNames),
       ...result.coverage.flatMap(({ tables }) => tables),
-      ...result.unknown.flatMap(listSuggestedNames),
+      ...result.unknown.flatMap(listSuggestedNames).filter((name) => !hasCredential(name)),
     ]);
     return mapStrings(result, (text, field) => {
       if (ownFields.has(field)) return text;
