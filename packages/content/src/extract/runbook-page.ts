@@ -67,6 +67,7 @@ function exposeCommands(tree: Root): void {
     if (isHtmlCode(node)) return [{ type: "code", value: toText(node), position: node.position }];
     if (isIncludeDirective(node)) return [createUnreadable("include", getLine(node))];
     if (node.type !== "text") return [node];
+    // Reduce each Jira block to an opening tag with a language, which `codeTagPattern` matches.
     const blocks = node.value
       .replaceAll(jiraBlock, "{code:any}$2")
       .split("\n")

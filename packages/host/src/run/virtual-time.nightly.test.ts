@@ -188,7 +188,7 @@ for line in sys.stdin:
     test("never gives two deliveries the same nanosecond timestamp", async () => {
       const bin = writePythonNode(`for line in sys.stdin: reply(json.loads(line), id=time.time_ns())`);
       const config = { ...configureNodes(3), clients: 60, rate: 1_200 };
-      // The batched run, which freezes the clock, only follows a run that passed.
+      // The ordinary run passed, or the batched one wouldn't have started. A batch freezes the clock, so IDs collide.
       expect(formatOutcome(await testProgram("unique-ids", bin, config, virtual))).toMatch(
         /^unknown: A run that delivered concurrent messages together failed in virtual time but not in real time/,
       );
