@@ -3,7 +3,7 @@
 import { checks, resolveConfig, runFaults } from "@fieldbook/faults";
 import type { ClientSettings } from "@fieldbook/faults/internal";
 import { clientSettings } from "@fieldbook/faults/internal";
-import { freePort, Supervisor } from "@fieldbook/harness";
+import { freePort, Supervisor } from "@fieldbook/processes";
 import { execSync } from "node:child_process";
 import { cpSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";

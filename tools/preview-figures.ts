@@ -1,7 +1,7 @@
 // Draws figures in both themes on one sheet, and reports labels that are cut off or overlap.
 // Usage: node tools/preview-figures.ts OUT.png FILE.svg...
 import { ContentError, renderFigureFile } from "@fieldbook/content";
-import { launchChromium } from "@fieldbook/export/chromium";
+import { launchChromium } from "@fieldbook/publish/chromium";
 import { existsSync, readFileSync } from "node:fs";
 import { repoPath } from "./shared/paths.mjs";
 

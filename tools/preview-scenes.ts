@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { claims } from "@fieldbook/book";
-import { launchChromium } from "@fieldbook/export/chromium";
+import { launchChromium } from "@fieldbook/publish/chromium";
 import { emphasize } from "../packages/site/src/drawing/scene/draw.ts";
 import { findCaption } from "../packages/site/src/drawing/scene/stage.ts";
 import type { Settings } from "../packages/site/src/features/scene/scene-data.ts";

@@ -96,7 +96,7 @@ jobs:
       - run: brew install postgresql@17 && echo "$(brew --prefix postgresql@17)/bin" >> "$GITHUB_PATH"
       - run: npm ci
       - run: npx --no-install fieldbook run quorum-register
-      - run: npm run test:slow -- packages/sim/src/index packages/sim/src/databases/run-migration packages/server/src/data/store
+      - run: npm run test:slow -- packages/service-tools/sim/src/index packages/service-tools/sim/src/databases/run-migration packages/server/src/data/store
       - run: npx --no-install fieldbook database postgres
       - name: Serve the handbook
         run: |

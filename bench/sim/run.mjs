@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
-import { freePort, waitFor } from "@fieldbook/harness";
+import { freePort, waitFor } from "@fieldbook/processes";
 import { simulate } from "@fieldbook/sim";
 import { fakePayments } from "../../docs/examples/sim/fakes.mjs";
 import { readCpuSeconds } from "./cpu.mjs";

@@ -12,7 +12,9 @@ const { values, positionals } = parseArgs({
   options: { clone: text, against: text, budget: text, replay: text, warm: { type: "boolean" } },
 });
 const clone = values.clone ?? resolve(import.meta.dirname, "../..");
-const { postgres, redis, simulate } = await import(pathToFileURL(resolve(clone, "packages/sim/src/index.ts")).href);
+const { postgres, redis, simulate } = await import(
+  pathToFileURL(resolve(clone, "packages/service-tools/sim/src/index.ts")).href
+);
 const { cases } = await import("./search-cases.mjs");
 const [name] = positionals;
 if (!Object.hasOwn(cases, name)) throw new Error(`Name one of these cases: ${Object.keys(cases).join(", ")}.`);

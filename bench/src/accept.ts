@@ -1,5 +1,5 @@
 // Measures the CPU time from Accept to a live page in the installed package, against an earlier release. It needs Linux.
-import { freePort } from "@fieldbook/trials";
+import { freePort } from "@fieldbook/test-servers";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";

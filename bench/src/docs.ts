@@ -1,5 +1,5 @@
 // Compares two installed packages' CPU time for `fieldbook docs`, and for restarting `fieldbook serve`. It needs Linux.
-import { freePort } from "@fieldbook/trials";
+import { freePort } from "@fieldbook/test-servers";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

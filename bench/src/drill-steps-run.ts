@@ -1,7 +1,7 @@
 // Plays one drill in a new process, so the JIT is as cold as in a new tab, and prints each step's CPU time as JSON.
 import { readFileSync } from "node:fs";
-import { createPlayer, readDrill, readMoves } from "../../packages/drills/src/index.ts";
-import type { Scores, StoredOutcomes } from "../../packages/drills/src/index.ts";
+import { createPlayer, readDrill, readMoves } from "../../packages/simulation/drills/src/index.ts";
+import type { Scores, StoredOutcomes } from "../../packages/simulation/drills/src/index.ts";
 import { initialControls } from "../../packages/site/src/features/drill/controls.ts";
 import { renderDebrief } from "../../packages/site/src/features/drill/debrief-view.ts";
 import { renderConsole } from "../../packages/site/src/features/drill/drill-view.ts";

@@ -1,6 +1,6 @@
 // Measures what an edition's authors wait for in the installed package, against an earlier release and MkDocs Material.
 // It needs Linux and GNU time.
-import { freePort } from "@fieldbook/trials";
+import { freePort } from "@fieldbook/test-servers";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";

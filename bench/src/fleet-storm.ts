@@ -1,8 +1,8 @@
 // Runs one reconnect storm in a separate process and prints its cost as JSON. Arguments: policy, devices, seed.
 import { readFileSync } from "node:fs";
 import { seconds } from "@fieldbook/kernel";
-import type { FleetModel, ReconnectPolicy } from "../../packages/load/src/fleet/index.ts";
-import { simulateFleet, tr369Defaults } from "../../packages/load/src/fleet/index.ts";
+import type { FleetModel, ReconnectPolicy } from "../../packages/simulation/load/src/fleet/index.ts";
+import { simulateFleet, tr369Defaults } from "../../packages/simulation/load/src/fleet/index.ts";
 
 const outage = seconds(30 * 60);
 const outageStart = seconds(10);

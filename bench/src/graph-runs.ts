@@ -7,8 +7,10 @@ import { tuneCompiler } from "@fieldbook/lab/tune-compiler";
 
 const [checkout = "", file = "", runs = ""] = process.argv.slice(2);
 tuneCompiler();
-const { simulateGraph } = (await import(join(checkout, "packages/load/src/index.ts"))) as typeof Load;
-const { readServiceGraph } = (await import(join(checkout, "packages/load/src/declare/index.ts"))) as typeof Declare;
+const { simulateGraph } = (await import(join(checkout, "packages/simulation/load/src/index.ts"))) as typeof Load;
+const { readServiceGraph } = (await import(
+  join(checkout, "packages/simulation/load/src/declare/index.ts")
+)) as typeof Declare;
 // 0.1.0 only knows an incident's `description` as `says`, which every later version accepts too.
 const graph = readServiceGraph(readFileSync(file, "utf8").replaceAll("description:", "says:"), file);
 

@@ -1,6 +1,6 @@
 import type { ServiceGraph } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
-import { solveMmcQueue } from "../../packages/load/src/testing/many-servers.ts";
+import { solveMmcQueue } from "../../packages/simulation/load/src/testing/many-servers.ts";
 import type { PythonPeer } from "./load-peers.ts";
 import { installPythonPeer, formatPeerName, getPeerProgramPath, runPeerProgram } from "./load-peers.ts";
 import type { Bench, BenchOptions, Row } from "./measure.ts";

@@ -1,5 +1,5 @@
 import { drawExponential, keyedRandom } from "@fieldbook/kernel";
-import { World } from "../../packages/load/src/graph/world.ts";
+import { World } from "../../packages/simulation/load/src/graph/world.ts";
 import { buildNs3, installPythonPeer, formatPeerName, getPeerProgramPath, runPeerProgram } from "./load-peers.ts";
 import { exposeGc } from "./memory.ts";
 import type { Bench, Row } from "./measure.ts";

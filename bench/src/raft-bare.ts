@@ -1,9 +1,9 @@
 import type { Context, Message } from "@fieldbook/engine";
 import type { Microseconds } from "@fieldbook/kernel";
 import { EventQueue, keyedRandom, seconds } from "@fieldbook/kernel";
-import { Clients } from "../../packages/engine/src/clients/clients.ts";
-import type { RaftReply, RaftRequest, RaftState } from "../../packages/systems/src/raft/raft-state.ts";
-import { raft } from "../../packages/systems/src/raft/raft.ts";
+import { Clients } from "../../packages/simulation/engine/src/clients/clients.ts";
+import type { RaftReply, RaftRequest, RaftState } from "../../packages/simulation/systems/src/raft/raft-state.ts";
+import { raft } from "../../packages/simulation/systems/src/raft/raft.ts";
 import { raftConfig, raftNames, raftWorkload } from "./raft-load.ts";
 
 type Body = RaftRequest | RaftReply;

@@ -1,9 +1,9 @@
 import type { Fault, Run, Workload } from "@fieldbook/engine";
 import { simulate, TraceKind } from "@fieldbook/engine";
 import { constant, exponential, milliseconds, seconds } from "@fieldbook/kernel";
-import type { RaftConfig, RaftReply, RaftRequest } from "../../packages/systems/src/raft/raft-state.ts";
-import { raft } from "../../packages/systems/src/raft/raft.ts";
-import { keyValueClients } from "../../packages/systems/src/shared/key-value-clients.ts";
+import type { RaftConfig, RaftReply, RaftRequest } from "../../packages/simulation/systems/src/raft/raft-state.ts";
+import { raft } from "../../packages/simulation/systems/src/raft/raft.ts";
+import { keyValueClients } from "../../packages/simulation/systems/src/shared/key-value-clients.ts";
 
 const raftNodes = 5;
 export const raftNames = Array.from({ length: raftNodes }, (_, index) => `n${index + 1}`);

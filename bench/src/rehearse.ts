@@ -1,7 +1,7 @@
 // Times `fieldbook rehearse` until its shell is ready, for every complication, and records its peak memory.
 // Two incidents also take turns with 0.9.0. Run it on an idle machine.
 // Usage: node bench/src/rehearse.ts [INCIDENT...]
-import { waitFor } from "@fieldbook/harness";
+import { waitFor } from "@fieldbook/processes";
 import { incidents } from "@fieldbook/rehearse";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

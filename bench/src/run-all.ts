@@ -2,7 +2,7 @@
 import { fork, spawnSync } from "node:child_process";
 import { cpus, loadavg } from "node:os";
 import { fileURLToPath } from "node:url";
-import { version } from "@fieldbook/lab/release";
+import { version } from "@fieldbook/installation/release";
 import { root } from "../../tools/shared/paths.mjs";
 import type { BenchName } from "./benches.ts";
 import { benchNames } from "./benches.ts";

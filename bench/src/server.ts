@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { repoPath } from "../../tools/shared/paths.mjs";
-import { startPostgres } from "../../packages/trials/src/index.ts";
+import { startPostgres } from "../../packages/base/test-servers/src/index.ts";
 import { drive, measureThroughput, replies, seedWorkloads } from "./server-load.ts";
 import type { Workload } from "./server-load.ts";
 import { measurePooler } from "./server-pooler.ts";

@@ -3,7 +3,7 @@ import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { setTimeout as wait } from "node:timers/promises";
-import { freePort } from "@fieldbook/trials";
+import { freePort } from "@fieldbook/test-servers";
 import { serverEnvironment, serverFlags, serverProgram } from "../../tools/serving/server.mjs";
 
 const taskset = "/usr/bin/taskset";

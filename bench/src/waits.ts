@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { launchChromium } from "@fieldbook/export/chromium";
+import { launchChromium } from "@fieldbook/publish/chromium";
 import { root } from "../../tools/shared/paths.mjs";
 
 const { values, positionals: names } = parseArgs({

@@ -1,4 +1,4 @@
-import { connect, startPostgres } from "@fieldbook/trials";
+import { connect, startPostgres } from "@fieldbook/test-servers";
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 

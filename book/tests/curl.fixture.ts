@@ -1,4 +1,4 @@
-import { runProgram } from "@fieldbook/trials";
+import { runProgram } from "@fieldbook/test-servers";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { IncomingHttpHeaders } from "node:http";

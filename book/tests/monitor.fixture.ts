@@ -1,6 +1,6 @@
-import { waitFor } from "@fieldbook/harness";
-import { connect, startPostgres } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { waitFor } from "@fieldbook/processes";
+import { connect, startPostgres } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 
 type Client = Awaited<ReturnType<typeof connect>>;

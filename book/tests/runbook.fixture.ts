@@ -1,4 +1,4 @@
-import type { TrialContext } from "@fieldbook/trials";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 /**
  * Returns a function that passes a command through only if the runbook under this heading prints it, so that a test

@@ -25,14 +25,11 @@ export interface Exception {
 }
 
 /** Simulation packages. They must be deterministic, so they can't use Node's APIs. */
-const pureWorkspaces = new Set(
-  ["kernel", "check", "engine", "slo", "load", "systems", "lab", "drills", "playground", "exercises"].map(
-    (name) => `packages/${name}`,
-  ),
-);
+const isPure = ({ row, name }: Workspace): boolean => row === "simulation" || name === "@fieldbook/kernel";
 
 /** The exceptions that may use Node's APIs. */
-const canUseNode = (path: string): boolean => path.startsWith("packages/lab/src/node/") || path === "book/folder.ts";
+const canUseNode = (path: string): boolean =>
+  path.startsWith("packages/simulation/lab/src/node/") || path === "book/folder.ts";
 
 const isTest = (path: string): boolean => /\.(test|trial|fixture)\.ts$|\/testing\//.test(path);
 
@@ -81,9 +78,7 @@ function checkPackageBoundary({ path, text }: SourceFile): string[] {
 
 function checkDeterminism({ path, text }: SourceFile): string[] {
   const workspace = findWorkspace(path);
-  const pure =
-    workspace !== undefined &&
-    (pureWorkspaces.has(workspace.dir) || (workspace.dir === "book" && path.endsWith(".ts")));
+  const pure = workspace !== undefined && (isPure(workspace) || (workspace.dir === "book" && path.endsWith(".ts")));
   if (!pure || isTest(path) || canUseNode(path)) return [];
   return listImports({ path, text })
     .filter((specifier) => specifier.startsWith("node:") || /(^|\/)node(\/|$)|@fieldbook\/book\/folder/.test(specifier))
@@ -195,7 +190,7 @@ function findEntryPointProblems(files: readonly SourceFile[]): Problem[] {
   });
 }
 
-/** The export package's largest dependencies. The root declares them, so that `npm start` doesn't install them. */
+/** The publish package's largest dependencies. The root declares them, so that `npm start` doesn't install them. */
 const pdfTools = ["@sparticuz/chromium", "pdfjs-dist", "playwright-core"];
 
 function findDependencyProblems(files: readonly SourceFile[]): Problem[] {
@@ -218,7 +213,7 @@ function findDependencyProblems(files: readonly SourceFile[]): Problem[] {
       for (const name of listImports(file).flatMap((specifier) => parsePackageName(specifier) ?? [])) {
         const found = [name, `@types/${name}`].filter((candidate) => declared.includes(candidate));
         for (const dependency of found) used.add(dependency);
-        const canUseRoot = isTest(file.path) || (workspace.name === "@fieldbook/export" && pdfTools.includes(name));
+        const canUseRoot = isTest(file.path) || (workspace.name === "@fieldbook/publish" && pdfTools.includes(name));
         if (found.length === 0 && name !== workspace.name && !(canUseRoot && testDependencies.has(name))) {
           problems.push({ rule, path: file.path, says: `"${name}" is imported but not declared in ${path}` });
         }

@@ -7,25 +7,40 @@ import { binPath, repoPath } from "../../tools/shared/paths.mjs";
 
 /** Code that the linter must reject: the rule, the file's location, the code, and the expected message. */
 const rejected: readonly [rule: string, path: string, code: string, hint: string][] = [
-  ["no-restricted-globals", "packages/engine/src/date.ts", "export const now = new Date();", "ctx.now()"],
+  ["no-restricted-globals", "packages/simulation/engine/src/date.ts", "export const now = new Date();", "ctx.now()"],
   [
     "no-restricted-globals",
-    "packages/engine/src/nodes/clock.ts",
+    "packages/simulation/engine/src/nodes/clock.ts",
     "export const now = performance.now();",
     "ctx.monotonic()",
   ],
-  ["no-restricted-globals", "packages/engine/src/timer.ts", "setTimeout(() => undefined, 1);", "ctx.timer()"],
-  ["no-restricted-globals", "packages/load/src/log.ts", 'console.log("here");', "ctx.log()"],
-  ["no-restricted-globals", "packages/lab/src/host.ts", "export const home = process.env;", "as an argument"],
-  ["no-restricted-properties", "packages/systems/src/chance.ts", "export const x = Math.random();", "keyedRandom"],
-  ["no-restricted-properties", "packages/kernel/src/log.ts", "export const x = Math.log(2);", "naturalLogarithm"],
+  [
+    "no-restricted-globals",
+    "packages/simulation/engine/src/timer.ts",
+    "setTimeout(() => undefined, 1);",
+    "ctx.timer()",
+  ],
+  ["no-restricted-globals", "packages/simulation/load/src/log.ts", 'console.log("here");', "ctx.log()"],
+  [
+    "no-restricted-globals",
+    "packages/simulation/lab/src/host.ts",
+    "export const home = process.env;",
+    "as an argument",
+  ],
+  [
+    "no-restricted-properties",
+    "packages/simulation/systems/src/chance.ts",
+    "export const x = Math.random();",
+    "keyedRandom",
+  ],
+  ["no-restricted-properties", "packages/base/kernel/src/log.ts", "export const x = Math.log(2);", "naturalLogarithm"],
   ["no-restricted-properties", "book/power.ts", "export const x = Math.pow(0.999, 20);", "Use integers"],
-  ["no-explicit-any", "packages/check/src/any.ts", "export const x = (y: any): unknown => y;", ""],
+  ["no-explicit-any", "packages/simulation/check/src/any.ts", "export const x = (y: any): unknown => y;", ""],
   ["no-floating-promises", "packages/server/src/promise.ts", "Promise.resolve(1);", ""],
   ["no-default-export", "packages/content/src/default.ts", "export default 1;", ""],
-  ["no-cycle", "packages/check/src/one.ts", 'export { two } from "./two.ts";\nexport const one = 1;', ""],
-  ["filename-case", "packages/check/src/CamelCase.ts", "export const x = 1;", ""],
-  ["max-lines", "packages/check/src/long-file.ts", `export const x = [\n${"  1,\n".repeat(400)}];`, ""],
+  ["no-cycle", "packages/simulation/check/src/one.ts", 'export { two } from "./two.ts";\nexport const one = 1;', ""],
+  ["filename-case", "packages/simulation/check/src/CamelCase.ts", "export const x = 1;", ""],
+  ["max-lines", "packages/simulation/check/src/long-file.ts", `export const x = [\n${"  1,\n".repeat(400)}];`, ""],
   [
     "max-lines-per-function",
     "tools/long-function.ts",
@@ -36,11 +51,11 @@ const rejected: readonly [rule: string, path: string, code: string, hint: string
 
 /** Code that the linter must accept at its location. */
 const accepted: readonly [path: string, code: string][] = [
-  ["packages/lab/src/node/clock.ts", "export const startedAt = Date.now();"],
-  ["packages/engine/src/root.ts", "export const x = Math.sqrt(2) + Math.floor(2.5);"],
-  ["packages/engine/src/clock.test.ts", "export const before = performance.now();"],
-  ["packages/check/src/two.ts", 'export { one } from "./one.ts";\nexport const two = 2;'],
-  ["packages/engine/src/entry.ts", "export const x = (list: Int32Array): number => list[0]!;"],
+  ["packages/simulation/lab/src/node/clock.ts", "export const startedAt = Date.now();"],
+  ["packages/simulation/engine/src/root.ts", "export const x = Math.sqrt(2) + Math.floor(2.5);"],
+  ["packages/simulation/engine/src/clock.test.ts", "export const before = performance.now();"],
+  ["packages/simulation/check/src/two.ts", 'export { one } from "./one.ts";\nexport const two = 2;'],
+  ["packages/simulation/engine/src/entry.ts", "export const x = (list: Int32Array): number => list[0]!;"],
 ];
 
 interface LintDiagnostic {

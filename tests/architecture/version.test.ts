@@ -17,7 +17,7 @@ it("prints the version and the commit", () => {
 });
 
 it("has a version only in the root package.json", () => {
-  const workspaces = sourceFiles().filter((file) => /^(book|packages\/[^/]+)\/package\.json$/.test(file));
-  expect(workspaces).toContain("packages/kernel/package.json");
+  const workspaces = sourceFiles().filter((file) => /^(book|packages(\/[^/]+){1,2})\/package\.json$/.test(file));
+  expect(workspaces).toContain("packages/base/kernel/package.json");
   expect(workspaces.filter((file) => readVersion(file) !== undefined)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { describeMissingTool, runProgram } from "@fieldbook/trials";
+import { describeMissingTool, runProgram } from "@fieldbook/test-servers";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

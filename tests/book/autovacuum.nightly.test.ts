@@ -1,6 +1,6 @@
 /** The data loss runbook has no test of its own, so this runs its two autovacuum commands as printed. */
-import { waitFor } from "@fieldbook/harness";
-import { connect, startPostgres } from "@fieldbook/trials";
+import { waitFor } from "@fieldbook/processes";
+import { connect, startPostgres } from "@fieldbook/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { chapters } from "../../tools/book/snippets.ts";
 

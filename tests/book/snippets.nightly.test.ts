@@ -1,4 +1,4 @@
-import { describeMissingTool, runTrial } from "@fieldbook/trials";
+import { describeMissingTool, runTrial } from "@fieldbook/test-servers";
 import { describe, expect, it } from "vitest";
 import { listSnippetTests, loadTrial } from "../../tools/book/snippets.ts";
 import { useDirectPsql } from "./direct-psql.ts";

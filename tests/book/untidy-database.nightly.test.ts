@@ -1,7 +1,7 @@
 /** Runs every PostgreSQL recipe, in order, on one untidy database that follows the book's other advice. */
 import { bookDir } from "@fieldbook/book/folder";
 import { extractCodeBlocks, listRetiredRecipes } from "@fieldbook/content";
-import { connect, describeMissingTool, openPool, runProgram } from "@fieldbook/trials";
+import { connect, describeMissingTool, openPool, runProgram } from "@fieldbook/test-servers";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { UntidyServers } from "../../book/robust/tests/untidy.fixture.ts";

@@ -12,7 +12,7 @@ import { narrow, useSite } from "./site-visits.ts";
 
 const site = useSite();
 const path = "/exercises/new-then-old/";
-const solution = readFileSync(repoPath("packages/exercises/code/new-then-old/solution.ts"), "utf8");
+const solution = readFileSync(repoPath("packages/simulation/exercises/code/new-then-old/solution.ts"), "utf8");
 
 const exercise = (page: Page) => page.locator("#new-then-old");
 const getVerdict = (page: Page) => exercise(page).locator(".ex-result h4");

@@ -1,4 +1,4 @@
-import { writeStaticSite } from "@fieldbook/export/internal";
+import { writeStaticSite } from "@fieldbook/publish/internal";
 import { securityHeaders } from "@fieldbook/server/internal";
 import { once } from "node:events";
 import { cpSync, mkdtempSync, readFile, rmSync } from "node:fs";

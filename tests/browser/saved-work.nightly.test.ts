@@ -8,7 +8,7 @@ import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { TeamServer } from "./team-server.ts";
 
 const exercise = "/exercises/new-then-old/";
-const solution = readFileSync(repoPath("packages/exercises/code/new-then-old/solution.ts"), "utf8");
+const solution = readFileSync(repoPath("packages/simulation/exercises/code/new-then-old/solution.ts"), "utf8");
 const password = "correct horse battery";
 
 const server = new TeamServer();

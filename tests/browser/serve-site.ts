@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
-import { freePort } from "@fieldbook/trials";
+import { freePort } from "@fieldbook/test-servers";
 import { repoPath } from "../../tools/shared/paths.mjs";
 import { buildSiteIfStale, siteDir } from "../../tools/serving/site.mjs";
 

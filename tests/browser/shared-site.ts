@@ -1,4 +1,4 @@
-import { serveChromium, whyNoChromium } from "@fieldbook/export/chromium";
+import { serveChromium, whyNoChromium } from "@fieldbook/publish/chromium";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TestProject } from "vitest/node";

@@ -1,4 +1,4 @@
-import { freePort } from "@fieldbook/trials";
+import { freePort } from "@fieldbook/test-servers";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -42,7 +42,7 @@ describe.skipIf(whyNoChromium !== undefined)(`a static site ${whyNoChromium ?? "
       await exercise.locator(".ex-edit").click();
       await exercise.getByRole("textbox", { name: "Your code" }).press("Control+A");
       await page.keyboard.insertText(
-        readFileSync(repoPath("packages/exercises/code/new-then-old/solution.ts"), "utf8"),
+        readFileSync(repoPath("packages/simulation/exercises/code/new-then-old/solution.ts"), "utf8"),
       );
       await page.keyboard.press("Control+Enter");
       await exercise.locator(".ex-result h4", { hasText: "Solved." }).waitFor();

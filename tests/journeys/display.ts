@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { crc32, deflateSync } from "node:zlib";
-import type { Supervisor } from "@fieldbook/harness";
+import type { Supervisor } from "@fieldbook/processes";
 
 export interface Display {
   /** The value for `DISPLAY`. */

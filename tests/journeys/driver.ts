@@ -1,6 +1,6 @@
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
-import type { Supervisor } from "@fieldbook/harness";
+import type { Supervisor } from "@fieldbook/processes";
 import type { SiteProxy } from "./proxy.ts";
 
 /** A mouse or keyboard and its actions. WebDriver and WebDriver BiDi share this format. */

@@ -130,7 +130,7 @@ async function submitCode(page: Page, code: string): Promise<string> {
 }
 
 async function solveExercise(page: Page): Promise<string> {
-  const solution = readFileSync(repoPath("packages/exercises/code/new-then-old/solution.ts"), "utf8");
+  const solution = readFileSync(repoPath("packages/simulation/exercises/code/new-then-old/solution.ts"), "utf8");
   await page.open("/exercises/new-then-old/");
   await page.click("#new-then-old button", "Test it");
   assert.match(await page.read(".ex-result h4"), /^Not yet: /);

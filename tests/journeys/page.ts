@@ -1,4 +1,4 @@
-import { waitFor } from "@fieldbook/harness";
+import { waitFor } from "@fieldbook/processes";
 import { timeoutMs } from "./driver.ts";
 import type { Driver } from "./driver.ts";
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Supervisor } from "@fieldbook/harness";
+import { Supervisor } from "@fieldbook/processes";
 import type { Browser, Driver } from "./driver.ts";
 import type { Journey } from "./journeys.ts";
 import { Page, wide } from "./page.ts";

@@ -1,5 +1,5 @@
 import { globSync } from "node:fs";
-import { freePort } from "@fieldbook/harness";
+import { freePort } from "@fieldbook/processes";
 import { startDisplay } from "./display.ts";
 import { findProgram, timeoutMs } from "./driver.ts";
 import type { Browser, Driver, LaunchOptions } from "./driver.ts";

@@ -1,5 +1,5 @@
 /** Runs every example in docs/guides/test.md through `fieldbook test`. First attempts fail and solutions pass. */
-import { describeMissingTool } from "@fieldbook/trials";
+import { describeMissingTool } from "@fieldbook/test-servers";
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

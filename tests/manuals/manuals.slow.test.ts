@@ -158,7 +158,9 @@ it.each(["check", "campaign"])("the first example in the %s guide prints what it
 
 it("the architecture page places every package", () => {
   const page = read("docs/contributing/architecture.md");
-  const packages = globSync("*/package.json", { cwd: repoPath("packages") }).map((file) => posix.dirname(file));
+  const packages = globSync("{*,*/*}/package.json", { cwd: repoPath("packages") }).map((file) =>
+    posix.basename(posix.dirname(file)),
+  );
   expect(packages.filter((name) => name !== "cli" && !page.includes(`| \`${name}\``))).toEqual([]);
 });
 

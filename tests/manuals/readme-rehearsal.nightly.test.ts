@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { listMissingPackages } from "@fieldbook/rehearse";
-import { runProgram } from "@fieldbook/trials";
+import { runProgram } from "@fieldbook/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { buildTarball, installTarball } from "../../tools/package/install-package.mjs";
 import { findCommand } from "./readme-blocks.ts";

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { freePort, runProgram } from "@fieldbook/trials";
+import { freePort, runProgram } from "@fieldbook/test-servers";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { repoPath, root } from "../../tools/shared/paths.mjs";
 import { sourceFiles } from "../../tools/shared/source-files.mjs";
@@ -74,7 +74,7 @@ it("creates an edition that passes its check", { timeout: 300_000 }, async () =>
 it("runs the test commands", { timeout: 600_000 }, async () => {
   // `.ci/run all` runs every tier in full. Doing that here would recurse.
   for (const [prefix, filter] of [
-    ["npm test", "packages/kernel"],
+    ["npm test", "packages/base/kernel"],
     ["npm run test:slow", "try-alerts"],
     ["npm run verify", "twenty-hard-dependencies"],
   ] as const) {

@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, join } from "node:path";
-import { freePort, runProgram } from "@fieldbook/trials";
+import { freePort, runProgram } from "@fieldbook/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { buildTarball, tarball } from "../../tools/package/install-package.mjs";
 import { pinnedNode, repoPath, root } from "../../tools/shared/paths.mjs";

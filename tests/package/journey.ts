@@ -1,5 +1,5 @@
 /** A team's first day with the installed package. The tests run in order, and share one build of the edition. */
-import { launchChromium } from "@fieldbook/export/chromium";
+import { launchChromium } from "@fieldbook/publish/chromium";
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join } from "node:path";

@@ -18,11 +18,11 @@ import { delimiter, dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { listSearchEntries } from "@fieldbook/content/internal";
 import { runSystem } from "@fieldbook/engine";
-import { whyNoChromium } from "@fieldbook/export/chromium";
+import { whyNoChromium } from "@fieldbook/publish/chromium";
 import { engineIdentity } from "@fieldbook/lab/node";
-import { release } from "@fieldbook/lab/release";
+import { release } from "@fieldbook/installation/release";
 import { findSystem } from "@fieldbook/systems";
-import { freePort, runProgram, startPostgres } from "@fieldbook/trials";
+import { freePort, runProgram, startPostgres } from "@fieldbook/test-servers";
 import { decodeIndex, locateShippedIndex } from "../../packages/cli/src/commands/docs/index-file.ts";
 import { readDocs } from "../../packages/cli/src/commands/docs/read-docs.ts";
 import { buildTarball, installTarball, tarball } from "../../tools/package/install-package.mjs";
@@ -332,7 +332,7 @@ it("serves built pages from a directory", async () => {
 it("has source maps that point to the line that threw", () => {
   writeFileSync(join(dir, "wrong.mjs"), 'import { findSystem } from "fieldbook/systems";\nfindSystem("nothing");\n');
   const { err } = exec(node, ["--enable-source-maps", "wrong.mjs"]);
-  const [, file = "", line = ""] = /(packages\/systems\/src\/[\w/.-]+\.ts):(\d+)/.exec(err) ?? [];
+  const [, file = "", line = ""] = /(packages\/simulation\/systems\/src\/[\w/.-]+\.ts):(\d+)/.exec(err) ?? [];
   expect(readFileSync(repoPath(file), "utf8").split("\n")[Number(line) - 1]).toContain("throw");
 });
 

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { freePort } from "@fieldbook/trials";
+import { freePort } from "@fieldbook/test-servers";
 import { expect, onTestFinished, vi } from "vitest";
 
 /** Starts a server command on a free port, and waits until it's open. It's stopped when the test ends. */

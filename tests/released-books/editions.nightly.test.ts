@@ -11,7 +11,7 @@ import { dirname, join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
-import { shopDrillYaml } from "../../packages/drills/src/drill.fixture.ts";
+import { shopDrillYaml } from "../../packages/simulation/drills/src/drill.fixture.ts";
 import { readEditionDrills } from "../../packages/site/src/build/data/drills.ts";
 import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { buildAnswerPage } from "../../packages/site/src/build/pages/answer-page.ts";

@@ -1,5 +1,5 @@
 // A preview renders on request, so this doesn't need the whole site.
-import { launchChromium, whyNoChromium } from "@fieldbook/export/chromium";
+import { launchChromium, whyNoChromium } from "@fieldbook/publish/chromium";
 import { expect, it, onTestFinished } from "vitest";
 import { startPreview } from "../browser/start-preview.ts";
 

@@ -1,6 +1,6 @@
 // npm run try: tests the handbook's copyable code blocks. `npm run try -- operate/queues --write` stores the results.
 import { parseArgs } from "node:util";
-import { describeMissingTool } from "@fieldbook/trials";
+import { describeMissingTool } from "@fieldbook/test-servers";
 import { listSnippetTests, loadTrial, testBlocks, writeTestResult } from "./snippets.ts";
 
 const { positionals, values } = parseArgs({ allowPositionals: true, options: { write: { type: "boolean" } } });

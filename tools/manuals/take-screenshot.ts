@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { launchChromium } from "@fieldbook/export/chromium";
+import { launchChromium } from "@fieldbook/publish/chromium";
 import { serveDir } from "../../tests/browser/serve-site.ts";
 import { repoPath } from "../shared/paths.mjs";
 

@@ -1,5 +1,5 @@
 // npm run archive: packs the sources without .git, adding the commit ID and the history that the pages show.
-import { version } from "@fieldbook/lab/release";
+import { version } from "@fieldbook/installation/release";
 import { exportHistory } from "@fieldbook/site/static";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";

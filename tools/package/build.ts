@@ -1,6 +1,6 @@
 // Builds the package into dist/, unless it's up to date. docs/contributing/releasing.md describes its layout.
 import { listSearchEntries, SectionIndex } from "@fieldbook/content/internal";
-import { release } from "@fieldbook/lab/release";
+import { release } from "@fieldbook/installation/release";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync, writeFileSync, globSync } from "node:fs";
 import { encodeIndex, locateShippedIndex } from "../../packages/cli/src/commands/docs/index-file.ts";

@@ -4,6 +4,7 @@ import { rolldown } from "rolldown";
 import type { OutputChunk, Plugin, RenderedChunk } from "rolldown";
 import { repoPath, root } from "../shared/paths.mjs";
 import { sourceFiles } from "../shared/source-files.mjs";
+import { getWorkspaceDir } from "../shared/workspaces.mjs";
 import { libraries, optionalPackages } from "./libraries.ts";
 import { relocate } from "./relocate.ts";
 
@@ -20,11 +21,11 @@ const programs = new Map([
 ]);
 
 const entries = {
-  ...Object.fromEntries(libraries.map((name) => [name, `packages/${name}/src/index.ts`])),
+  ...Object.fromEntries(libraries.map((name) => [name, `${getWorkspaceDir(name)}/src/index.ts`])),
   lab: "tools/package/lab.ts",
-  testing: "packages/lab/src/testing.ts",
-  "sim-jest": "packages/sim/src/jest/index.ts",
-  host: "packages/host/src/custom-workload.ts",
+  testing: "packages/simulation/lab/src/testing.ts",
+  "sim-jest": "packages/service-tools/sim/src/jest/index.ts",
+  host: "packages/service-tools/host/src/custom-workload.ts",
   "node-20": "tools/package/node-20.ts",
   ...Object.fromEntries([...programs].map(([file, name]) => [name, file])),
 };
@@ -32,7 +33,7 @@ const entries = {
 /** The modules that are found by listing a directory. Each group is one chunk, because hundreds would load slowly. */
 const listedModules = {
   "virtual:scenarios": findFiles(/^book\/.*\.(?:scenario|system)\.ts$/),
-  "virtual:products": findFiles(/^packages\/databases\/src\/products\/[\w-]+\.ts$/),
+  "virtual:products": findFiles(/^packages\/service-tools\/databases\/src\/products\/[\w-]+\.ts$/),
 };
 
 /** Generates the package's version of `bundle.ts`, and the modules that it imports. */
@@ -45,7 +46,7 @@ function generateModules(): ReadonlyMap<string, string> {
     `export * as module${index} from ${JSON.stringify(repoPath(file))};`;
   return new Map([
     [
-      repoPath("packages/lab/src/node/bundle.ts"),
+      repoPath("packages/base/installation/src/bundle.ts"),
       `export const getBundle = () => ({ url: import.meta.url, modules: { ${loaders.join(",\n")} } });`,
     ],
     ...groups.map(([id, files]) => [id, files.map(reexport).join("\n")] as const),

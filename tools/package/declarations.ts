@@ -2,6 +2,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { binPath, pinnedNode, repoPath } from "../shared/paths.mjs";
 import { runProgram } from "../shared/run-program.mjs";
+import { getWorkspaceDir } from "../shared/workspaces.mjs";
 import { libraries } from "./libraries.ts";
 
 /** Emits the type declarations and rewrites their workspace imports as relative paths. */
@@ -11,11 +12,13 @@ export async function emitDeclarations(): Promise<void> {
   const tsc = [binPath("tsc"), "-p", repoPath("tsconfig.package.json"), "--noCheck", "--outDir", types];
   const { exitCode, output: log } = await runProgram(pinnedNode, tsc);
   if (exitCode !== 0) throw new Error(log);
+  const locate = (workspace: string, file: string): string =>
+    path.join(types, path.relative("packages", getWorkspaceDir(workspace)), "src", file);
   const entryPoints = [
-    ...libraries.map((name) => path.join(types, name, "src", "index.d.ts")),
-    path.join(types, "lab", "src", "testing.d.ts"),
-    path.join(types, "sim", "src", "jest", "index.d.ts"),
-    path.join(types, "host", "src", "custom-workload.d.ts"),
+    ...libraries.map((name) => locate(name, "index.d.ts")),
+    locate("lab", "testing.d.ts"),
+    locate("sim", "jest/index.d.ts"),
+    locate("host", "custom-workload.d.ts"),
   ];
   const reached = new Set(entryPoints);
   // The set grows during the loop, as each declaration adds its imports.
@@ -26,7 +29,7 @@ export async function emitDeclarations(): Promise<void> {
         const [, workspace = "", entry = "index"] = name.split("/");
         const target = name.startsWith(".")
           ? path.resolve(path.dirname(file), name.replace(/\.ts$/, ".d.ts"))
-          : path.join(types, workspace, "src", `${entry}.d.ts`);
+          : locate(workspace, `${entry}.d.ts`);
         if (!fs.existsSync(target)) return name;
         reached.add(target);
         const specifier = path.relative(path.dirname(file), target).replace(/\.d\.ts$/, ".js");

@@ -8,7 +8,7 @@ const newerImport = /^import \{[^}]*(?:\b(?:glob|globSync|registerHooks)\b[^}]*\
 
 it("only imports what Node 20 lacks in modules that the team server loads late", () => {
   const shipped = sourceFiles().filter((file) =>
-    /^packages\/(?!trials\/)(?!.*\/testing\/).*(?<!\.test|\.fixture)\.ts$/.test(file),
+    /^packages\/(?!base\/test-servers\/)(?!.*\/testing\/).*(?<!\.test|\.fixture)\.ts$/.test(file),
   );
   expect(shipped.filter((file) => newerImport.test(readFileSync(repoPath(file), "utf8")))).toEqual([
     "packages/server/src/data/integrity-check-worker.ts",
@@ -21,7 +21,7 @@ const newerMethod =
 
 it("builds editions without set methods, iterator helpers, or other additions since Node 20", () => {
   const files = sourceFiles().filter((file) =>
-    /^packages\/(?:cli|content|export|site)\/.*(?<!\.test|\.fixture)\.ts$/.test(file),
+    /^packages\/(?:cli|content|publish|site)\/.*(?<!\.test|\.fixture)\.ts$/.test(file),
   );
   expect(files.filter((file) => newerMethod.test(readFileSync(repoPath(file), "utf8")))).toEqual([]);
 });

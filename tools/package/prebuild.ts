@@ -5,7 +5,7 @@ import "../../packages/site/src/build/builder/set-language.ts";
 import { claims } from "@fieldbook/book";
 import { useResultStore } from "@fieldbook/content/internal";
 import { experiments } from "@fieldbook/lab";
-import { prebuilt, recordPrebuilt } from "@fieldbook/lab/installation";
+import { prebuilt, recordPrebuilt } from "@fieldbook/installation";
 import { experimentIdentities } from "@fieldbook/lab/node";
 import { buildMarkdownPages, formatPageList, readSiteBook } from "@fieldbook/site/internal";
 import { findLastCommitDate } from "@fieldbook/site/static";

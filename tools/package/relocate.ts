@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { getWorkspaceDir } from "../shared/workspaces.mjs";
 
 const importMeta = /(?:"([^"]+\.ts)",\s*)?import\.meta\.(url|dirname|resolve\("@fieldbook\/([a-z]+)"\))/g;
 
@@ -18,6 +19,6 @@ export const relocate = (code: string, file: string, programs: ReadonlyMap<strin
     const replacement =
       property === "dirname"
         ? `decodeURIComponent(new URL(${toSourceUrl(posix.dirname(file))}).pathname)`
-        : toSourceUrl(workspace === undefined ? file : `packages/${workspace}/src/index.ts`);
+        : toSourceUrl(workspace === undefined ? file : `${getWorkspaceDir(workspace)}/src/index.ts`);
     return match.replace(`import.meta.${property}`, replacement);
   });

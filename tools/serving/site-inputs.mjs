@@ -1,16 +1,10 @@
+import { getWorkspaceDir } from "../shared/workspaces.mjs";
 import { getTier } from "../testing/tiers.mjs";
 
 /** The packages that the site doesn't import, directly or through another package. */
-export const unusedPackages = ["cli", "export", "faults", "host", "operate", "server", "trials"];
+export const unusedPackages = ["assess", "cli", "faults", "host", "publish", "server", "test-servers"];
 
-const unusedDirs = [
-  "bench",
-  "deploy",
-  "editions",
-  "tests",
-  "tools",
-  ...unusedPackages.map((name) => `packages/${name}`),
-];
+const unusedDirs = ["bench", "deploy", "editions", "tests", "tools", ...unusedPackages.map(getWorkspaceDir)];
 
 /**
  * Reports whether the site's build may use a file. A new directory counts until it's listed here, because a needless

@@ -4,7 +4,7 @@ import { describeLeftOut, describeOtherTier, isInOtherTier, planRun } from "./pl
 
 it.each([
   ["", "fast", "sources", ""],
-  ["packages/kernel", "fast", "sources", "packages/kernel"],
+  ["packages/base/kernel", "fast", "sources", "packages/base/kernel"],
   ["packages/cli --package", "fast", "package", "packages/cli"],
   ["--slow", "slow", "package", ""],
   ["--slow --skip-unchanged --shard=1/4", "slow", "package", "--shard=1/4"],

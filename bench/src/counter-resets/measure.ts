@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readMetricsHistory } from "@fieldbook/operate";
-import { findPartialDrop } from "@fieldbook/operate/internal";
+import { readMetricsHistory } from "@fieldbook/assess";
+import { findPartialDrop } from "@fieldbook/assess/internal";
 import type { TimeSeries } from "@fieldbook/slo";
 import { steps } from "./exporters.ts";
 

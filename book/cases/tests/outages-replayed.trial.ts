@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { trial } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
 import { simulatedSuccessRate, set } from "../../tests/success-rate.fixture.ts";
 
 export default trial({

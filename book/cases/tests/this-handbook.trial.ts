@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
-import { runProgram, trial } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
 
 const command = fileURLToPath(new URL("../../../packages/cli/bin/fieldbook.mjs", import.meta.url));
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { connect, startPostgres, trial } from "@fieldbook/trials";
+import { connect, startPostgres, trial } from "@fieldbook/test-servers";
 
 /** Runs SQL in a new session with a service's login. */
 async function queryAs(databaseUrl: string, username: string, sql: string): Promise<unknown[]> {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { connect, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { connect, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import { withUntidyServers } from "../../robust/tests/untidy.fixture.ts";
 import type { Shop, UntidyServers } from "../../robust/tests/untidy.fixture.ts";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { runProgram, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 const identity = { GIT_AUTHOR_NAME: "a", GIT_AUTHOR_EMAIL: "a@shop.example", GIT_CONFIG_GLOBAL: "/dev/null" };
 const env = { ...identity, GIT_COMMITTER_NAME: "a", GIT_COMMITTER_EMAIL: "a@shop.example" };

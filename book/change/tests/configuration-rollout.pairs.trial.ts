@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { runProgram, trial } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
 
 const exampleFlags = 'flags = ["new-login", "dark-mode", "fast-search", "maps", "export"]';
 

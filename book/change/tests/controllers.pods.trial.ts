@@ -1,8 +1,8 @@
 /** The API server and the scheduler are real. There are no kubelets, so the test writes what one would report, and serves logs. */
-import { Supervisor, waitFor } from "@fieldbook/harness";
-import { createCertificate } from "@fieldbook/harness/internal";
-import { startKubernetes, trial } from "@fieldbook/trials";
-import type { TestKubernetes, TrialContext } from "@fieldbook/trials";
+import { Supervisor, waitFor } from "@fieldbook/processes";
+import { createCertificate } from "@fieldbook/processes/internal";
+import { startKubernetes, trial } from "@fieldbook/test-servers";
+import type { TestKubernetes, TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:https";

@@ -1,5 +1,5 @@
-import { startKubernetes, trial } from "@fieldbook/trials";
-import type { TestKubernetes, TrialContext } from "@fieldbook/trials";
+import { startKubernetes, trial } from "@fieldbook/test-servers";
+import type { TestKubernetes, TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

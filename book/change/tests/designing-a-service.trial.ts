@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { seconds } from "@fieldbook/kernel";
 import { readServiceGraph, simulateGraph } from "@fieldbook/load";
-import { trial } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
 import { deviceAlerts } from "../scenarios/designing-a-service.scenario.ts";
 
 const removeLimits = (text: string): string => text.replaceAll(/maxInFlight: \d+/gu, "maxInFlight: 100000");

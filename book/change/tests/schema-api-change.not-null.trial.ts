@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { connect, startPostgres, trial } from "@fieldbook/trials";
+import { connect, startPostgres, trial } from "@fieldbook/test-servers";
 
 /** Runs each statement in a transaction, and tries a write from another session if the statement scanned the table. */
 async function expectNoBlockingScan(url: string, statements: readonly string[]): Promise<string> {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { runProgram, trial } from "@fieldbook/trials";
-import type { ProgramResult } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
+import type { ProgramResult } from "@fieldbook/test-servers";
 import { readRecipe, withUntidyServers } from "../../robust/tests/untidy.fixture.ts";
 import type { Shop } from "../../robust/tests/untidy.fixture.ts";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";

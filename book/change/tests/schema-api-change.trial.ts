@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { runProgram, startPostgres, trial } from "@fieldbook/trials";
-import type { ProgramResult, TestPostgres, TrialContext } from "@fieldbook/trials";
+import { runProgram, startPostgres, trial } from "@fieldbook/test-servers";
+import type { ProgramResult, TestPostgres, TrialContext } from "@fieldbook/test-servers";
 
 interface Context extends TrialContext {
   readonly postgres: TestPostgres;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { openPool, startPostgres, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { openPool, startPostgres, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 interface Quarter {
   readonly deployments: string;

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { openPool, startPostgres, trial } from "@fieldbook/trials";
+import { openPool, startPostgres, trial } from "@fieldbook/test-servers";
 
 const maxInteger = 2 ** 31 - 1;
 

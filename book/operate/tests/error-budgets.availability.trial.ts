@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { trial } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
 import { evaluateQuery } from "./promql.fixture.ts";
 
 const requestsPerDay = { 200: 980, 302: 10, 404: 500, 429: 4, 499: 2, 503: 4 };

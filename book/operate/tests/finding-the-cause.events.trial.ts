@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { openPool, startPostgres, trial } from "@fieldbook/trials";
+import { openPool, startPostgres, trial } from "@fieldbook/test-servers";
 
 /** One column per field of the chapter's event. */
 const createTableSql = `create table requests (

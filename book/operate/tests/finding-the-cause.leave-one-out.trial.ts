@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { openPool, startPostgres, trial } from "@fieldbook/trials";
+import { openPool, startPostgres, trial } from "@fieldbook/test-servers";
 import { formatEventsCsv } from "../hunt/export.ts";
 import type { Match } from "../hunt/fleet.ts";
 import { Investigation } from "../hunt/investigation.ts";

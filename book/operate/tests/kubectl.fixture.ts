@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runProgram } from "@fieldbook/trials";
-import type { TestKubernetes } from "@fieldbook/trials";
+import { runProgram } from "@fieldbook/test-servers";
+import type { TestKubernetes } from "@fieldbook/test-servers";
 
 /** Returns a function that runs a Bash script against the test cluster, and returns its output or throws. */
 export async function openShell(cluster: TestKubernetes, dir: string): Promise<(script: string) => Promise<string>> {

@@ -4,8 +4,8 @@ import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { Supervisor } from "@fieldbook/harness";
-import { freePort, runProgram, trial } from "@fieldbook/trials";
+import { Supervisor } from "@fieldbook/processes";
+import { freePort, runProgram, trial } from "@fieldbook/test-servers";
 
 /** A series, and its value at each scrape. */
 type Series = readonly [name: string, valueAt: (scrape: number) => number];

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runProgram, trial } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
 
 /** An hour in which a busy server responds within 2 s and an idle one within 0.1 s. */
 const series = [

@@ -7,8 +7,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePort, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { freePort, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 interface Span {
   readonly traceId: string;

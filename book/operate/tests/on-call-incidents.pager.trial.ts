@@ -6,9 +6,9 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Supervisor } from "@fieldbook/harness";
-import { freePort, trial, tryAlerts } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { Supervisor } from "@fieldbook/processes";
+import { freePort, trial, tryAlerts } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 /** Records each notification's path, time, and PagerDuty incident key. */
 async function startReceivers() {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { waitFor } from "@fieldbook/harness";
-import { startKubernetes, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { waitFor } from "@fieldbook/processes";
+import { startKubernetes, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import { openShell } from "./kubectl.fixture.ts";
 
 type Shell = Awaited<ReturnType<typeof openShell>>;

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runProgram } from "@fieldbook/trials";
+import { runProgram } from "@fieldbook/test-servers";
 
 interface Samples {
   readonly interval: string;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { startKubernetes, trial } from "@fieldbook/trials";
-import type { TestKubernetes } from "@fieldbook/trials";
+import { startKubernetes, trial } from "@fieldbook/test-servers";
+import type { TestKubernetes } from "@fieldbook/test-servers";
 
 /** Builds a manifest with twelve replicas, optionally requesting half a core each. */
 const buildDeployment = (hasCpuRequest: boolean): string =>

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { connect, startPostgres, trial } from "@fieldbook/trials";
+import { connect, startPostgres, trial } from "@fieldbook/test-servers";
 
 export default trial({
   tools: ["postgresql"],

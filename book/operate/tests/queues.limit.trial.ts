@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { runProgram, trial } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
 
 /** Serves requests one at a time, taking `milliseconds` each, and records their arrival times. */
 async function startService(milliseconds: number | "crashes" | "redirects") {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { trial } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
 import { evaluateQuery } from "./promql.fixture.ts";
 
 /** Twenty servers respond within 0.1 s, except for a tenth of server 7's requests, which take 1 to 2 s. */

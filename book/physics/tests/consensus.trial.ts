@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Supervisor } from "@fieldbook/harness";
-import type { SupervisedProcess } from "@fieldbook/harness";
-import { freePort, runProgram, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { Supervisor } from "@fieldbook/processes";
+import type { SupervisedProcess } from "@fieldbook/processes";
+import { freePort, runProgram, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 interface Member {

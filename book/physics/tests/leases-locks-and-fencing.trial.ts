@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { connect, runProgram, startPostgres, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { connect, runProgram, startPostgres, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 /** Runs SQL in a new session. @throws AssertionError with the database's error */
 async function run(url: string, sql: string): Promise<string> {

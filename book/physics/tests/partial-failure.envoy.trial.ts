@@ -4,8 +4,8 @@ import { createServer, get } from "node:http";
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { startEnvoy, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { startEnvoy, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 /** Every nth request fails, with separate values for the fourth server and the others. 0 means none fail. */
 interface Service {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { runProgram, trial } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
 
 const command = fileURLToPath(new URL("../../../packages/cli/bin/fieldbook.mjs", import.meta.url));
 

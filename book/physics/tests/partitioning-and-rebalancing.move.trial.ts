@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { trial } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
 import { withUntidyServers } from "../../robust/tests/untidy.fixture.ts";
 import type { Shop } from "../../robust/tests/untidy.fixture.ts";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";

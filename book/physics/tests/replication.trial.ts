@@ -13,8 +13,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { runProgram, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 const isRoot = process.getuid?.() === 0;
 /** PostgreSQL won't run as root, so its programs run as nobody. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { connect, startPostgres, trial } from "@fieldbook/trials";
-import type { Trial } from "@fieldbook/trials";
+import { connect, startPostgres, trial } from "@fieldbook/test-servers";
+import type { Trial } from "@fieldbook/test-servers";
 
 type Session = Awaited<ReturnType<typeof connect>>;
 

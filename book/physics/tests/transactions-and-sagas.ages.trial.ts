@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { connect, runProgram, startPostgres, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { connect, runProgram, startPostgres, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";
 
 type Session = Awaited<ReturnType<typeof connect>>;

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { connect, openPool, startPostgres, trial } from "@fieldbook/trials";
-import type { TestPostgres, TrialContext } from "@fieldbook/trials";
+import { connect, openPool, startPostgres, trial } from "@fieldbook/test-servers";
+import type { TestPostgres, TrialContext } from "@fieldbook/test-servers";
 
 type Pool = ReturnType<typeof openPool>;
 type TransactionFn = (

@@ -1,5 +1,5 @@
-import { Supervisor } from "@fieldbook/harness";
-import { freePort, runProgram } from "@fieldbook/trials";
+import { Supervisor } from "@fieldbook/processes";
+import { freePort, runProgram } from "@fieldbook/test-servers";
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { join } from "node:path";

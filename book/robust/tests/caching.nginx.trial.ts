@@ -2,8 +2,8 @@
  * Tests the chapter's nginx config in front of an application that can be slow, broken, or down. When you change the
  * config, also run `node book/robust/tests/caching.nginx-controls.trial.ts`, which checks that each part is needed.
  */
-import { trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import { startApplication } from "./caching.nginx-application.fixture.ts";
 import type { Application } from "./caching.nginx-application.fixture.ts";
 import { isolatedCases, sequentialCases } from "./caching.nginx-load.fixture.ts";

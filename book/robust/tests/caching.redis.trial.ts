@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { Supervisor } from "@fieldbook/harness";
-import { freePort, runProgram, trial } from "@fieldbook/trials";
+import { Supervisor } from "@fieldbook/processes";
+import { freePort, runProgram, trial } from "@fieldbook/test-servers";
 
 type Shell = (script: string) => Promise<string>;
 

@@ -1,5 +1,5 @@
-import { runProgram, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

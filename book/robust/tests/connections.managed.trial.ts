@@ -1,5 +1,5 @@
-import { waitFor } from "@fieldbook/harness";
-import { trial } from "@fieldbook/trials";
+import { waitFor } from "@fieldbook/processes";
+import { trial } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { startQuery, withMonitor } from "../../tests/monitor.fixture.ts";
 

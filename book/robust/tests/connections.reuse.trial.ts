@@ -4,8 +4,8 @@ import { createServer } from "node:http";
 import { connect } from "node:net";
 import type { Socket } from "node:net";
 import { runInNewContext } from "node:vm";
-import { trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import { withProxy, withServer } from "./proxy.fixture.ts";
 
 const createBackend = () => createServer((_, response) => response.end("plain"));

@@ -1,4 +1,4 @@
-import { runProgram, trial } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 
 /** Runs every case at once, each on its own loopback connection, and prints each client's result within 45 s. */

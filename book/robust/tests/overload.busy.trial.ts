@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { openPool, startPostgres, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { openPool, startPostgres, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 
 type Pool = ReturnType<typeof openPool>;
 

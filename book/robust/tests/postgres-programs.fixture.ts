@@ -1,5 +1,5 @@
-import { runProgram } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { runProgram } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import { execFileSync, spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { appendFileSync, chownSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
-import { trial } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
 import { withProxy } from "./proxy.fixture.ts";
 
 const site = "server { listen 80; location / { proxy_pass http://127.0.0.1:8080; } }";

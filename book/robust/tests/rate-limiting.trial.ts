@@ -1,7 +1,7 @@
-import { Supervisor } from "@fieldbook/harness";
+import { Supervisor } from "@fieldbook/processes";
 import { keyedRandom } from "@fieldbook/kernel";
-import { freePort, runProgram, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { freePort, runProgram, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect, createServer } from "node:net";

@@ -1,5 +1,5 @@
 /** The API server is real. There are no kubelets, so the test writes what one would report. */
-import { startKubernetes, trial } from "@fieldbook/trials";
+import { startKubernetes, trial } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { openShell } from "../../operate/tests/kubectl.fixture.ts";
 import { quoteRunbook } from "../../tests/runbook.fixture.ts";

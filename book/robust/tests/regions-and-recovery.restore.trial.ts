@@ -1,6 +1,6 @@
 /** Follows the book's PostgreSQL advice as a whole: backups, a failover, and a restore. */
-import { connect, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { connect, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
-import { Supervisor } from "@fieldbook/harness";
-import { freePort } from "@fieldbook/trials";
+import { Supervisor } from "@fieldbook/processes";
+import { freePort } from "@fieldbook/test-servers";
 import { createSocket } from "node:dgram";
 import { Resolver } from "node:dns/promises";
 import { once } from "node:events";

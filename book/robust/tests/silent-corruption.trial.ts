@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { connect, startPostgres, trial } from "@fieldbook/trials";
-import type { TestPostgres, TrialContext } from "@fieldbook/trials";
+import { connect, startPostgres, trial } from "@fieldbook/test-servers";
+import type { TestPostgres, TrialContext } from "@fieldbook/test-servers";
 
 type Session = Awaited<ReturnType<typeof connect>>;
 

@@ -1,4 +1,4 @@
-import { openPool, startPostgres, trial } from "@fieldbook/trials";
+import { openPool, startPostgres, trial } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 
 interface Duplicate {

@@ -1,4 +1,4 @@
-import { runProgram, trial } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";

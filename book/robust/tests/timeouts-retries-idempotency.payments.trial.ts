@@ -1,5 +1,5 @@
-import { openPool, runProgram, startPostgres, trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { openPool, runProgram, startPostgres, trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

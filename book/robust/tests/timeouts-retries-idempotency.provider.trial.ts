@@ -1,5 +1,5 @@
-import { trial } from "@fieldbook/trials";
-import type { TrialContext } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
+import type { TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { runCurl, startMockServer } from "../../tests/curl.fixture.ts";
 import type { Behavior } from "../../tests/curl.fixture.ts";

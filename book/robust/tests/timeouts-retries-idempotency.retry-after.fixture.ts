@@ -1,4 +1,4 @@
-import type { TrialContext } from "@fieldbook/trials";
+import type { TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";

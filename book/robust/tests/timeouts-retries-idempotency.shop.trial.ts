@@ -1,4 +1,4 @@
-import { trial } from "@fieldbook/trials";
+import { trial } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { simulatedSuccessRate, set } from "../../tests/success-rate.fixture.ts";
 

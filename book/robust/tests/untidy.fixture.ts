@@ -1,6 +1,6 @@
 /** Servers that have untidy.sql and the book's own PostgreSQL settings. They listen only on Unix sockets. */
-import { runProgram } from "@fieldbook/trials";
-import type { ProgramResult, TrialContext } from "@fieldbook/trials";
+import { runProgram } from "@fieldbook/test-servers";
+import type { ProgramResult, TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";
 import { appendFileSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

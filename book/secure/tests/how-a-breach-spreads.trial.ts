@@ -4,7 +4,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { runProgram, trial } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
 
 /** Returns the status for a request's token, or 0 to drop the connection. */
 type Api = (token: string, count: number) => number;

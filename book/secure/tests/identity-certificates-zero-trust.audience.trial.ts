@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { startKubernetes, trial } from "@fieldbook/trials";
+import { startKubernetes, trial } from "@fieldbook/test-servers";
 import { openShell } from "../../operate/tests/kubectl.fixture.ts";
 
 export default trial({

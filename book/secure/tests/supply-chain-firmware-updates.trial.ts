@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runProgram, trial } from "@fieldbook/trials";
-import type { ProgramResult } from "@fieldbook/trials";
+import { runProgram, trial } from "@fieldbook/test-servers";
+import type { ProgramResult } from "@fieldbook/test-servers";
 
 /** A build that stamps its output with the time, and reuses a cached object file if there is one. */
 const buildScript = `#!/usr/bin/env bash

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { connect, startPostgres, trial } from "@fieldbook/trials";
+import { connect, startPostgres, trial } from "@fieldbook/test-servers";
 
 const ownedRows = `
   CREATE TABLE users (id int PRIMARY KEY, invited_by int REFERENCES users ON DELETE CASCADE);

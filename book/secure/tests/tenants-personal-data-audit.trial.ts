@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { runProgram, startPostgres, trial } from "@fieldbook/trials";
-import type { ProgramResult, TrialContext } from "@fieldbook/trials";
+import { runProgram, startPostgres, trial } from "@fieldbook/test-servers";
+import type { ProgramResult, TrialContext } from "@fieldbook/test-servers";
 
 /** Tenants 42 and 43 have one device each, and the application connects as the table's owner. */
 const createTableSql = `

@@ -1,4 +1,4 @@
-import type { ZoneOffset } from "@fieldbook/operate";
+import type { ZoneOffset } from "@fieldbook/assess";
 import { UserError } from "./terminal.ts";
 
 const minute = 60_000;

@@ -1,4 +1,4 @@
-import { isPackaged } from "@fieldbook/lab/installation";
+import { isPackaged } from "@fieldbook/installation";
 import { UserError } from "./terminal.ts";
 
 /**

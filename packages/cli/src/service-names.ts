@@ -1,4 +1,4 @@
-import { guessService, readServiceNames, ServiceNames } from "@fieldbook/operate";
+import { guessService, readServiceNames, ServiceNames } from "@fieldbook/assess";
 import { readInputFile } from "./files.ts";
 
 export const serviceNamesHelp =

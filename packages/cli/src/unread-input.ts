@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/schema/internal";
-import { formatAccount } from "@fieldbook/schema/internal";
+import type { Account } from "@fieldbook/input/internal";
+import { formatAccount } from "@fieldbook/input/internal";
 import { UserError } from "./terminal.ts";
 
 export const skipUnreadHelp = "report a result even if input that couldn't be read might change it";

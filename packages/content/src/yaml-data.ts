@@ -1,5 +1,5 @@
-import { readYaml as readAnyYaml } from "@fieldbook/schema";
-import type { Origin } from "@fieldbook/schema";
+import { readYaml as readAnyYaml } from "@fieldbook/input";
+import type { Origin } from "@fieldbook/input";
 import * as v from "valibot";
 import { ContentError } from "./content-error.ts";
 import { isIsoDate } from "./date.ts";

@@ -1,4 +1,4 @@
-import { formatInstallCommand, getCacheDir, isInstalled, sourceDir } from "@fieldbook/lab/installation";
+import { formatInstallCommand, getCacheDir, isInstalled, sourceDir } from "@fieldbook/installation";
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, mkdtemp, rename, rm, writeFile } from "node:fs/promises";

@@ -3,7 +3,7 @@
  *
  * @example
  * import { writeFileSync } from "node:fs";
- * import { bookEpub, readSiteBook } from "@fieldbook/export";
+ * import { bookEpub, readSiteBook } from "@fieldbook/publish";
  *
  * const book = await readSiteBook();
  * writeFileSync("fieldbook-for-managers.epub", bookEpub(book, "manager"));

@@ -1,6 +1,6 @@
 import { UserError } from "@fieldbook/kernel";
 import { escapeHtml } from "@fieldbook/kernel/internal";
-import { siteBuildCommand } from "@fieldbook/lab/installation";
+import { siteBuildCommand } from "@fieldbook/installation";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import type { Token } from "parse5";

@@ -1,7 +1,7 @@
 // Works out whether failing requests are still the incident's own fault. That chooses the advice, and never a verdict.
 import type { AnyIncident, Complication } from "./incident.ts";
 import type { Sandbox } from "./sandbox/sandbox.ts";
-import { runQuery } from "./shop/shop.ts";
+import { runQuery } from "./postgres-stack/shop.ts";
 
 export interface Evidence {
   /** The distinct errors up to the alert, oldest first. */

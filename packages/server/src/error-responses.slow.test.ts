@@ -11,8 +11,8 @@ import type { Store } from "./data/store.ts";
 import { createDiscussion } from "./discussion.ts";
 import { classifyError } from "./error-responses.ts";
 import { openFieldbookStore } from "./open-fieldbook-store.ts";
-import { startPostgres } from "@fieldbook/trials";
-import type { TestPostgres } from "@fieldbook/trials";
+import { startPostgres } from "@fieldbook/test-servers";
+import type { TestPostgres } from "@fieldbook/test-servers";
 
 const origin = "http://localhost:4321";
 

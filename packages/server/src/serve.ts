@@ -1,5 +1,5 @@
 import { UserError } from "@fieldbook/kernel";
-import { siteBuildCommand } from "@fieldbook/lab/installation";
+import { siteBuildCommand } from "@fieldbook/installation";
 import { createAdaptorServer } from "@hono/node-server";
 import type { Hono, MiddlewareHandler } from "hono";
 import { existsSync } from "node:fs";

@@ -2,7 +2,7 @@
  * Reads hand-written YAML files and validates them against a schema. Errors give the file, line, and fix.
  *
  * @example
- * import { suggestNames, readYaml, textSchema } from "@fieldbook/schema";
+ * import { suggestNames, readYaml, textSchema } from "@fieldbook/input";
  * import * as v from "valibot";
  *
  * readYaml("name: checkout", v.strictObject({ name: textSchema }), { path: "service.yaml", firstLine: 1 });

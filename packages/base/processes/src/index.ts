@@ -2,7 +2,7 @@
  * A process supervisor and a TCP fault proxy for testing real programs on loopback.
  *
  * @example
- * import { freePort, Supervisor, TcpProxy } from "@fieldbook/harness";
+ * import { freePort, Supervisor, TcpProxy } from "@fieldbook/processes";
  *
  * const supervisor = new Supervisor("redis");
  * const port = await freePort();

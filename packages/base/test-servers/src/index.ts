@@ -2,7 +2,7 @@
  * Helpers for integration tests that run real programs, including the tests of the book's code blocks.
  *
  * @example
- * import { connect, startPostgres } from "@fieldbook/trials";
+ * import { connect, startPostgres } from "@fieldbook/test-servers";
  *
  * const postgres = await startPostgres();
  * try {
@@ -14,8 +14,8 @@
  * }
  */
 export { connect } from "./connect.ts";
-export { freePort, runProgram } from "@fieldbook/harness";
-export type { ProgramResult, ProgramOptions } from "@fieldbook/harness";
+export { freePort, runProgram } from "@fieldbook/processes";
+export type { ProgramResult, ProgramOptions } from "@fieldbook/processes";
 export { openPool } from "./open-pool.ts";
 export { startEnvoy } from "./start-envoy.ts";
 export type { Envoy } from "./start-envoy.ts";

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { freePort, Supervisor } from "@fieldbook/harness";
+import { freePort, Supervisor } from "@fieldbook/processes";
 
 export interface Envoy {
   /** Send requests for cluster NAME to `${url}/NAME`. */

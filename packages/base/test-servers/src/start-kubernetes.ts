@@ -7,7 +7,7 @@ import { request } from "node:https";
 import type { RequestOptions } from "node:https";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { freePort, runProgram, Supervisor } from "@fieldbook/harness";
+import { freePort, runProgram, Supervisor } from "@fieldbook/processes";
 
 /** A Kubernetes control plane with no nodes. Pods are marked running right away, and the test sets their CPU usage. */
 export interface TestKubernetes {

@@ -4,9 +4,9 @@ import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import pg from "pg";
-import { Supervisor } from "@fieldbook/harness";
-import { initPostgres, launchPostgres } from "@fieldbook/harness/internal";
-import type { StartPostgresProgram } from "@fieldbook/harness/internal";
+import { Supervisor } from "@fieldbook/processes";
+import { initPostgres, launchPostgres } from "@fieldbook/processes/internal";
+import type { StartPostgresProgram } from "@fieldbook/processes/internal";
 
 /** A real PostgreSQL server dedicated to one test. */
 export interface TestPostgres {
@@ -42,7 +42,7 @@ export function readPostgresVersion(): string {
   return version.split(".").slice(0, 2).join(".");
 }
 
-const cacheDir = fileURLToPath(new URL("../../../node_modules/.cache", import.meta.url));
+const cacheDir = fileURLToPath(new URL("../../../../node_modules/.cache", import.meta.url));
 
 /** Copies in a child process, because a binary can't be executed while this process has it open for writing. */
 const copy = (from: string, to: string): unknown => execFileSync("cp", ["-RPp", from, to]);

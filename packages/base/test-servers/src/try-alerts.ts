@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { runProgram } from "@fieldbook/harness";
+import { runProgram } from "@fieldbook/processes";
 import { trial } from "./trial.ts";
 import type { Trial } from "./trial.ts";
 

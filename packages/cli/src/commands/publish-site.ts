@@ -37,7 +37,7 @@ export async function publishSite(edition: string | undefined, output: string, f
   const inputs = edition ? [edition] : [];
   assertReplaceable(output, inputs);
   assertWritable(output, force);
-  const { writeStaticSite } = await import("@fieldbook/export/internal");
+  const { writeStaticSite } = await import("@fieldbook/publish/internal");
   const { securityHeaders } = await import("@fieldbook/server/internal");
   await withFreshBuild(edition, (site) => {
     const copy = `${site}-static`;

@@ -11,7 +11,7 @@ import { installSkipped } from "./install-skipped.ts";
 import { publishSite, readPublicUrl, withFreshBuild } from "./publish-site.ts";
 
 /** Loaded on demand so that other commands don't import the browser driver. */
-const loadExport = () => import("@fieldbook/export");
+const loadExport = () => import("@fieldbook/publish");
 
 /** The output formats and their help text. */
 const kinds = {

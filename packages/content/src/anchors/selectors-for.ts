@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import { AnchorError, maxQuoteLength, toChapterSource } from "./anchor.ts";
 import type { Anchor, AnchorSelector } from "./anchor.ts";
 import { countCodePoints } from "./code-points.ts";

@@ -1,4 +1,4 @@
-import { findListItemLines, suggestNames, textSchema } from "@fieldbook/schema";
+import { findListItemLines, suggestNames, textSchema } from "@fieldbook/input";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join, posix } from "node:path";
 import * as v from "valibot";

@@ -1,4 +1,4 @@
-import { textSchema } from "@fieldbook/schema";
+import { textSchema } from "@fieldbook/input";
 import * as v from "valibot";
 import { keySchema, readYaml } from "../yaml-data.ts";
 

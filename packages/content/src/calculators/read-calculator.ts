@@ -1,5 +1,5 @@
-import { findLines, suggestNames, textSchema } from "@fieldbook/schema";
-import type { KeyPath } from "@fieldbook/schema";
+import { findLines, suggestNames, textSchema } from "@fieldbook/input";
+import type { KeyPath } from "@fieldbook/input";
 import type { Code } from "mdast";
 import * as v from "valibot";
 import { ContentError } from "../content-error.ts";

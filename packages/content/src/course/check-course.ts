@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { listLessonIds, toStepKey } from "./course-file.ts";

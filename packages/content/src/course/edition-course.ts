@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import { ContentError, findContentError } from "../content-error.ts";
 import { assertKnown, assertPrerequisites, assertTracks, assertUnique } from "./check-course.ts";
 import type { Catalog, CatalogEntry } from "./check-course.ts";

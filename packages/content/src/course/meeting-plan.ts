@@ -1,5 +1,5 @@
 /** The `meeting` setting, which chooses the questions on the leaders' page. */
-import { suggestNames, textSchema } from "@fieldbook/schema";
+import { suggestNames, textSchema } from "@fieldbook/input";
 import * as v from "valibot";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";

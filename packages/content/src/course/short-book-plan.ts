@@ -1,5 +1,5 @@
 /** The `shortBook` setting, which groups the core into parts, links each lesson to the next, and ends the book. */
-import { textSchema } from "@fieldbook/schema";
+import { textSchema } from "@fieldbook/input";
 import * as v from "valibot";
 import type { SourceLocation } from "../content-error.ts";
 import { keySchema } from "../yaml-data.ts";

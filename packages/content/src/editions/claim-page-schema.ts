@@ -1,4 +1,4 @@
-import { textSchema } from "@fieldbook/schema";
+import { textSchema } from "@fieldbook/input";
 import type { ClaimFigure, ClaimGuess, ClaimSlider, CurveShape } from "@fieldbook/lab";
 import * as v from "valibot";
 

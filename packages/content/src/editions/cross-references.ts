@@ -1,5 +1,5 @@
 /** The references between an edition and the handbook. Either side can change, so a broken one never stops the build. */
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import type { Nodes } from "mdast";
 import type { Block, Chapter } from "../chapter.ts";
 import { ContentError, findContentError } from "../content-error.ts";

@@ -1,5 +1,5 @@
-import { findLines, textSchema } from "@fieldbook/schema";
-import { aliasedObject } from "@fieldbook/schema/internal";
+import { findLines, textSchema } from "@fieldbook/input";
+import { aliasedObject } from "@fieldbook/input/internal";
 import * as v from "valibot";
 import type { SourceLocation } from "../content-error.ts";
 import { ContentError } from "../content-error.ts";

@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import type { Claim } from "@fieldbook/lab";
 import { recordBaseAnswers } from "../answers/answer-sections.ts";
 import type { BookDraft, DraftPage } from "../assemble/assemble-book.ts";

@@ -1,6 +1,6 @@
 /** An edition's `answers/SLUG.md` replaces the answer at `/answers/SLUG/`, with no entry in `edition.yaml`. */
 import { editDistance } from "@fieldbook/kernel";
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import type { RootContent } from "mdast";
 import { posix } from "node:path";
 import { visit } from "unist-util-visit";

@@ -1,5 +1,5 @@
 /** Resolves an entry of `blocks` against today's base. */
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import type { RootContent } from "mdast";
 import type { Block, Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";

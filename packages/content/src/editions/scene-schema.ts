@@ -1,4 +1,4 @@
-import { textSchema } from "@fieldbook/schema";
+import { textSchema } from "@fieldbook/input";
 import type { ClaimScene, ScenePicture } from "@fieldbook/lab/internal";
 import * as v from "valibot";
 import { guessSchema, numberSchema, sliderSchema, valueSchema } from "./claim-page-schema.ts";

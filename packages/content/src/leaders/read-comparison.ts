@@ -1,4 +1,4 @@
-import { textSchema } from "@fieldbook/schema";
+import { textSchema } from "@fieldbook/input";
 import type { Code } from "mdast";
 import * as v from "valibot";
 import { formulaSchema, readFormula } from "../calculators/read-formula.ts";

@@ -1,4 +1,4 @@
-import { suggestNames, textSchema } from "@fieldbook/schema";
+import { suggestNames, textSchema } from "@fieldbook/input";
 import type { Code } from "mdast";
 import * as v from "valibot";
 import { collectNames } from "../calculators/formula.ts";

@@ -1,4 +1,4 @@
-import { findListItemLines, suggestNames, textSchema } from "@fieldbook/schema";
+import { findListItemLines, suggestNames, textSchema } from "@fieldbook/input";
 import * as v from "valibot";
 import type { Chapter } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";

@@ -1,6 +1,6 @@
 /** An edition's directive can break without being edited, when the handbook changes the claim or file that it names. */
 import { fitParameters, ParameterError } from "@fieldbook/lab";
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import type { RootContent } from "mdast";
 import { collectNames } from "../calculators/formula.ts";
 import type { Formula } from "../calculators/formula.ts";

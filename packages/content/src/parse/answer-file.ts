@@ -1,5 +1,5 @@
 /** An answer is a file in `answers/`. Its blocks belong to the chapter that includes it with `::answer{id="…"}`. */
-import { textSchema } from "@fieldbook/schema";
+import { textSchema } from "@fieldbook/input";
 import { posix } from "node:path";
 import * as v from "valibot";
 import { answerTopics } from "../answers/topics.ts";

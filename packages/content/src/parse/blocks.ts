@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import type { Heading, RootContent } from "mdast";
 import { BlockIds, slugify } from "./block-ids.ts";
 import { isLinted, lintHeading, sourcesHeading } from "./book-lint.ts";

@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import type { Block, LensBlock } from "../chapter.ts";
 import { ContentError } from "../content-error.ts";
 import type { Override } from "../editions/override.ts";

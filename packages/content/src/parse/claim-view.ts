@@ -1,5 +1,5 @@
 import type { Claim } from "@fieldbook/lab";
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { readControls } from "./figure-controls.ts";

@@ -1,6 +1,6 @@
 import { fitParameters, ParameterError } from "@fieldbook/lab";
 import type { AnyValues, ParameterSpecs, ParameterValue } from "@fieldbook/lab";
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import { ContentError } from "../content-error.ts";
 import type { SourceLocation } from "../content-error.ts";
 import { typeset } from "./typography.ts";

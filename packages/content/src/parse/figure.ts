@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import sax from "sax";
 import { ContentError } from "../content-error.ts";
 

@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import type { Nodes, PhrasingContent, RootContent } from "mdast";
 import { SKIP, visit } from "unist-util-visit";
 import { ContentError } from "../content-error.ts";

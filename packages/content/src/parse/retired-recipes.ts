@@ -1,5 +1,5 @@
 /** The notices that take the place of recipes that the book no longer ships. */
-import { textSchema } from "@fieldbook/schema";
+import { textSchema } from "@fieldbook/input";
 import { posix } from "node:path";
 import * as v from "valibot";
 import { chapterUrl } from "../chapter.ts";

@@ -1,4 +1,4 @@
-import { findLines, textSchema } from "@fieldbook/schema";
+import { findLines, textSchema } from "@fieldbook/input";
 import type { Evidence } from "@fieldbook/lab";
 import type { Code } from "mdast";
 import * as v from "valibot";

@@ -50,7 +50,7 @@ export { computeBarLengths as countBars } from "../parse/two-bars.ts";
 export { addReviews as enterReviews } from "../lifecycle/add-reviews.ts";
 
 /** @deprecated Use `suggestNames`. */
-export { suggestNames as offerNames } from "@fieldbook/schema";
+export { suggestNames as offerNames } from "@fieldbook/input";
 
 /** @deprecated Use `collectReviewFacts`. */
 export { collectReviewFacts as reviewFacts } from "../lifecycle/review-status.ts";

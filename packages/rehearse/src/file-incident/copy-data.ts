@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import type { Servers } from "../shop/servers.ts";
-import { postgresPaths } from "../shop/shop.ts";
+import type { Servers } from "../postgres-stack/servers.ts";
+import { postgresPaths } from "../postgres-stack/shop.ts";
 
 const copyDir = "/run/db1-copy";
 const settings = `${postgresPaths}\nexport PGUSER=postgres PGDATABASE=shop`;

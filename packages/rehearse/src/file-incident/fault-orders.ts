@@ -1,11 +1,11 @@
 // Separates the orders that the fault damaged from the ones that the player did.
 import { pluralize } from "@fieldbook/kernel/internal";
 import type { Check } from "../incident.ts";
-import { checkNothingLost, compareOrders, customerRef } from "../shop/checks.ts";
-import type { OrderComparison } from "../shop/checks.ts";
-import { markMaybeByFault } from "../shop/expect-none.ts";
-import { describeOrder } from "../shop/shop.ts";
-import type { Shop } from "../shop/shop.ts";
+import { checkNothingLost, compareOrders, customerRef } from "../postgres-stack/checks.ts";
+import type { OrderComparison } from "../postgres-stack/checks.ts";
+import { markMaybeByFault } from "../postgres-stack/expect-none.ts";
+import { describeOrder } from "../postgres-stack/shop.ts";
+import type { Shop } from "../postgres-stack/shop.ts";
 
 /** The orders at one moment, as `describeOrder` prints them. */
 export interface Orders {

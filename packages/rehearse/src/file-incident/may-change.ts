@@ -1,7 +1,7 @@
 // The objects that an incident's file lets a fix change.
-import type { Allowance } from "../shop/rules/allowances.ts";
-import type { Change } from "../shop/rules/facts.ts";
-import type { Servers } from "../shop/servers.ts";
+import type { Allowance } from "../postgres-stack/rules/allowances.ts";
+import type { Change } from "../postgres-stack/rules/facts.ts";
+import type { Servers } from "../postgres-stack/servers.ts";
 
 /**
  * Whether a fact's subject mentions a name. `orders.id` matches "the default for column orders.id", and `orders`

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { listMissingPackages } from "../sandbox/programs.ts";
 import { Sandbox } from "../sandbox/sandbox.ts";
-import { Shop } from "../shop/shop.ts";
+import { Shop } from "../postgres-stack/shop.ts";
 import { judgeCheck } from "./author-check.ts";
 import { requireBlock, runBlock } from "./run-script.ts";
 import type { Block } from "./run-script.ts";

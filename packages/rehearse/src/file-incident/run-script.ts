@@ -5,7 +5,7 @@ import { toPrintable } from "@fieldbook/kernel/printable";
 import { readFileSync } from "node:fs";
 import { quote, writeFile } from "../sandbox/quote.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
-import { postgresPaths } from "../shop/shop.ts";
+import { postgresPaths } from "../postgres-stack/shop.ts";
 import { addProbes } from "./watch-check.ts";
 
 export interface Block extends IncidentScript {

@@ -1,13 +1,18 @@
 import type { Check, Choices, Incident } from "../incident.ts";
 import { fireTimer } from "../sandbox/hosts.ts";
 import { writeFile } from "../sandbox/quote.ts";
-import { checkNothingLost, checkService, readOrders } from "../shop/checks.ts";
-import { checkMonthEnd, listMonthEndEvents, openTransaction, startMonthEnd } from "../shop/open-transactions.ts";
-import { restrictsRole } from "../shop/rules/allowances.ts";
-import type { Allowance } from "../shop/rules/allowances.ts";
-import { withBaseline } from "../shop/rules/baseline.ts";
-import { formatShopSettings, Shop } from "../shop/shop.ts";
-import { addTraffic } from "../shop/traffic.ts";
+import { checkNothingLost, checkService, readOrders } from "../postgres-stack/checks.ts";
+import {
+  checkMonthEnd,
+  listMonthEndEvents,
+  openTransaction,
+  startMonthEnd,
+} from "../postgres-stack/open-transactions.ts";
+import { restrictsRole } from "../postgres-stack/rules/allowances.ts";
+import type { Allowance } from "../postgres-stack/rules/allowances.ts";
+import { withBaseline } from "../postgres-stack/rules/baseline.ts";
+import { formatShopSettings, Shop } from "../postgres-stack/shop.ts";
+import { addTraffic } from "../postgres-stack/traffic.ts";
 import { teaching } from "../teaching/blocked-table.ts";
 
 const options = { hosts: ["db1"], standbys: [], archives: false };

@@ -1,4 +1,4 @@
-import { waitFor } from "@fieldbook/harness";
+import { waitFor } from "@fieldbook/processes";
 import { readFileSync } from "node:fs";
 import { checkService } from "../check-service.ts";
 import { Client } from "../client.ts";

@@ -1,21 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Choices, Incident } from "../incident.ts";
 import { loseHost, onHost } from "../sandbox/hosts.ts";
-import { withBaseline } from "../shop/rules/baseline.ts";
-import { checkDamage } from "../store/check-damage.ts";
-import { checkEarlyStop, checkRecovery } from "../store/check-recovery.ts";
+import { withBaseline } from "../postgres-stack/rules/baseline.ts";
+import { checkDamage } from "../web-stack/check-damage.ts";
+import { checkEarlyStop, checkRecovery } from "../web-stack/check-recovery.ts";
 import {
   hasBadRelease,
   hasBadReleaseOrData,
   hasBadShippingRates,
   hasOverload,
   hasTooFewServers,
-} from "../store/find-fault.ts";
-import { stallSeconds } from "../store/numbers.ts";
-import { addRelease, breakCoupons, writeJsonPoints } from "../store/releases.ts";
-import type { Edit } from "../store/releases.ts";
-import { describeSetupChanges, readSetup } from "../store/setup.ts";
-import { Store, storeLayout } from "../store/store.ts";
+} from "../web-stack/find-fault.ts";
+import { stallSeconds } from "../web-stack/numbers.ts";
+import { addRelease, breakCoupons, writeJsonPoints } from "../web-stack/releases.ts";
+import type { Edit } from "../web-stack/releases.ts";
+import { describeSetupChanges, readSetup } from "../web-stack/setup.ts";
+import { Store, storeLayout } from "../web-stack/store.ts";
 import { teaching } from "../teaching/checkout.ts";
 
 interface Fault {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { failure, listNames, indexProblemsByName } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
-import { classifyChange, createChange, createShop, orders, selectOrders } from "../shop/shop.fixture.ts";
+import { classifyChange, createChange, createShop, orders, selectOrders } from "../postgres-stack/shop.fixture.ts";
 import { connections } from "./connections.ts";
 
 const countSessions = "pgrep -ax postgres";

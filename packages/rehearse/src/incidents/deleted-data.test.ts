@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { failure, listNames, indexProblemsByName, timedOutCommand } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
-import { DeletedOrders } from "../shop/deleted-orders.ts";
-import { createShop, orders, selectOrders } from "../shop/shop.fixture.ts";
-import type { ShopState } from "../shop/shop.fixture.ts";
+import { DeletedOrders } from "../postgres-stack/deleted-orders.ts";
+import { createShop, orders, selectOrders } from "../postgres-stack/shop.fixture.ts";
+import type { ShopState } from "../postgres-stack/shop.fixture.ts";
 import { deletedData } from "./deleted-data.ts";
 
 const [deleted, second, third] = orders;

@@ -1,11 +1,11 @@
 import { whenPrinted } from "../incident.ts";
 import type { Choices, Incident } from "../incident.ts";
 import { addJob, fireTimer } from "../sandbox/hosts.ts";
-import { checkService } from "../shop/checks.ts";
-import { DeletedOrders } from "../shop/deleted-orders.ts";
-import { withBaseline } from "../shop/rules/baseline.ts";
-import { formatShopSettings, Shop } from "../shop/shop.ts";
-import { addTraffic } from "../shop/traffic.ts";
+import { checkService } from "../postgres-stack/checks.ts";
+import { DeletedOrders } from "../postgres-stack/deleted-orders.ts";
+import { withBaseline } from "../postgres-stack/rules/baseline.ts";
+import { formatShopSettings, Shop } from "../postgres-stack/shop.ts";
+import { addTraffic } from "../postgres-stack/traffic.ts";
 import { teaching } from "../teaching/deleted-data.ts";
 
 const options = { hosts: ["db1", "spare"], standbys: [], archives: true };

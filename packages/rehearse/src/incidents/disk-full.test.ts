@@ -10,8 +10,8 @@ import {
   selectOrders,
   selectRole,
   selectWalPosition,
-} from "../shop/shop.fixture.ts";
-import type { ShopState } from "../shop/shop.fixture.ts";
+} from "../postgres-stack/shop.fixture.ts";
+import type { ShopState } from "../postgres-stack/shop.fixture.ts";
 import { diskFull } from "./disk-full.ts";
 
 const df = "df --output=pcent";

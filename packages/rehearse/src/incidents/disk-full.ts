@@ -12,15 +12,15 @@ import {
   readServedOrders,
   restartEverything,
   unknownReplication,
-} from "../shop/checks.ts";
-import { expectNone } from "../shop/expect-none.ts";
-import { readRole } from "../shop/servers.ts";
-import { changesTopology } from "../shop/rules/allowances.ts";
-import type { Allowance } from "../shop/rules/allowances.ts";
-import { withBaseline } from "../shop/rules/baseline.ts";
-import { describeRowDamage } from "../shop/rules/rows.ts";
-import { formatShopSettings, Shop } from "../shop/shop.ts";
-import { addTraffic } from "../shop/traffic.ts";
+} from "../postgres-stack/checks.ts";
+import { expectNone } from "../postgres-stack/expect-none.ts";
+import { readRole } from "../postgres-stack/servers.ts";
+import { changesTopology } from "../postgres-stack/rules/allowances.ts";
+import type { Allowance } from "../postgres-stack/rules/allowances.ts";
+import { withBaseline } from "../postgres-stack/rules/baseline.ts";
+import { describeRowDamage } from "../postgres-stack/rules/rows.ts";
+import { formatShopSettings, Shop } from "../postgres-stack/shop.ts";
+import { addTraffic } from "../postgres-stack/traffic.ts";
 import {
   checkArchiving,
   checkFeed,
@@ -28,7 +28,7 @@ import {
   checkStandbysKept,
   checkWalKept,
   readWalPosition,
-} from "../shop/wal-checks.ts";
+} from "../postgres-stack/wal-checks.ts";
 import { teaching } from "../teaching/disk-full.ts";
 
 interface System {

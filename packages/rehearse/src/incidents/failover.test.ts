@@ -12,7 +12,7 @@ import {
   peekFeed,
   selectOrders,
   selectRole,
-} from "../shop/shop.fixture.ts";
+} from "../postgres-stack/shop.fixture.ts";
 import { findSeed } from "../testing/control.ts";
 import { failover } from "./failover.ts";
 

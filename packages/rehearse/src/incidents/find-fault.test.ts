@@ -5,7 +5,7 @@ import { failure } from "../grade.fixture.ts";
 import type { Replies } from "../grade.fixture.ts";
 import type { AnyIncident } from "../incident.ts";
 import { getComplication } from "../rehearsal.ts";
-import { createShop } from "../shop/shop.fixture.ts";
+import { createShop } from "../postgres-stack/shop.fixture.ts";
 import { connections } from "./connections.ts";
 import { diskFull } from "./disk-full.ts";
 import { etcdQuorum } from "./etcd-quorum.ts";

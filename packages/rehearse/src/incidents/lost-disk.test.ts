@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { failure, listNames, indexProblemsByName, timedOutCommand } from "../grade.fixture.ts";
 import type { Problems, Replies } from "../grade.fixture.ts";
-import { LostOrders } from "../shop/lost-orders.ts";
+import { LostOrders } from "../postgres-stack/lost-orders.ts";
 import {
   classifyChange,
   createChange,
@@ -11,7 +11,7 @@ import {
   peekFeed,
   selectOrders,
   selectRole,
-} from "../shop/shop.fixture.ts";
+} from "../postgres-stack/shop.fixture.ts";
 import { lostDisk } from "./lost-disk.ts";
 
 const listBackup = "find /srv/backups";

@@ -7,14 +7,14 @@ import {
   checkService,
   restartEverything,
   unknownReplication,
-} from "../shop/checks.ts";
-import { LostOrders } from "../shop/lost-orders.ts";
-import { changesTopology, isHarmless, isSetting, isSlot } from "../shop/rules/allowances.ts";
-import type { Allowance } from "../shop/rules/allowances.ts";
-import { withBaseline } from "../shop/rules/baseline.ts";
-import { formatShopSettings, Shop } from "../shop/shop.ts";
-import { addTraffic } from "../shop/traffic.ts";
-import { checkArchiving } from "../shop/wal-checks.ts";
+} from "../postgres-stack/checks.ts";
+import { LostOrders } from "../postgres-stack/lost-orders.ts";
+import { changesTopology, isHarmless, isSetting, isSlot } from "../postgres-stack/rules/allowances.ts";
+import type { Allowance } from "../postgres-stack/rules/allowances.ts";
+import { withBaseline } from "../postgres-stack/rules/baseline.ts";
+import { formatShopSettings, Shop } from "../postgres-stack/shop.ts";
+import { addTraffic } from "../postgres-stack/traffic.ts";
+import { checkArchiving } from "../postgres-stack/wal-checks.ts";
 import { teaching } from "../teaching/lost-disk.ts";
 
 const options = { hosts: ["db1", "db2", "spare", "db3"], standbys: ["db2"], archives: true };

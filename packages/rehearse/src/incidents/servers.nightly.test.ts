@@ -5,7 +5,7 @@ import type { Incident } from "../incident.ts";
 import { onHost } from "../sandbox/hosts.ts";
 import { listMissingPackages } from "../sandbox/programs.ts";
 import { Rehearsal } from "../rehearsal.ts";
-import { getRef } from "../shop/shop.ts";
+import { getRef } from "../postgres-stack/shop.ts";
 import { blockedTable } from "./blocked-table.ts";
 import { certificate } from "./certificate.ts";
 import { connections } from "./connections.ts";

@@ -1,5 +1,5 @@
 // The checks that the PostgreSQL incidents share.
-import { waitFor, WaitTimeoutError } from "@fieldbook/harness";
+import { waitFor, WaitTimeoutError } from "@fieldbook/processes";
 import type { Check } from "../incident.ts";
 import { rebootHosts } from "../sandbox/hosts.ts";
 import { readRole } from "./servers.ts";

@@ -1,5 +1,5 @@
 // The system that the PostgreSQL incidents break: a primary, its standbys, a pooler, and a client that places orders.
-import { waitFor, WaitTimeoutError } from "@fieldbook/harness";
+import { waitFor, WaitTimeoutError } from "@fieldbook/processes";
 import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { Client } from "../client.ts";

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, it } from "vitest";
 import { buildDebrief, createFileIncident, formatBriefing, formatGrade, loadIncident } from "../index.ts";
-import type { Shop } from "../shop/shop.ts";
+import type { Shop } from "../postgres-stack/shop.ts";
 
 // A program can build this itself, and a detached rehearsal that 0.9.0 started sends it along with the grade.
 const file = {

@@ -1,4 +1,4 @@
-import { normalDay, peakRate } from "../store/numbers.ts";
+import { normalDay, peakRate } from "../web-stack/numbers.ts";
 import { sharedLessons } from "./postgres.ts";
 import type { Teaching } from "./teaching.ts";
 

@@ -1,6 +1,6 @@
 import type { Check } from "../incident.ts";
-import { expectNone } from "../shop/expect-none.ts";
-import { runQuery } from "../shop/shop.ts";
+import { expectNone } from "../postgres-stack/expect-none.ts";
+import { runQuery } from "../postgres-stack/shop.ts";
 import { listChargeProblems, listOrderProblems } from "./ledger.ts";
 import type { ConfirmedOrder, SavedOrder } from "./ledger.ts";
 import { normalDay } from "./numbers.ts";

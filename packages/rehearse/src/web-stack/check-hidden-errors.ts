@@ -1,8 +1,8 @@
 // Catches a fix that serves every customer, but only by hiding an error.
 import type { Check } from "../incident.ts";
 import { quote } from "../sandbox/quote.ts";
-import { expectNone } from "../shop/expect-none.ts";
-import { runQuery } from "../shop/shop.ts";
+import { expectNone } from "../postgres-stack/expect-none.ts";
+import { runQuery } from "../postgres-stack/shop.ts";
 import { normalDay } from "./numbers.ts";
 import { webHosts } from "./store.ts";
 import type { Store } from "./store.ts";

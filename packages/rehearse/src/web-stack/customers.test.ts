@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { expect, it } from "vitest";
-import { listNewErrors } from "../shop/rules/new-errors.ts";
+import { listNewErrors } from "../postgres-stack/rules/new-errors.ts";
 import { Recorder } from "../timeline/recorder.ts";
 import { Customers } from "./customers.ts";
 

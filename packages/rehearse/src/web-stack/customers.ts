@@ -1,5 +1,5 @@
 import { EventEmitter } from "node:events";
-import { parseError } from "../shop/rules/new-errors.ts";
+import { parseError } from "../postgres-stack/rules/new-errors.ts";
 import { hasFailed, readClock } from "../timeline/requests.ts";
 import type { ClientRequest, RequestEvents, RequestSource } from "../timeline/requests.ts";
 import type { Attempt, World } from "./world.ts";

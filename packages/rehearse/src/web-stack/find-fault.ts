@@ -1,5 +1,5 @@
 // Looks for each complication's cause in the code and config that the pool's servers have.
-import { runQuery } from "../shop/shop.ts";
+import { runQuery } from "../postgres-stack/shop.ts";
 import { listPool, readCode, readConfig, readSetup } from "./setup.ts";
 import type { Setup } from "./setup.ts";
 import type { Store } from "./store.ts";

@@ -2,10 +2,10 @@
 import assert from "node:assert";
 import { writeFile } from "../sandbox/quote.ts";
 import type { Layout, Sandbox } from "../sandbox/sandbox.ts";
-import { Baseline } from "../shop/rules/baseline.ts";
-import type { TableUse } from "../shop/rules/table-use.ts";
-import type { Servers } from "../shop/servers.ts";
-import { runQuery } from "../shop/shop.ts";
+import { Baseline } from "../postgres-stack/rules/baseline.ts";
+import type { TableUse } from "../postgres-stack/rules/table-use.ts";
+import type { Servers } from "../postgres-stack/servers.ts";
+import { runQuery } from "../postgres-stack/shop.ts";
 import { Customers } from "./customers.ts";
 import { readScript } from "./files.ts";
 import { Ledger } from "./ledger.ts";

@@ -1,5 +1,5 @@
-import { Supervisor } from "@fieldbook/harness";
-import { freePort } from "@fieldbook/trials";
+import { Supervisor } from "@fieldbook/processes";
+import { freePort } from "@fieldbook/test-servers";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 

@@ -1,4 +1,4 @@
-import { describeMissingTool } from "@fieldbook/trials";
+import { describeMissingTool } from "@fieldbook/test-servers";
 import { sql } from "kysely";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";

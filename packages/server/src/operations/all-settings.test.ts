@@ -47,7 +47,10 @@ describe("the settings", () => {
 
   it("allow every name that a manual shows", () => {
     const cwd = resolveRepoPath("");
-    const manuals = globSync(["README.md", "CONTRIBUTING.md", "{bench,packages/*}/README.md", "docs/**/*.md"], { cwd });
+    const manuals = globSync(
+      ["README.md", "CONTRIBUTING.md", "{bench,packages/*,packages/*/*}/README.md", "docs/**/*.md"],
+      { cwd },
+    );
     const shown = new Set(manuals.flatMap((path) => read(path).match(/\bFIELDBOOK_[A-Z_]*[A-Z]\b/g) ?? []));
     expect(shown).toContain("FIELDBOOK_TEST_DATABASE_URL");
     for (const name of shown) assertKnownSettings({ [name]: "1" });

@@ -1,4 +1,4 @@
-import { siteBuildCommand } from "@fieldbook/lab/installation";
+import { siteBuildCommand } from "@fieldbook/installation";
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import * as v from "valibot";

@@ -1,4 +1,4 @@
-import { release } from "@fieldbook/lab/release";
+import { release } from "@fieldbook/installation/release";
 import type { Context } from "hono";
 import { formatFailedSignIns } from "../accounts/failed-sign-ins.ts";
 import type { Store } from "../data/store.ts";

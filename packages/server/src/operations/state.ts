@@ -1,4 +1,4 @@
-import { release } from "@fieldbook/lab/release";
+import { release } from "@fieldbook/installation/release";
 import type { AnchorState } from "@fieldbook/content/anchors";
 import { sql } from "kysely";
 import { verifyAudit } from "../accounts/audit-log.ts";

@@ -1,4 +1,4 @@
-import { release } from "@fieldbook/lab/release";
+import { release } from "@fieldbook/installation/release";
 import type { Span, Tracer } from "@opentelemetry/api";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { SettingsError } from "../settings.ts";

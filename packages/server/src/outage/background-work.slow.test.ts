@@ -1,6 +1,6 @@
 /** Takes PostgreSQL away during each thing that the server does in the background. */
-import { TcpProxy } from "@fieldbook/harness";
-import type { Direction } from "@fieldbook/harness";
+import { TcpProxy } from "@fieldbook/processes";
+import type { Direction } from "@fieldbook/processes";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";

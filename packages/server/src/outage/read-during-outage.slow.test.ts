@@ -1,4 +1,4 @@
-import { TcpProxy } from "@fieldbook/harness";
+import { TcpProxy } from "@fieldbook/processes";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { get } from "node:http";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
-import { msPerDay, startOfDay, formatDate } from "@fieldbook/operate";
-import type { ItemResult, Timestamp } from "@fieldbook/operate";
+import { msPerDay, startOfDay, formatDate } from "@fieldbook/assess";
+import type { ItemResult, Timestamp } from "@fieldbook/assess";
 import { expiryWarningDays } from "./service-directory.ts";
 import type { ServicesSnapshot } from "./service-directory.ts";
 import { formatReason, describeNextStep, summarizeService } from "./service-summary.ts";

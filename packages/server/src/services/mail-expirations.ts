@@ -1,4 +1,4 @@
-import { msPerDay, formatDate } from "@fieldbook/operate";
+import { msPerDay, formatDate } from "@fieldbook/assess";
 import type { Kysely } from "kysely";
 import type { Tables } from "../data/schema.ts";
 import type { Store } from "../data/store.ts";

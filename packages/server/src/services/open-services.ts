@@ -1,5 +1,5 @@
 import { suggestNames } from "@fieldbook/content";
-import { declarationFile } from "@fieldbook/operate";
+import { declarationFile } from "@fieldbook/assess";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Actor } from "../accounts/actor.ts";

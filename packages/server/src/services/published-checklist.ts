@@ -1,6 +1,6 @@
-import { siteBuildCommand } from "@fieldbook/lab/installation";
-import { readItems } from "@fieldbook/operate";
-import type { Handbook, Item } from "@fieldbook/operate";
+import { siteBuildCommand } from "@fieldbook/installation";
+import { readItems } from "@fieldbook/assess";
+import type { Handbook, Item } from "@fieldbook/assess";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as v from "valibot";

@@ -1,7 +1,7 @@
 import { FileError } from "@fieldbook/kernel";
-import { readReadinessDir } from "@fieldbook/operate";
-import type { Timestamp, ReadinessDir } from "@fieldbook/operate";
-import { mayRunRenderer } from "@fieldbook/operate/internal";
+import { readReadinessDir } from "@fieldbook/assess";
+import type { Timestamp, ReadinessDir } from "@fieldbook/assess";
+import { mayRunRenderer } from "@fieldbook/assess/internal";
 import { once } from "node:events";
 import { dirname } from "node:path";
 import { Worker } from "node:worker_threads";

@@ -1,5 +1,5 @@
-import { startOfDay, formatDate } from "@fieldbook/operate";
-import type { ItemResult } from "@fieldbook/operate";
+import { startOfDay, formatDate } from "@fieldbook/assess";
+import type { ItemResult } from "@fieldbook/assess";
 import { localUser } from "../accounts/actor.ts";
 import type { Actor } from "../accounts/actor.ts";
 import { markup } from "../threads/pages/html.ts";

@@ -1,4 +1,4 @@
-import { formatDate } from "@fieldbook/operate";
+import { formatDate } from "@fieldbook/assess";
 import * as v from "valibot";
 import { route } from "../api/route.ts";
 import type { Route } from "../api/route.ts";

@@ -1,5 +1,5 @@
-import { checkServices, readRecords, formatDate } from "@fieldbook/operate";
-import type { Timestamp, ServiceReport } from "@fieldbook/operate";
+import { checkServices, readRecords, formatDate } from "@fieldbook/assess";
+import type { Timestamp, ServiceReport } from "@fieldbook/assess";
 import { existsSync, globSync, readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { PublishedChecklist } from "./published-checklist.ts";

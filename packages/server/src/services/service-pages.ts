@@ -1,5 +1,5 @@
-import { losses, formatCount, formatDate } from "@fieldbook/operate";
-import type { ItemResult, Loss } from "@fieldbook/operate";
+import { losses, formatCount, formatDate } from "@fieldbook/assess";
+import type { ItemResult, Loss } from "@fieldbook/assess";
 import { markup } from "../threads/pages/html.ts";
 import type { Html } from "../threads/pages/html.ts";
 import type { ServicesSnapshot } from "./service-directory.ts";

@@ -1,7 +1,7 @@
 import { capitalize } from "@fieldbook/kernel/internal";
-import { listExpiringItems, listMissingEvidence, formatDate } from "@fieldbook/operate";
-import type { ItemResult, Loss, Result, ServiceReport } from "@fieldbook/operate";
-import { decideReadiness } from "@fieldbook/operate/internal";
+import { listExpiringItems, listMissingEvidence, formatDate } from "@fieldbook/assess";
+import type { ItemResult, Loss, Result, ServiceReport } from "@fieldbook/assess";
+import { decideReadiness } from "@fieldbook/assess/internal";
 import { expiryWarningDays } from "./service-directory.ts";
 import type { ServicesSnapshot } from "./service-directory.ts";
 

@@ -1,6 +1,6 @@
 import { FileError } from "@fieldbook/kernel";
-import { parseTimestamp, readRecords, startOfDay, formatDate } from "@fieldbook/operate";
-import type { Timestamp, ServiceReport } from "@fieldbook/operate";
+import { parseTimestamp, readRecords, startOfDay, formatDate } from "@fieldbook/assess";
+import type { Timestamp, ServiceReport } from "@fieldbook/assess";
 import { ThreadError } from "../threads/thread-error.ts";
 import { formatRecords } from "./service-reviews.ts";
 import type { NewServiceReview, ReviewedItem } from "./service-reviews.ts";

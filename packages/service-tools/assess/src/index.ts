@@ -2,7 +2,7 @@
  * Assesses your own services from their files: readiness, delivery metrics, SLO backtests, and recorded traffic.
  *
  * @example
- * import { readDeployments, readRows } from "@fieldbook/operate";
+ * import { readDeployments, readRows } from "@fieldbook/assess";
  *
  * const text = '{"at": "2026-12-03T14:05:00Z", "commit": "3f2a91c"}';
  * const { deployments, problems } = readDeployments(readRows(text, "deploys.jsonl"), () => 0); // no UTC offset

@@ -1,7 +1,7 @@
 import { accessSync, constants, realpathSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { delimiter, dirname, join, resolve } from "node:path";
-import { runProgram } from "@fieldbook/harness";
+import { runProgram } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 import type { Product } from "./product.ts";
 import type { Installation } from "./sandbox.ts";

@@ -1,4 +1,4 @@
-import { importBundled } from "@fieldbook/lab/installation";
+import { importBundled } from "@fieldbook/installation";
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { chownSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { isLoopback, listSockets, Supervisor, TcpProxy, waitFor } from "@fieldbook/harness";
-import type { ProxyOptions, StartOptions, SupervisedProcess } from "@fieldbook/harness";
+import { isLoopback, listSockets, Supervisor, TcpProxy, waitFor } from "@fieldbook/processes";
+import type { ProxyOptions, StartOptions, SupervisedProcess } from "@fieldbook/processes";
 import type { Target } from "./target.ts";
 
 type Check<Value> = () => Promise<Value | false | undefined>;

@@ -1,5 +1,5 @@
 import { userInfo } from "node:os";
-import { isLoopback } from "@fieldbook/harness";
+import { isLoopback } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 import { parseTls, readOptions, requiresChannelBinding } from "./url-options.ts";
 import type { TlsOptions } from "./url-options.ts";

@@ -1,5 +1,5 @@
-import { decodeCall } from "@fieldbook/harness/traffic";
-import type { DecodedCall } from "@fieldbook/harness/traffic";
+import { decodeCall } from "@fieldbook/processes/traffic";
+import type { DecodedCall } from "@fieldbook/processes/traffic";
 import { expect, it } from "vitest";
 import { CallLog, writesTo } from "./calls.ts";
 

@@ -1,5 +1,5 @@
 // Identifies the service's outgoing calls by their contents, so that a trap finds its call in any run.
-import type { DecodedCall } from "@fieldbook/harness/traffic";
+import type { DecodedCall } from "@fieldbook/processes/traffic";
 import { decodeBytes } from "./data/bytes.ts";
 import { tableOfKey } from "./data/effects.ts";
 

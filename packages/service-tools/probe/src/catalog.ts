@@ -1,6 +1,6 @@
 // Follows a write through partitions, views, triggers, routines, and cascades to the tables whose rows it may change.
-import { blankQuoted, listCallees, listTargets, splitStatements } from "@fieldbook/harness/traffic";
-import type { Dialect } from "@fieldbook/harness/traffic";
+import { blankQuoted, listCallees, listTargets, splitStatements } from "@fieldbook/processes/traffic";
+import type { Dialect } from "@fieldbook/processes/traffic";
 import type { Call } from "./calls.ts";
 
 /** One consequence of using a name. Names have no schema. */

@@ -1,4 +1,4 @@
-import { isErrorBody } from "@fieldbook/harness/traffic";
+import { isErrorBody } from "@fieldbook/processes/traffic";
 import { selectText } from "./requests/references.ts";
 import type { Response, Step } from "./types.ts";
 

@@ -66,7 +66,7 @@ describe("the search", () => {
 
   it("links to chapters that exist", () => {
     for (const chapter of Object.values(chapters)) {
-      expect(readFileSync(new URL(`../../../book/${chapter}.md`, import.meta.url), "utf8")).not.toBe("");
+      expect(readFileSync(new URL(`../../../../book/${chapter}.md`, import.meta.url), "utf8")).not.toBe("");
     }
   });
 });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { hasProgram, run } from "./programs.fixture.ts";
 
-const docs = join(import.meta.dirname, "../../../docs");
+const docs = join(import.meta.dirname, "../../../../docs");
 const runSample = (name: string, version: string, node = process.execPath) =>
   run(node, [join(docs, `examples/sim/${name}.test.mjs`)], { SHOP: version });
 

@@ -6,7 +6,7 @@ import { models } from "./models/models.ts";
 import type { ModelName } from "./models/models.ts";
 import { readHistory } from "./read/read-history.ts";
 
-const dir = new URL("../../../../shared/histories/", import.meta.url);
+const dir = new URL("../../../../../shared/histories/", import.meta.url);
 const manifest = new URL("MANIFEST.tsv", dir);
 const hasManifest = existsSync(manifest);
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import type { Drill, StoredOutcomes } from "./index.ts";
 import { readDrill } from "./index.ts";
 
-export const bookUrl = new URL("../../../book/", import.meta.url);
+export const bookUrl = new URL("../../../../book/", import.meta.url);
 const read = (name: string): string => readFileSync(new URL(`drills/${name}`, bookUrl), "utf8");
 
 /** The handbook's drills, with their stored outcomes. */

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { createDrillFileReader } from "./drill-file.ts";
 import { readDrill } from "./index.ts";
 
-const root = new URL("../../../", import.meta.url);
+const root = new URL("../../../../", import.meta.url);
 const readText = (path: string): string => readFileSync(fileURLToPath(new URL(path, root)), "utf8");
 
 describe("the drills manual", () => {

@@ -175,5 +175,7 @@ export const findLesson = (system: string): Lesson | undefined =>
 export function findPurpose(system: string): SystemPurpose {
   const purpose = purposes.find(({ lesson }) => lesson.system === system);
   if (purpose !== undefined) return purpose;
-  throw new UserError(`The system "${system}" has no lesson. Add one to the list in packages/systems/src/lessons.ts.`);
+  throw new UserError(
+    `The system "${system}" has no lesson. Add one to the list in packages/simulation/systems/src/lessons.ts.`,
+  );
 }

@@ -26,7 +26,7 @@ import { findSystem, systems } from "./systems.ts";
  * Node state is omitted, so a protocol can be refactored or drop a config option. If you deliberately change a protocol,
  * its workload, its faults, or the engine, regenerate that system's events:
  *
- *     npx vitest run packages/systems/src/pinned-events.nightly.test.ts -t raft -u
+ *     npx vitest run packages/simulation/systems/src/pinned-events.nightly.test.ts -t raft -u
  */
 const seeds = 20;
 

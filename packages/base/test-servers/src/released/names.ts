@@ -1,5 +1,5 @@
 /** @deprecated Use `ProgramResult`. */
-export type { ProgramResult as Ended } from "@fieldbook/harness";
+export type { ProgramResult as Ended } from "@fieldbook/processes";
 
 /** @deprecated Use `TrialFinding`. */
 export type { TrialFinding as Finding } from "../trial.ts";

@@ -53,7 +53,7 @@ it("rejects another campaign's checkpoint", async () => {
 });
 
 it("runs an experiment that a file exports, and says which options need a system", async () => {
-  const file = fileURLToPath(new URL("../../../../exercises/code/retry-policy/starter.ts", import.meta.url));
+  const file = fileURLToPath(new URL("../../../../simulation/exercises/code/retry-policy/starter.ts", import.meta.url));
   const { code, out } = await runCampaign(file, "--runs", "10");
   expect(code).toBe(1);
   expect(out).toMatch(/violated in \d of 10 runs\n {2}Seed 3: .*the success rate is \d+%\./);

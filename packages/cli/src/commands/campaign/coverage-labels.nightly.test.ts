@@ -5,7 +5,7 @@ import { runFieldbook } from "../../fieldbook.fixture.ts";
 import { coverageLabels } from "./coverage-labels.ts";
 
 it("only has display text for labels that a protocol uses", () => {
-  const files = globSync(join(import.meta.dirname, "../../../../systems/src/**/*.ts"));
+  const files = globSync(join(import.meta.dirname, "../../../../simulation/systems/src/**/*.ts"));
   const source = files.map((file) => readFileSync(file, "utf8")).join("\n");
   expect([...coverageLabels.keys()].filter((label) => !source.includes(`"${label}"`))).toEqual([]);
 });

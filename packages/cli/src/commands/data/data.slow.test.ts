@@ -14,7 +14,7 @@ import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it, vi } from "vitest";
 import { openFieldbookStore } from "@fieldbook/server";
 import { startThread } from "@fieldbook/server/testing";
-import { startPostgres } from "@fieldbook/trials";
+import { startPostgres } from "@fieldbook/test-servers";
 import { runFieldbookWith, useTempDir } from "../../fieldbook.fixture.ts";
 
 const { dir: scratch } = useTempDir();

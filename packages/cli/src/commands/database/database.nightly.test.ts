@@ -1,7 +1,7 @@
 import type { Report } from "@fieldbook/databases/report";
-import { waitFor } from "@fieldbook/harness";
-import { connect, startPostgres } from "@fieldbook/trials";
-import type { TestPostgres } from "@fieldbook/trials";
+import { waitFor } from "@fieldbook/processes";
+import { connect, startPostgres } from "@fieldbook/test-servers";
+import type { TestPostgres } from "@fieldbook/test-servers";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, readFileSync } from "node:fs";

@@ -2,7 +2,7 @@ import { bookDir } from "@fieldbook/book/folder";
 import { findInstallation, loadProducts } from "@fieldbook/databases";
 import { getCellId, recheck, listSettings, countOperations } from "@fieldbook/databases/report";
 import type { Report } from "@fieldbook/databases/report";
-import { waitFor } from "@fieldbook/harness";
+import { waitFor } from "@fieldbook/processes";
 import { execFileSync, spawn } from "node:child_process";
 import { chmodSync, existsSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-import { wrapText, formatCount, formatDate } from "@fieldbook/operate";
+import { wrapText, formatCount, formatDate } from "@fieldbook/assess";
 import { formatTable } from "../../table.ts";
 import type { DeliveryReport, ServiceReport } from "./report.ts";
 import { describeInput, formatProblem } from "./report.ts";

@@ -1,5 +1,5 @@
-import { escapeMarkdown } from "@fieldbook/operate";
-import type { Metrics, WaitingTime } from "@fieldbook/operate";
+import { escapeMarkdown } from "@fieldbook/assess";
+import type { Metrics, WaitingTime } from "@fieldbook/assess";
 import type { DeliveryReport, ServiceReport } from "./report.ts";
 import { describeInput, listFailedDeployments } from "./report.ts";
 import type { Table } from "./tables.ts";

@@ -1,11 +1,11 @@
-import type { Measured, Metrics, Proportion, WaitingTime } from "@fieldbook/operate";
+import type { Measured, Metrics, Proportion, WaitingTime } from "@fieldbook/assess";
 import {
   pickFrequencyUnit,
   formatCount as count,
   formatDuration,
   formatDurationRange,
   formatPercent,
-} from "@fieldbook/operate";
+} from "@fieldbook/assess";
 import type { ServiceReport } from "./report.ts";
 
 const formatRange = ({ low, high }: WaitingTime): string => formatDurationRange(low, high);

@@ -1,4 +1,4 @@
-import { msPerDay, parseTimestamp } from "@fieldbook/operate";
+import { msPerDay, parseTimestamp } from "@fieldbook/assess";
 import { UserError } from "../../terminal.ts";
 import type { UnreadOptions } from "../../unread-input.ts";
 

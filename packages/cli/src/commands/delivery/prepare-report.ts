@@ -1,6 +1,6 @@
-import type { Account } from "@fieldbook/schema/internal";
-import { omitUsed } from "@fieldbook/schema/internal";
-import type { DeploymentRecord, RecordProblem, History, Origin, Period, Service } from "@fieldbook/operate";
+import type { Account } from "@fieldbook/input/internal";
+import { omitUsed } from "@fieldbook/input/internal";
+import type { DeploymentRecord, RecordProblem, History, Origin, Period, Service } from "@fieldbook/assess";
 import {
   collectWarnings,
   choosePeriod,
@@ -10,7 +10,7 @@ import {
   measure,
   readHistory,
   walk,
-} from "@fieldbook/operate";
+} from "@fieldbook/assess";
 import { basename, resolve } from "node:path";
 import { UserError } from "../../terminal.ts";
 import type { Repository } from "./git.ts";

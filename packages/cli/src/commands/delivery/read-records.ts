@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/schema/internal";
-import { omitUsed } from "@fieldbook/schema/internal";
+import type { Account } from "@fieldbook/input/internal";
+import { omitUsed } from "@fieldbook/input/internal";
 import type {
   DeploymentRecord,
   RecordProblem,
@@ -8,7 +8,7 @@ import type {
   Row,
   ServiceNames,
   Target,
-} from "@fieldbook/operate";
+} from "@fieldbook/assess";
 import {
   groupByService,
   isProduction,
@@ -20,7 +20,7 @@ import {
   readRows,
   formatCount,
   formatDate,
-} from "@fieldbook/operate";
+} from "@fieldbook/assess";
 import { readInputFile } from "../../files.ts";
 import { readServiceAliases } from "../../service-names.ts";
 import { readZone } from "../../read-zone.ts";

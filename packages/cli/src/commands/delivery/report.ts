@@ -1,8 +1,8 @@
-import type { Account } from "@fieldbook/schema/internal";
-import { formatAccount } from "@fieldbook/schema/internal";
+import type { Account } from "@fieldbook/input/internal";
+import { formatAccount } from "@fieldbook/input/internal";
 import type { FileLocation } from "@fieldbook/kernel";
-import { formatMinute } from "@fieldbook/operate";
-import type { Warning, RecordProblem, Measured, Period, Rule } from "@fieldbook/operate";
+import { formatMinute } from "@fieldbook/assess";
+import type { Warning, RecordProblem, Measured, Period, Rule } from "@fieldbook/assess";
 
 /** The results for one service. */
 export interface ServiceReport {

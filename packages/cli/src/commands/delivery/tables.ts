@@ -1,5 +1,5 @@
-import type { Rule, Proportion, WaitingTime } from "@fieldbook/operate";
-import { formatPeriodName, formatCount, formatDuration, formatPercent } from "@fieldbook/operate";
+import type { Rule, Proportion, WaitingTime } from "@fieldbook/assess";
+import { formatPeriodName, formatCount, formatDuration, formatPercent } from "@fieldbook/assess";
 import type { DeliveryReport, ServiceReport } from "./report.ts";
 import { listFailedDeployments } from "./report.ts";
 import { formatRateRange } from "./metric-sentences.ts";

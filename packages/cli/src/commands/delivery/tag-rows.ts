@@ -1,6 +1,6 @@
-import type { Row } from "@fieldbook/operate";
-import type { Account } from "@fieldbook/schema/internal";
-import { Ledger, omitted, used } from "@fieldbook/schema/internal";
+import type { Row } from "@fieldbook/assess";
+import type { Account } from "@fieldbook/input/internal";
+import { Ledger, omitted, used } from "@fieldbook/input/internal";
 import { UserError } from "../../terminal.ts";
 import type { Repository, Tag } from "./git.ts";
 import { readTags } from "./git.ts";

@@ -1,6 +1,6 @@
 /** Tells a repository's tag series apart, such as an application's releases, its chart's, and its CI builds. */
-import type { Warning } from "@fieldbook/operate";
-import { formatCount } from "@fieldbook/operate";
+import type { Warning } from "@fieldbook/assess";
+import { formatCount } from "@fieldbook/assess";
 import { UserError } from "../../terminal.ts";
 import type { Tag } from "./git.ts";
 import { isRelease } from "./tag-rows.ts";

@@ -1,7 +1,7 @@
-import type { ParsedDeployments, RecordProblem, Target } from "@fieldbook/operate";
-import { msPerDay } from "@fieldbook/operate";
-import type { Account } from "@fieldbook/schema/internal";
-import { omitted } from "@fieldbook/schema/internal";
+import type { ParsedDeployments, RecordProblem, Target } from "@fieldbook/assess";
+import { msPerDay } from "@fieldbook/assess";
+import type { Account } from "@fieldbook/input/internal";
+import { omitted } from "@fieldbook/input/internal";
 import type { DeliveryOptions } from "./options.ts";
 import { readPeriod } from "./options.ts";
 

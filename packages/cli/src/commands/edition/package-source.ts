@@ -1,4 +1,4 @@
-import { packageDir, sourceDir } from "@fieldbook/lab/installation";
+import { packageDir, sourceDir } from "@fieldbook/installation";
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve, sep } from "node:path";

@@ -1,4 +1,4 @@
-import { waitFor } from "@fieldbook/harness";
+import { waitFor } from "@fieldbook/processes";
 import { readServiceGraph, simulateGraph } from "@fieldbook/load";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,4 @@
-import { connect, freePort, startPostgres } from "@fieldbook/trials";
+import { connect, freePort, startPostgres } from "@fieldbook/test-servers";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { runProgram } from "@fieldbook/harness";
+import { runProgram } from "@fieldbook/processes";
 import type { buildReport } from "@fieldbook/probe";
 import { fieldbookScript, useTempDir } from "../../fieldbook.fixture.ts";
 

@@ -5,7 +5,7 @@ import { createServer } from "node:net";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { freePort, runProgram, waitFor } from "@fieldbook/harness";
+import { freePort, runProgram, waitFor } from "@fieldbook/processes";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { fieldbookScript, useTempDir } from "../../fieldbook.fixture.ts";
 import { post } from "./probe.fixture.ts";

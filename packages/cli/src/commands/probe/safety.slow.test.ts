@@ -5,7 +5,7 @@ import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync } from "n
 import { createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
-import { runProgram } from "@fieldbook/harness";
+import { runProgram } from "@fieldbook/processes";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { fieldbookScript, useTempDir } from "../../fieldbook.fixture.ts";
 

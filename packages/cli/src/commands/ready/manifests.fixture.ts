@@ -1,7 +1,7 @@
 import { bookDir } from "@fieldbook/book/folder";
-import type { Handbook } from "@fieldbook/operate";
-import { checkServices, readItems, readReadinessDir } from "@fieldbook/operate";
-import { describeMissingTool } from "@fieldbook/trials";
+import type { Handbook } from "@fieldbook/assess";
+import { checkServices, readItems, readReadinessDir } from "@fieldbook/assess";
+import { describeMissingTool } from "@fieldbook/test-servers";
 import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach } from "vitest";

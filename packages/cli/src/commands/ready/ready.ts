@@ -1,5 +1,5 @@
 import { toExitCode } from "@fieldbook/kernel/verdict";
-import { formatAccount } from "@fieldbook/schema/internal";
+import { formatAccount } from "@fieldbook/input/internal";
 import type { Command } from "commander";
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -50,7 +50,7 @@ export function addReady(program: Command, terminal: Terminal, exitStatus: ExitS
 }
 
 async function findDir(requested: string | undefined): Promise<string> {
-  const { declarationFile } = await import("@fieldbook/operate");
+  const { declarationFile } = await import("@fieldbook/assess");
   const candidates = requested === undefined ? [".", defaultDir] : [requested];
   const dir = candidates.find((candidate) => existsSync(join(candidate, declarationFile)));
   if (dir !== undefined) return dir;
@@ -65,7 +65,7 @@ async function report(
   exitStatus: ExitStatus,
   environment: Environment,
 ): Promise<void> {
-  const operate = await import("@fieldbook/operate");
+  const operate = await import("@fieldbook/assess");
   if ([options.explain, options.json, options.markdown, options.oscal].filter(Boolean).length > 1) {
     throw new UserError("Choose one of --explain, --json, --markdown, and --oscal.");
   }
@@ -100,12 +100,12 @@ async function report(
   else if (options.oscal === true) terminal.out(operate.formatOscal(result));
   else if (options.markdown === true) terminal.out(operate.formatMarkdownReport(result));
   else terminal.out(options.explain === true ? operate.formatExplanation(result) : operate.formatTextReport(result));
-  const { decideReadiness } = await import("@fieldbook/operate/internal");
+  const { decideReadiness } = await import("@fieldbook/assess/internal");
   exitStatus.code = toExitCode(decideReadiness(services));
 }
 
 async function init(repository: string, dir: string, terminal: Terminal): Promise<void> {
-  const { declarationFile, findServices, formatCount } = await import("@fieldbook/operate");
+  const { declarationFile, findServices, formatCount } = await import("@fieldbook/assess");
   const file = join(dir, declarationFile);
   if (existsSync(file))
     throw new UserError(`${file} already exists. Edit it, or use --output to write to another directory.`);

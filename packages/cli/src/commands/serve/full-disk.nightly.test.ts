@@ -1,4 +1,4 @@
-import { freePort } from "@fieldbook/trials";
+import { freePort } from "@fieldbook/test-servers";
 import { execFile, spawnSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";

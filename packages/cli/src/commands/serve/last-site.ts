@@ -1,5 +1,5 @@
 /** Decides whether the site from an earlier run may be served. Sign-in and roles are never part of a built site. */
-import { release } from "@fieldbook/lab/release";
+import { release } from "@fieldbook/installation/release";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Environment } from "../../command-line.ts";

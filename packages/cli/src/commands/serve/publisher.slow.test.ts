@@ -1,4 +1,4 @@
-import { release } from "@fieldbook/lab/release";
+import { release } from "@fieldbook/installation/release";
 import {
   existsSync,
   mkdirSync,

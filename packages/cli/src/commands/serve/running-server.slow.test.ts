@@ -1,6 +1,6 @@
 import { openFieldbookStore } from "@fieldbook/server";
 import { ensureStoreId, startThread } from "@fieldbook/server/testing";
-import { connect, freePort, startPostgres } from "@fieldbook/trials";
+import { connect, freePort, startPostgres } from "@fieldbook/test-servers";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, mkdtempSync, readFileSync } from "node:fs";

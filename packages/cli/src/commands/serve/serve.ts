@@ -1,4 +1,4 @@
-import { shippedSite } from "@fieldbook/lab/installation";
+import { shippedSite } from "@fieldbook/installation";
 import {
   checkStore,
   createSettingReader,

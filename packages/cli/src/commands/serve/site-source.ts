@@ -1,4 +1,4 @@
-import { shippedSite } from "@fieldbook/lab/installation";
+import { shippedSite } from "@fieldbook/installation";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Environment } from "../../command-line.ts";

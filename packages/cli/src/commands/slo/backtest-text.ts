@@ -1,8 +1,8 @@
 import type { BacktestResult, Labels, PrometheusRelease } from "@fieldbook/slo";
 import { goodText, minutesText, percentText, seriesText } from "@fieldbook/slo";
 import { computeWindowCoverage } from "@fieldbook/slo/internal";
-import { formatDuration, formatMinute } from "@fieldbook/operate";
-import type { Replay } from "@fieldbook/operate";
+import { formatDuration, formatMinute } from "@fieldbook/assess";
+import type { Replay } from "@fieldbook/assess";
 import { formatTable } from "../../table.ts";
 
 type TargetResult = Replay["results"][number];

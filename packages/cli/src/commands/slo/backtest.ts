@@ -1,9 +1,9 @@
 import { toExitCode } from "@fieldbook/kernel/verdict";
-import type { Account } from "@fieldbook/schema/internal";
-import { formatAccount } from "@fieldbook/schema/internal";
+import type { Account } from "@fieldbook/input/internal";
+import { formatAccount } from "@fieldbook/input/internal";
 import type { PrometheusRelease } from "@fieldbook/slo";
-import type { Replay, RuleReplay, ThousandsSeparator } from "@fieldbook/operate";
-import { accountForSeries, assertNotSummed, listCounters } from "@fieldbook/operate/internal";
+import type { Replay, RuleReplay, ThousandsSeparator } from "@fieldbook/assess";
+import { accountForSeries, assertNotSummed, listCounters } from "@fieldbook/assess/internal";
 import type { ExitStatus } from "../../command-line.ts";
 import { readInputFile } from "../../files.ts";
 import { parseNumberKind } from "../../number-kinds.ts";
@@ -38,7 +38,7 @@ export async function runBacktest(
   terminal: Terminal,
   status: ExitStatus,
 ): Promise<void> {
-  const operate = await import("@fieldbook/operate");
+  const operate = await import("@fieldbook/assess");
   const { readMetricsHistory, readKnownIncidents, replay, findUnmatchedServices } = operate;
   const numbers = parseNumberKind(options.numbers);
   if (options.history === undefined) {

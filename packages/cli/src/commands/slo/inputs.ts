@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { PrometheusRelease, RuleGroup, ServiceObjective } from "@fieldbook/slo";
-import type { MetricsFile, ThousandsSeparator } from "@fieldbook/operate";
+import type { MetricsFile, ThousandsSeparator } from "@fieldbook/assess";
 import { readInputFile } from "../../files.ts";
 import { parsePercentage } from "../../numbers.ts";
 import { UserError } from "../../terminal.ts";

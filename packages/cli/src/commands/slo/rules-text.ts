@@ -1,6 +1,6 @@
 import { minutesText, seriesText } from "@fieldbook/slo";
-import { formatCount, formatDuration, formatMinute } from "@fieldbook/operate";
-import type { RuleReplay } from "@fieldbook/operate";
+import { formatCount, formatDuration, formatMinute } from "@fieldbook/assess";
+import type { RuleReplay } from "@fieldbook/assess";
 import { formatTable } from "../../table.ts";
 
 type Alert = RuleReplay["alerts"][number];

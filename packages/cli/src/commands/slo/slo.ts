@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { dirname, relative, resolve } from "node:path";
 import type { ServiceObjective } from "@fieldbook/slo";
-import type { ThousandsSeparator } from "@fieldbook/operate";
+import type { ThousandsSeparator } from "@fieldbook/assess";
 import type { ExitStatus } from "../../command-line.ts";
 import { writeFile } from "../../files.ts";
 import { notSummedHelp, numbersHelp } from "../../number-kinds.ts";
@@ -68,7 +68,7 @@ async function runRules(files: readonly string[], options: RulesOptions, termina
   if ((options.objective ?? []).length > 1)
     throw new UserError("Rules have a single target. Pass --objective only once.");
   const { objectiveRules } = await import("@fieldbook/slo");
-  const { assertHasQueries, readObjectives } = await import("@fieldbook/operate");
+  const { assertHasQueries, readObjectives } = await import("@fieldbook/assess");
   const warn = (warning: string): void => terminal.err(`Warning: ${warning}\n`);
   const objectives = (
     await selectChecks(readObjectives(readTextFiles(files), false, warn), [], options)
@@ -90,7 +90,7 @@ async function writeCheck(
   if (output === undefined || history === undefined) {
     throw new UserError("--check needs the rules in a file (-o rules.yaml) and metrics (--history FILE).");
   }
-  const [slo, operate] = await Promise.all([import("@fieldbook/slo"), import("@fieldbook/operate")]);
+  const [slo, operate] = await Promise.all([import("@fieldbook/slo"), import("@fieldbook/assess")]);
   const metrics = operate.readMetricsHistory(history.flatMap((path) => resolveHistoryFiles(path, thousands)));
   for (const warning of metrics.warnings) warn(warning);
   const series = operate.keepFiniteSamples(metrics.series);

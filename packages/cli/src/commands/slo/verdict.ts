@@ -1,6 +1,6 @@
 import type { CheckResult, ToolVerdict } from "@fieldbook/kernel/verdict";
 import { decideVerdict } from "@fieldbook/kernel/verdict";
-import type { Replay, RuleReplay } from "@fieldbook/operate";
+import type { Replay, RuleReplay } from "@fieldbook/assess";
 import { listUnknowns } from "./backtest-text.ts";
 
 interface Check {

@@ -1,8 +1,8 @@
 import { toPrintable } from "@fieldbook/kernel/printable";
 import type { ToolVerdict } from "@fieldbook/kernel/verdict";
-import { formatAccount } from "@fieldbook/schema/internal";
+import { formatAccount } from "@fieldbook/input/internal";
 import type { WhatIf } from "@fieldbook/load";
-import { wrapText } from "@fieldbook/operate";
+import { wrapText } from "@fieldbook/assess";
 import { basename } from "node:path";
 import type { Scenario } from "./sentences.ts";
 import {

@@ -1,6 +1,6 @@
 import { parseDuration } from "@fieldbook/kernel/internal";
 import type { Change } from "@fieldbook/load";
-import type { ThousandsSeparator } from "@fieldbook/operate";
+import type { ThousandsSeparator } from "@fieldbook/assess";
 import { parsePercentage, parseInteger } from "../../numbers.ts";
 import { UserError } from "../../terminal.ts";
 import type { UnreadOptions } from "../../unread-input.ts";

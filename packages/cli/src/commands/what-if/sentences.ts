@@ -1,8 +1,8 @@
-import type { Account } from "@fieldbook/schema/internal";
+import type { Account } from "@fieldbook/input/internal";
 import { capitalize } from "@fieldbook/kernel/internal";
 import type { Change, Caveat, ModelCheck, Mitigation, WhatIf } from "@fieldbook/load";
 import { durationText } from "@fieldbook/load";
-import { formatCount } from "@fieldbook/operate";
+import { formatCount } from "@fieldbook/assess";
 import type { NumberKind } from "../../number-kinds.ts";
 
 /** The scenario to predict. */

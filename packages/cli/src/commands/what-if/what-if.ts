@@ -69,8 +69,8 @@ async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitS
     { whatIf },
     { getVerdict, formatGraphFile, formatJson, formatText },
   ] = await Promise.all([
-    import("@fieldbook/operate"),
-    import("@fieldbook/operate/internal"),
+    import("@fieldbook/assess"),
+    import("@fieldbook/assess/internal"),
     import("@fieldbook/load"),
     import("./format-text.ts"),
   ]);

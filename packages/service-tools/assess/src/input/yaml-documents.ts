@@ -1,5 +1,5 @@
 import { toSingleLine } from "@fieldbook/kernel/printable";
-import { plainDataOf } from "@fieldbook/schema";
+import { plainDataOf } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import { isNode, LineCounter, parseAllDocuments, Scalar } from "yaml";

@@ -1,6 +1,6 @@
 import type { PrometheusRelease } from "@fieldbook/slo";
 import { objectiveRules } from "@fieldbook/slo";
-import { describeMissingTool, getToolVersion } from "@fieldbook/trials";
+import { describeMissingTool, getToolVersion } from "@fieldbook/test-servers";
 import { describe, expect, it } from "vitest";
 import { cases, read, replayAlerts } from "./promtool-cases.fixture.ts";
 import { runPromtool } from "./promtool.fixture.ts";

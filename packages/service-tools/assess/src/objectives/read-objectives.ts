@@ -1,4 +1,4 @@
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import type { ServiceObjective } from "@fieldbook/slo";
 import type { TextFile } from "../input/text-file.ts";

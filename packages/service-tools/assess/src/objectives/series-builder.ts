@@ -1,5 +1,5 @@
-import type { Account, Disposition } from "@fieldbook/schema/internal";
-import { accountFor, omitted, unresolved, used } from "@fieldbook/schema/internal";
+import type { Account, Disposition } from "@fieldbook/input/internal";
+import { accountFor, omitted, unresolved, used } from "@fieldbook/input/internal";
 import { FileError, groupBy } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import type { Labels, SkippedSeries, TimeSeries } from "@fieldbook/slo";

@@ -1,5 +1,5 @@
-import { findLines, suggestNames, readYaml, textSchema } from "@fieldbook/schema";
-import { aliasedObject } from "@fieldbook/schema/internal";
+import { findLines, suggestNames, readYaml, textSchema } from "@fieldbook/input";
+import { aliasedObject } from "@fieldbook/input/internal";
 import { FileError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import * as v from "valibot";

@@ -1,4 +1,4 @@
-import { findLines, suggestNames, readYaml, textSchema } from "@fieldbook/schema";
+import { findLines, suggestNames, readYaml, textSchema } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import * as v from "valibot";
 import type { ChapterCheck, Item, SupportingClaim } from "./item.ts";

@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/schema/internal";
-import { accountFor, assertInputSize, decodeInput, omitted, used } from "@fieldbook/schema/internal";
+import type { Account } from "@fieldbook/input/internal";
+import { accountFor, assertInputSize, decodeInput, omitted, used } from "@fieldbook/input/internal";
 import { FileError, UserError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";

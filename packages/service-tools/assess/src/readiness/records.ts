@@ -1,5 +1,5 @@
 import { toSingleLine } from "@fieldbook/kernel/printable";
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import * as v from "valibot";

@@ -1,5 +1,5 @@
-import { freePort } from "@fieldbook/harness";
-import type { ProxyOptions } from "@fieldbook/harness";
+import { freePort } from "@fieldbook/processes";
+import type { ProxyOptions } from "@fieldbook/processes";
 import type { Sandbox } from "../sandbox.ts";
 
 /** The fields of etcd's responses that the tests read. Keys and values are Base64. */

@@ -1,6 +1,6 @@
 // Launches throwaway MySQL and MariaDB servers. A server isn't ready yet when its launcher returns.
 import { join } from "node:path";
-import { freePort } from "@fieldbook/harness";
+import { freePort } from "@fieldbook/processes";
 import type { Sandbox } from "../sandbox.ts";
 
 /** Options for both setup and the server. `--no-defaults` has to come first. */

@@ -1,4 +1,4 @@
-import { isLoopback } from "@fieldbook/harness";
+import { isLoopback } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 import { buildStandardLevels } from "../isolation/sql.ts";
 import type { Connection, Driver, Row, Setting } from "../isolation/sql.ts";

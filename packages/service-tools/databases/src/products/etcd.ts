@@ -1,4 +1,4 @@
-import type { ProxyConnection } from "@fieldbook/harness";
+import type { ProxyConnection } from "@fieldbook/processes";
 import { startEtcd } from "../drivers/etcd.ts";
 import type { EtcdMember } from "../drivers/etcd.ts";
 import { pausedLockHolder } from "../faults/paused-lock-holder.ts";

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
-import { freePort } from "@fieldbook/harness";
+import { freePort } from "@fieldbook/processes";
 import { pausedLockHolder } from "../faults/paused-lock-holder.ts";
 import type { Product } from "../product.ts";
 import { Rejected } from "../recorder.ts";

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { freePort } from "@fieldbook/harness";
+import { freePort } from "@fieldbook/processes";
 import { connectResp } from "../drivers/resp.ts";
 import { failover } from "../faults/failover.ts";
 import { pausedLockHolder } from "../faults/paused-lock-holder.ts";

@@ -1,5 +1,5 @@
 /** Parsers for the values that both flags and faults.yaml accept. Each throws a `UserError` that says how to fix it. */
-import { isLoopback } from "@fieldbook/harness";
+import { isLoopback } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 import { parseDuration } from "@fieldbook/kernel/internal";
 import type { Address, Route, Sample } from "./config.ts";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
-import { findIdempotencyKey } from "@fieldbook/harness/traffic";
+import { findIdempotencyKey } from "@fieldbook/processes/traffic";
 
 /** Returns whether a path segment looks like an ID or a token, rather than a word or a version such as v2. */
 const isId = (segment: string): boolean =>

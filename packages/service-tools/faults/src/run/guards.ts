@@ -1,6 +1,6 @@
 /** Safety checks on the sockets of the service's processes. */
-import type { TcpSocket } from "@fieldbook/harness";
-import { isLoopback } from "@fieldbook/harness";
+import type { TcpSocket } from "@fieldbook/processes";
+import { isLoopback } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 
 const filterListening = (sockets: readonly TcpSocket[]): TcpSocket[] =>

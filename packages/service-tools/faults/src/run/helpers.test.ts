@@ -1,4 +1,4 @@
-import type { TcpSocket } from "@fieldbook/harness";
+import type { TcpSocket } from "@fieldbook/processes";
 import { relative } from "node:path";
 import { describe, expect, it } from "vitest";
 import { resolveConfig } from "../config/resolve.ts";

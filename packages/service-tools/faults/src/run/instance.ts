@@ -1,5 +1,5 @@
-import type { SupervisedProcess, Supervisor, TcpSocket } from "@fieldbook/harness";
-import { freePort, isLoopback, listSockets } from "@fieldbook/harness";
+import type { SupervisedProcess, Supervisor, TcpSocket } from "@fieldbook/processes";
+import { freePort, isLoopback, listSockets } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 import { randomUUID } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";

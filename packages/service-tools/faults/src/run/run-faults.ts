@@ -1,4 +1,4 @@
-import { Supervisor } from "@fieldbook/harness";
+import { Supervisor } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 import { lookup } from "node:dns/promises";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,4 +1,4 @@
-import { waitFor } from "@fieldbook/harness";
+import { waitFor } from "@fieldbook/processes";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { connect, createServer } from "node:net";

@@ -1,6 +1,6 @@
-import type { ProxyConnection } from "@fieldbook/harness";
-import { TcpProxy } from "@fieldbook/harness";
-import { CommitDetector } from "@fieldbook/harness/traffic";
+import type { ProxyConnection } from "@fieldbook/processes";
+import { TcpProxy } from "@fieldbook/processes";
+import { CommitDetector } from "@fieldbook/processes/traffic";
 import type { Address } from "../config/config.ts";
 import type { CallRecord } from "../records.ts";
 import type { Link } from "./link.ts";

@@ -1,5 +1,5 @@
 /** Relays HTTP messages to and from a real dependency. Only hop-by-hop headers are the proxy's own. */
-import { isLoopback } from "@fieldbook/harness";
+import { isLoopback } from "@fieldbook/processes";
 import type { IncomingMessage, OutgoingMessage, ServerResponse } from "node:http";
 import { request as sendRequest } from "node:http";
 import type { Socket } from "node:net";

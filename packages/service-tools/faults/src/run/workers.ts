@@ -1,4 +1,4 @@
-import { listSockets } from "@fieldbook/harness";
+import { listSockets } from "@fieldbook/processes";
 import type { CallRecord } from "../records.ts";
 
 /** Notices a worker that's killed while its call hangs. Gunicorn's sends a 500 as it dies, which looks like a timeout. */

@@ -9,7 +9,7 @@ import {
   planVdsoPatch,
   ProcessClock,
   readSymbols,
-} from "@fieldbook/harness/internal";
+} from "@fieldbook/processes/internal";
 import { describe, expect, it } from "vitest";
 import { isBusy } from "./threads.ts";
 

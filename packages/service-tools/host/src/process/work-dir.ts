@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { constants, mkdirSync, mkdtempSync, openSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Watchdog } from "@fieldbook/harness";
+import { Watchdog } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 
 /** Pipes are created in batches, because starting `mkfifo` is the expensive part. */

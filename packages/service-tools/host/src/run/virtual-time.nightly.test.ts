@@ -1,5 +1,5 @@
-import { findVirtualTimeBlocker } from "@fieldbook/harness/internal";
-import { describeMissingTool } from "@fieldbook/trials";
+import { findVirtualTimeBlocker } from "@fieldbook/processes/internal";
+import { describeMissingTool } from "@fieldbook/test-servers";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import {

@@ -1,5 +1,5 @@
 // Builds runs by hand, for testing the checks without a service.
-import { decodeCall } from "@fieldbook/harness/traffic";
+import { decodeCall } from "@fieldbook/processes/traffic";
 import { CallLog } from "../calls.ts";
 import type { Call } from "../calls.ts";
 import type { Effect, Row } from "../data/effects.ts";

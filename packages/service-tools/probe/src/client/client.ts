@@ -1,7 +1,7 @@
 // Sends the user's requests, in real or virtual time.
 import { request } from "node:http";
 import type { Socket } from "node:net";
-import { isSafeMethod } from "@fieldbook/harness/traffic";
+import { isSafeMethod } from "@fieldbook/processes/traffic";
 import { NoVerdict } from "../backend.ts";
 import {
   listPageReferences,

@@ -1,5 +1,5 @@
 import { Resolver } from "node:dns/promises";
-import { freePort } from "@fieldbook/harness";
+import { freePort } from "@fieldbook/processes";
 import { expect, it } from "vitest";
 import { startNameServer } from "./name-server.ts";
 

@@ -1,7 +1,7 @@
 import { mkdtempSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import { Watchdog } from "@fieldbook/harness";
+import { Watchdog } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 import { NoVerdict } from "../backend.ts";
 import { findNamespaces, IsolationError } from "../isolation/namespaces.ts";

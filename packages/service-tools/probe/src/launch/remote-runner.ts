@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import type { Watchdog } from "@fieldbook/harness";
+import type { Watchdog } from "@fieldbook/processes";
 import { NoVerdict } from "../backend.ts";
 import { readNamespaceIds } from "../isolation/namespaces.ts";
 import type { PooledRunner } from "../search/runner-pool.ts";

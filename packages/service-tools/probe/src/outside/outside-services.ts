@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { findIdempotencyKey, isSafeMethod } from "@fieldbook/harness/traffic";
+import { findIdempotencyKey, isSafeMethod } from "@fieldbook/processes/traffic";
 import type { Row } from "../data/effects.ts";
 import { parseBody } from "../responses.ts";
 import { readRows } from "./fakes.ts";

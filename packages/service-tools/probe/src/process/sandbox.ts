@@ -1,6 +1,6 @@
 // What the process back end needs from its surroundings: private servers, and a way to start the service.
 import type { SecureContext } from "node:tls";
-import type { SupervisedProcess } from "@fieldbook/harness";
+import type { SupervisedProcess } from "@fieldbook/processes";
 import type { Summary } from "../backend.ts";
 import type { CatalogEntry } from "../catalog.ts";
 import type { Row } from "../data/effects.ts";

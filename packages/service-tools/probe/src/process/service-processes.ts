@@ -1,5 +1,5 @@
 // The service's processes: its instances, and then its workers.
-import type { SupervisedProcess } from "@fieldbook/harness";
+import type { SupervisedProcess } from "@fieldbook/processes";
 import { openProxies } from "./proxy/proxies.ts";
 import type { Proxies } from "./proxy/proxies.ts";
 import type { Stubs } from "./proxy/stubs.ts";

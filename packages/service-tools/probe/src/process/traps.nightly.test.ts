@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import type { SupervisedProcess } from "@fieldbook/harness";
+import type { SupervisedProcess } from "@fieldbook/processes";
 import { keyedRandom } from "@fieldbook/kernel";
 import { describe, expect, it } from "vitest";
 import { Launcher } from "../launch/launcher.ts";

@@ -1,4 +1,4 @@
-import { decodeCall, decodeMysql } from "@fieldbook/harness/traffic";
+import { decodeCall, decodeMysql } from "@fieldbook/processes/traffic";
 import { expect, it } from "vitest";
 import type { Action, Attempt, Script, Tools } from "../backend.ts";
 import { CallLog } from "../calls.ts";

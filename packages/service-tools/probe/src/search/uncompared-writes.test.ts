@@ -1,4 +1,4 @@
-import { buildFrame, decodeCall } from "@fieldbook/harness/traffic";
+import { buildFrame, decodeCall } from "@fieldbook/processes/traffic";
 import { expect, it } from "vitest";
 import { CallLog } from "../calls.ts";
 import { add, both, createNormalizer, createQuery, createRun, update } from "../checks/runs.fixture.ts";

@@ -1,4 +1,4 @@
-import { decodeCall } from "@fieldbook/harness/traffic";
+import { decodeCall } from "@fieldbook/processes/traffic";
 import { expect, it } from "vitest";
 import { CallLog } from "../calls.ts";
 import { checkRace } from "../checks/races.ts";

@@ -1,5 +1,5 @@
 // Copies the rows in MySQL or MariaDB, and puts them back while the service stays connected.
-import { standardizeMysql } from "@fieldbook/harness/traffic";
+import { standardizeMysql } from "@fieldbook/processes/traffic";
 import type { Connection } from "mysql2/promise";
 import type { CatalogEntry } from "../catalog.ts";
 import type { Row } from "../data/effects.ts";

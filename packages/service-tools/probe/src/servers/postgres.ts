@@ -1,5 +1,5 @@
 import type { Sandbox } from "@fieldbook/databases/internal";
-import { initPostgres, launchPostgres } from "@fieldbook/harness/internal";
+import { initPostgres, launchPostgres } from "@fieldbook/processes/internal";
 import type { Client } from "pg";
 import { countHeld, readCatalog, readKeyColumns, skipIds } from "./postgres-queries.ts";
 import type { Queryable } from "./postgres-queries.ts";

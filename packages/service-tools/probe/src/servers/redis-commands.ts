@@ -1,5 +1,5 @@
 // Asks Redis which commands only read and where their keys are, for both back ends.
-import type { DecodedCall } from "@fieldbook/harness/traffic";
+import type { DecodedCall } from "@fieldbook/processes/traffic";
 
 /** Positions count from the command's name. A negative `last` counts from the end, and a `step` of 0 means unknown. */
 interface CommandInfo {

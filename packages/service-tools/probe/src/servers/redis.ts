@@ -1,6 +1,6 @@
 import { connectResp } from "@fieldbook/databases/internal";
 import type { Sandbox, SendCommand } from "@fieldbook/databases/internal";
-import { freePort } from "@fieldbook/harness";
+import { freePort } from "@fieldbook/processes";
 import { decodeBytes } from "../data/bytes.ts";
 import { parseCommands, readCommands } from "./redis-commands.ts";
 import { listWorkerKeys, parseKeys, readKeys } from "./redis-rows.ts";

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
-import { runProgram, waitFor } from "@fieldbook/harness";
-import { buildFrame, decodeCall, decodeMysql } from "@fieldbook/harness/traffic";
+import { runProgram, waitFor } from "@fieldbook/processes";
+import { buildFrame, decodeCall, decodeMysql } from "@fieldbook/processes/traffic";
 import { createConnection } from "mysql2/promise";
 import { Client } from "pg";
 import { describe, expect, it, onTestFinished } from "vitest";

@@ -1,6 +1,6 @@
 import { buildServerPath, findInstallation } from "@fieldbook/databases/internal";
-import { Supervisor } from "@fieldbook/harness";
-import { findVirtualTimeBlocker } from "@fieldbook/harness/internal";
+import { Supervisor } from "@fieldbook/processes";
+import { findVirtualTimeBlocker } from "@fieldbook/processes/internal";
 import { currentProcess, outside, unsupported } from "../context.ts";
 import { messageOf, NoVerdictError } from "../errors.ts";
 import { assertUsable } from "../internals/install.ts";

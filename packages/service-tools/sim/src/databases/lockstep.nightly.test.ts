@@ -3,7 +3,7 @@ import net from "node:net";
 import { Client } from "pg";
 import type { ClientConfig } from "pg";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { buildFrame } from "@fieldbook/harness/traffic";
+import { buildFrame } from "@fieldbook/processes/traffic";
 import { postgres, redis, simulate } from "../index.ts";
 import type { DatabaseMode, PostgresDatabase, SimTest } from "../index.ts";
 import { hasProgram } from "../programs.fixture.ts";

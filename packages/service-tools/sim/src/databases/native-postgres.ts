@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { pause } from "@fieldbook/harness/internal";
-import type { ProcessClock } from "@fieldbook/harness/internal";
-import { endsRequest, frameType, splitFrames } from "@fieldbook/harness/traffic";
+import { pause } from "@fieldbook/processes/internal";
+import type { ProcessClock } from "@fieldbook/processes/internal";
+import { endsRequest, frameType, splitFrames } from "@fieldbook/processes/traffic";
 import type { Delivery } from "../model.ts";
 import { BackendMonitor, signalBackend } from "./backend-process.ts";
 import { takeClock } from "./lockstep.ts";

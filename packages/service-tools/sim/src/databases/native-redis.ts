@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
-import type { Supervisor } from "@fieldbook/harness";
-import type { ProcessClock } from "@fieldbook/harness/internal";
-import { splitCommands } from "@fieldbook/harness/traffic";
+import type { Supervisor } from "@fieldbook/processes";
+import type { ProcessClock } from "@fieldbook/processes/internal";
+import { splitCommands } from "@fieldbook/processes/traffic";
 import type { Delivery } from "../model.ts";
 import type { Link } from "./lockstep.ts";
 import { RedisServer } from "./redis.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Supervisor } from "@fieldbook/harness";
+import type { Supervisor } from "@fieldbook/processes";
 import type { Client, QueryResult } from "pg";
-import { buildFrame, frameType, maskFrame, splitFrames } from "@fieldbook/harness/traffic";
+import { buildFrame, frameType, maskFrame, splitFrames } from "@fieldbook/processes/traffic";
 import type { PostgresDatabase } from "../api.ts";
 import { abandon, storage } from "../context.ts";
 import { NoVerdictError } from "../errors.ts";

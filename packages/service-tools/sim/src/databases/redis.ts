@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import type { Supervisor } from "@fieldbook/harness";
+import type { Supervisor } from "@fieldbook/processes";
 import { NoVerdictError } from "../errors.ts";
 import type { Delivery, Rollback } from "../model.ts";
 import { Lockstep } from "./lockstep.ts";

@@ -2,7 +2,7 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Supervisor } from "@fieldbook/harness";
+import type { Supervisor } from "@fieldbook/processes";
 import { findNamespaces, readNamespaceIds } from "@fieldbook/probe/isolation";
 import { createGuard } from "./migration-guard.ts";
 import { describeUnisolatedMigration, discardedPrefix, relay } from "./migration-isolation.ts";

@@ -8,7 +8,7 @@ import {
   mayWrite,
   splitFrames,
   splitStatements,
-} from "@fieldbook/harness/traffic";
+} from "@fieldbook/processes/traffic";
 import type { Delivery, Endpoint, Receiver, Scheduler, SlowCommit } from "../model.ts";
 
 type Output = Pick<Endpoint, "write" | "close">;

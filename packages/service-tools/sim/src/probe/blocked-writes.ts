@@ -7,7 +7,7 @@ import os from "node:os";
 import { dirname, isAbsolute, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import v8 from "node:v8";
-import { Supervisor } from "@fieldbook/harness";
+import { Supervisor } from "@fieldbook/processes";
 import { currentProcess, outside, storage, unsupported } from "../context.ts";
 import { listMethods, patch, wrap } from "../internals/patch.ts";
 

@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import { Supervisor } from "@fieldbook/harness";
+import { Supervisor } from "@fieldbook/processes";
 import { runGuardedMigration } from "../databases/run-migration.ts";
 import { blockAddresses, isEnvFile, redirectDatabases } from "./environment.ts";
 import type { Plan, Variables } from "@fieldbook/probe";

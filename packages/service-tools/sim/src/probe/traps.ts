@@ -1,5 +1,5 @@
 // Decodes the service's messages as they're sent, and springs a trap with one of the simulator's faults.
-import { decodeCall, readSqlState } from "@fieldbook/harness/traffic";
+import { decodeCall, readSqlState } from "@fieldbook/processes/traffic";
 import { CallLog, classifyCommands, endsMail, isTelemetry, smtpHost } from "@fieldbook/probe";
 import type { Action, Outgoing, RedisCommands, Trap, Watch } from "@fieldbook/probe";
 import type { FaultEffect, Message } from "../model.ts";

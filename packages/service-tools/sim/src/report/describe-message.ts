@@ -1,4 +1,4 @@
-import { frameType, splitFrames } from "@fieldbook/harness/traffic";
+import { frameType, splitFrames } from "@fieldbook/processes/traffic";
 import type { Message } from "../model.ts";
 
 export const toPlainText = (text: string): string => text.replaceAll(/[^\x21-\x7e]+/g, " ").trim();

@@ -1,5 +1,5 @@
 // Classifies the messages of a run, so that the search can order them and skip repeats.
-import { decodeCall } from "@fieldbook/harness/traffic";
+import { decodeCall } from "@fieldbook/processes/traffic";
 import type { Message, RunResult } from "../model.ts";
 
 /** The number of times that a message gets faults between the same two neighbors. */

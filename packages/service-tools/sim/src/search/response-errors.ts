@@ -1,6 +1,6 @@
 // Recognizes error responses, including those that GraphQL, JSON-RPC, and gRPC send inside a 200.
 import zlib from "node:zlib";
-import { isErrorBody } from "@fieldbook/harness/traffic";
+import { isErrorBody } from "@fieldbook/processes/traffic";
 import type { ExchangeResponse } from "../model.ts";
 
 const decoders = new Map<string | undefined, (bytes: Buffer) => Buffer>([

@@ -11,7 +11,7 @@ export type Mutant = readonly [file: string, original: string, mutated: string, 
 
 const source = fileURLToPath(new URL("..", import.meta.url));
 // The copy must be inside the project for its files to load as ES modules.
-const cache = fileURLToPath(new URL("../../../../.cache/", import.meta.url));
+const cache = fileURLToPath(new URL("../../../../../.cache/", import.meta.url));
 
 /** A copy of the checkers with every mutant behind a switch, so that it's only loaded once. */
 export class MutatedCheckers {

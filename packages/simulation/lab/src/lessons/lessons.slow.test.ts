@@ -8,7 +8,7 @@ const lessonCases = systems.flatMap((system) => {
   return lesson === undefined ? [] : [{ id: system.id, system, lesson }];
 });
 
-it.each(systems)("$id has a lesson in packages/systems/src/lessons.ts", ({ id }) => {
+it.each(systems)("$id has a lesson in packages/simulation/systems/src/lessons.ts", ({ id }) => {
   expect(findLesson(id)).toBeDefined();
 });
 

@@ -1,23 +1,24 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
 import { experiments } from "../experiments/index.ts";
 import { CodeGraph } from "./code-graph.ts";
 import { engineIdentity, experimentIdentities } from "./engine-identity.ts";
+import { packages } from "./sources.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "fieldbook-code-graph-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 function listReachable(files: Readonly<Record<string, string>>, from: string): readonly string[] {
   const packages = mkdtempSync(join(scratch, "packages-"));
+  const row = join(packages, "simulation");
   for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(packages, path)), { recursive: true });
-    writeFileSync(join(packages, path), text);
+    mkdirSync(dirname(join(row, path)), { recursive: true });
+    writeFileSync(join(row, path), text);
   }
-  const reached = new CodeGraph(packages).listReachable([join(packages, from)]);
-  return reached.map((path) => relative(packages, path).replaceAll("\\", "/"));
+  const reached = new CodeGraph(packages).listReachable([join(row, from)]);
+  return reached.map((path) => relative(row, path).replaceAll("\\", "/"));
 }
 
 describe("a module's dependencies", () => {
@@ -92,10 +93,9 @@ describe("a module's dependencies", () => {
 });
 
 describe("an experiment's digest", () => {
-  const packages = fileURLToPath(new URL("../../../", import.meta.url));
   const listExperimentModules = (experiment: string): readonly string[] =>
     new CodeGraph(packages)
-      .listReachable([join(packages, `lab/src/experiments/${experiment}.ts`)])
+      .listReachable([join(packages, `simulation/lab/src/experiments/${experiment}.ts`)])
       .map((path) => relative(packages, path).replaceAll("\\", "/"));
 
   it("exists for every experiment and differs from the whole engine's", () => {
@@ -111,14 +111,14 @@ describe("an experiment's digest", () => {
   it("covers its own system and no others", () => {
     const reached = listExperimentModules("quorum-register");
     for (const path of [
-      "systems/src/quorum-register/quorum-register.ts",
-      "engine/src/simulation/simulation.ts",
-      "kernel/src/random.ts",
+      "simulation/systems/src/quorum-register/quorum-register.ts",
+      "simulation/engine/src/simulation/simulation.ts",
+      "base/kernel/src/random.ts",
     ]) {
       expect(reached).toContain(path);
     }
     expect(reached.filter((path) => /raft|paxos|load\//.test(path))).toEqual([]);
-    expect(listExperimentModules("retry-storm").filter((path) => path.startsWith("engine/"))).toEqual([]);
+    expect(listExperimentModules("retry-storm").filter((path) => path.startsWith("simulation/engine/"))).toEqual([]);
   });
 
   it("doesn't cover the system list in any chapter, so adding a system keeps evidence valid", () => {
@@ -128,7 +128,7 @@ describe("an experiment's digest", () => {
     );
     const graph = new CodeGraph(packages);
     expect(scenarios).toContain(join("physics", "scenarios", "consensus.scenario.ts"));
-    const list = join(packages, "systems/src/systems.ts");
+    const list = join(packages, "simulation/systems/src/systems.ts");
     expect(scenarios.filter((path) => graph.listReachable([join(book, path)]).includes(list))).toEqual([]);
   });
 });

@@ -4,6 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { findLinks, listRuntimeTokens } from "./parse-module.ts";
 import type { ModuleLinks } from "./parse-module.ts";
 import { normalizeCode } from "./runtime-code.ts";
+import { getPackageDir } from "./sources.ts";
 
 interface Module extends ModuleLinks {
   readonly digest: string;
@@ -106,7 +107,7 @@ export class CodeGraph {
 
   /** Resolves a package's main (".") or subpath ("./node") export. */
   #entry(name: string, subpath: string): string | undefined {
-    const dir = join(this.#packages, name);
+    const dir = getPackageDir(name, this.#packages);
     if (subpath === ".") return join(dir, "src", "index.ts");
     const manifest = join(dir, "package.json");
     if (!existsSync(manifest)) return undefined;

@@ -3,16 +3,16 @@ import { join, relative } from "node:path";
 import type { EngineIdentity } from "../evidence.ts";
 import { CodeGraph } from "./code-graph.ts";
 import { findModules, systemExperimentModule } from "./experiment-module.ts";
-import { isPackaged, prebuilt, readPrebuilt } from "./installation.ts";
-import { version } from "./release.ts";
-import { packages, listSourceFiles } from "./sources.ts";
+import { isPackaged, prebuilt, readPrebuilt } from "@fieldbook/installation";
+import { version } from "@fieldbook/installation/release";
+import { getPackageDir, packages, listSourceFiles } from "./sources.ts";
 
 /** The packages that can affect a run or its verdict. */
 const simulationPackages = ["kernel", "check", "engine", "slo", "load", "systems", "lab"];
 
 /** The modules that tally and check runs for every experiment. */
 const verdictModules = ["campaign", "claim", "evidence", "judge"].map((name) =>
-  join(packages, "lab", "src", `${name}.ts`),
+  join(getPackageDir("lab"), "src", `${name}.ts`),
 );
 
 function computeIdentity(paths: readonly string[], read: (path: string) => string): EngineIdentity {

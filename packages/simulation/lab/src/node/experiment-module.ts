@@ -7,8 +7,8 @@ import { experiments, findExperiment } from "../experiments/index.ts";
 import { systemExperiment } from "../systems/system-experiment.ts";
 import { listDefinedIds, listMentionedIds } from "./defined-ids.ts";
 import { importFile } from "./import-file.ts";
-import { importBundled } from "./installation.ts";
-import { packages, listSourceFiles } from "./sources.ts";
+import { importBundled } from "@fieldbook/installation";
+import { getPackageDir, packages, listSourceFiles } from "./sources.ts";
 
 /** The module that defines an experiment, or the system that it's derived from. */
 export interface ExperimentModule {
@@ -17,7 +17,7 @@ export interface ExperimentModule {
 }
 
 /** The module that turns a system into an experiment. */
-export const systemExperimentModule = join(packages, "lab", "src", "systems", "system-experiment.ts");
+export const systemExperimentModule = join(getPackageDir("lab"), "src", "systems", "system-experiment.ts");
 
 const bookDir = join(packages, "..", "book");
 

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { placeOf } from "./error-location.ts";
-import { engineImports } from "./installation.ts";
+import { engineImports } from "@fieldbook/installation";
 
 /** Thrown when a file can't be imported or lacks the expected export. */
 export class LoadError extends UserError {

@@ -14,7 +14,7 @@ import { incidentKinds } from "./read-environment.ts";
 
 /** Checks that the manual and its examples match the parser. */
 
-const docs = new URL("../../../../docs/", import.meta.url);
+const docs = new URL("../../../../../docs/", import.meta.url);
 const readDoc = (name: string): string => readFileSync(fileURLToPath(new URL(name, docs)), "utf8");
 const manual = readDoc("reference/service-graph.md");
 

@@ -1,4 +1,4 @@
-import type { Account } from "@fieldbook/schema/internal";
+import type { Account } from "@fieldbook/input/internal";
 import { UserError } from "@fieldbook/kernel";
 import type { Call } from "@fieldbook/load";
 import type { Scalar } from "yaml";

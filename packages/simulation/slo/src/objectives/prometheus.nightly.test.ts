@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describeMissingTool, getToolVersion } from "@fieldbook/trials";
+import { describeMissingTool, getToolVersion } from "@fieldbook/test-servers";
 import { describe, expect, it } from "vitest";
 import { evaluateAlerts, prometheusRules, promtoolTest } from "../released/burn-alerts.ts";
 import { createCounters } from "./counters.fixture.ts";

@@ -1,4 +1,4 @@
-import { isPackaged } from "@fieldbook/lab/installation";
+import { isPackaged } from "@fieldbook/installation";
 import { fork } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,4 @@
-import { prebuilt, sourceDir } from "@fieldbook/lab/installation";
+import { prebuilt, sourceDir } from "@fieldbook/installation";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";

@@ -3,7 +3,7 @@
 import "./set-language.ts";
 import { bookDir } from "@fieldbook/book/folder";
 import { parseAhead } from "@fieldbook/content/internal/parse-ahead";
-import { isPackaged } from "@fieldbook/lab/installation";
+import { isPackaged } from "@fieldbook/installation";
 import { mkdirSync, rmSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import type { ScriptBundle } from "../bundles/bundle-scripts.ts";

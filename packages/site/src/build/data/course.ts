@@ -14,7 +14,7 @@ import { reuse } from "@fieldbook/content/internal";
 import type { PlannedQuestion, ShortBookPlan } from "@fieldbook/content/internal";
 import { exercises } from "@fieldbook/exercises/course";
 import { systems } from "@fieldbook/lab";
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";

@@ -1,4 +1,4 @@
-import { formatInstallCommand, isInstalled } from "@fieldbook/lab/installation";
+import { formatInstallCommand, isInstalled } from "@fieldbook/installation";
 import { readSiteUrl } from "./site-url.ts";
 
 const missing = ["sharp", "dejavu-fonts-ttf"].filter((name) => !isInstalled(name));

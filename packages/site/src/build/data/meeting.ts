@@ -11,7 +11,7 @@ import {
 import type { Block, Chapter } from "@fieldbook/content";
 import type { PlannedQuestion } from "@fieldbook/content/internal";
 import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
-import { suggestNames } from "@fieldbook/schema";
+import { suggestNames } from "@fieldbook/input";
 import { listAllPages } from "./site-book.ts";
 import type { SiteBook } from "./site-book.ts";
 

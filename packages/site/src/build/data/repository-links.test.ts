@@ -9,7 +9,7 @@ const environment = {
 it.each([
   ["glossary", "book/glossary.yaml"],
   ["on-call/a-zone-is-gone", "book/drills/a-zone-is-gone.drill.yaml"],
-  ["lab/raft", "packages/systems/src/raft"],
+  ["lab/raft", "packages/simulation/systems/src/raft"],
   ["versions/operate/queues", "book/operate/queues.md"],
   ["index", "packages/site/src/build/pages/home-page.ts"],
 ])("links %s to %s", (id, file) => {

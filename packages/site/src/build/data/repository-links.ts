@@ -1,5 +1,5 @@
 import { UserError } from "@fieldbook/kernel";
-import { isInRepository } from "@fieldbook/lab/installation";
+import { isInRepository } from "@fieldbook/installation";
 import type { Page } from "../pages/page.ts";
 import { readSiteUrl } from "./site-url.ts";
 
@@ -30,7 +30,7 @@ function findSource({ id, chapter }: LinkedPage): string {
   const candidates = [
     `${id}.md`,
     ...(section === "on-call" ? [`book/drills/${name}.drill.yaml`] : []),
-    ...(section === "lab" ? [`packages/systems/src/${name}`] : []),
+    ...(section === "lab" ? [`packages/simulation/systems/src/${name}`] : []),
     ...(section === "versions" ? [`${id.replace(section, "book")}.md`] : []),
     `book/${section}.yaml`,
     `${generators}/${id === "index" ? "home" : section}-page.ts`,

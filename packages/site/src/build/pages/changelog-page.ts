@@ -1,6 +1,6 @@
 import { renderManual } from "@fieldbook/content";
 import { reuse } from "@fieldbook/content/internal";
-import { prebuilt } from "@fieldbook/lab/installation";
+import { prebuilt } from "@fieldbook/installation";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { getRepositoryUrl, listManuals, repositoryRoot } from "../data/manuals.ts";

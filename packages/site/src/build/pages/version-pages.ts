@@ -2,7 +2,7 @@ import { bookDir } from "@fieldbook/book/folder";
 import { chapterUrl, compareVersions, queryGit } from "@fieldbook/content";
 import type { Chapter, VersionRow } from "@fieldbook/content";
 import { reuse } from "@fieldbook/content/internal";
-import { prebuilt } from "@fieldbook/lab/installation";
+import { prebuilt } from "@fieldbook/installation";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ChapterVersion } from "../data/stored-history.ts";

@@ -1,4 +1,4 @@
-import { describeMissingTool, runTrial, tryAlerts } from "@fieldbook/trials";
+import { describeMissingTool, runTrial, tryAlerts } from "@fieldbook/test-servers";
 import { describe, expect, it } from "vitest";
 import { exampleService, buildServiceRules, formatDefaultCounter } from "./service-rules.ts";
 

@@ -8,7 +8,7 @@ import { setStage } from "../../drawing/scene/stage.ts";
 const withScenes = exercises.filter((exercise) => "judge" in exercise).filter(({ id }) => id !== "retry-policy");
 
 it.each(withScenes)("draws every known bug in $id, and captions the failure before playback ends", async (exercise) => {
-  const dir = fileURLToPath(new URL(`../../../../exercises/code/${exercise.id}/`, import.meta.url));
+  const dir = fileURLToPath(new URL(`../../../../simulation/exercises/code/${exercise.id}/`, import.meta.url));
   for (const file of readdirSync(dir).filter((name) => /^(starter|buggy)/.test(name))) {
     const verdict = exercise.judge(findCode(Object.values(await importFile(dir + file))[0] as object)!, { runs: 0 });
     if (verdict.kind !== "wrong" || verdict.failingRun.kind !== "scene") throw new Error(`${file} has no scene.`);

@@ -14,7 +14,7 @@ it.each([
 });
 
 it("finds none in the solutions", () => {
-  const dir = fileURLToPath(new URL("../../../../exercises/code/", import.meta.url));
+  const dir = fileURLToPath(new URL("../../../../simulation/exercises/code/", import.meta.url));
   const solutions = readdirSync(dir, { recursive: true, encoding: "utf8" }).filter((name) =>
     /solution|correct-/.test(name),
   );

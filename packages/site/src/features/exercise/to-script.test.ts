@@ -5,7 +5,7 @@ import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
 import { toScript } from "./to-script.ts";
 
-const codeDir = fileURLToPath(new URL("../../../../exercises/code/", import.meta.url));
+const codeDir = fileURLToPath(new URL("../../../../simulation/exercises/code/", import.meta.url));
 
 /** Strips the imports, exports, and loop counters, which only the sandbox needs. */
 const normalize = (code: string): string =>

@@ -1,4 +1,4 @@
-import { assertInputSize, decodeInput, formatAccount } from "@fieldbook/schema/internal";
+import { assertInputSize, decodeInput, formatAccount } from "@fieldbook/input/internal";
 import {
   ChangeError,
   parseGraph,

@@ -1,5 +1,5 @@
 // The files in the image: Fieldbook's bundled code, and the scripts and runbooks that it reads.
-import * as ownDirs from "@fieldbook/lab/installation";
+import * as ownDirs from "@fieldbook/installation";
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { UserError } from "../../../terminal.ts";
 
-/** Fieldbook's own directories, as in `@fieldbook/lab/installation`. A clone has no `packageDir`. */
+/** Fieldbook's own directories, as in `@fieldbook/installation`. A clone has no `packageDir`. */
 export interface Installation {
   readonly sourceDir: string;
   readonly packageDir: string | undefined;

@@ -60,12 +60,18 @@ it("gives a package another tag if its code or base image changes", () => {
 });
 
 it("gives a clone another tag after any edit that could change its image", () => {
-  const inputs = [...sources, containerfile, "package-lock.json", "packages/kernel/src/a.ts", "tools/package/a.ts"];
+  const inputs = [
+    ...sources,
+    containerfile,
+    "package-lock.json",
+    "packages/base/kernel/src/a.ts",
+    "tools/package/a.ts",
+  ];
   for (const file of inputs) writeTempFile(`clone/${file}`, "");
   const tagAfterEdit = (file: string): string => {
     writeTempFile(`clone/${file}`, "edited");
     return describeImage({ sourceDir: join(dir, "clone"), packageDir: undefined }, {}).tag;
   };
   expect(new Set(inputs.map(tagAfterEdit)).size).toBe(inputs.length);
-  expect(new Set([inputs[0]!, ...privateFiles, "packages/kernel/src/a.test.ts"].map(tagAfterEdit)).size).toBe(1);
+  expect(new Set([inputs[0]!, ...privateFiles, "packages/base/kernel/src/a.test.ts"].map(tagAfterEdit)).size).toBe(1);
 });

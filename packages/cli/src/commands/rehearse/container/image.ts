@@ -1,5 +1,5 @@
 // Builds the rehearsal image, once for each version of the code.
-import { version } from "@fieldbook/lab/release";
+import { version } from "@fieldbook/installation/release";
 import { wrap } from "@fieldbook/rehearse";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,5 @@
 // Rootless Podman with its own empty storage, so that a test can't touch the developer's containers or images.
-import { sourceDir } from "@fieldbook/lab/installation";
+import { sourceDir } from "@fieldbook/installation";
 import { execFileSync, spawnSync } from "node:child_process";
 import { closeSync, cpSync, existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { userInfo } from "node:os";

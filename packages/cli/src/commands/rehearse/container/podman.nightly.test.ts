@@ -1,4 +1,4 @@
-import { sourceDir } from "@fieldbook/lab/installation";
+import { sourceDir } from "@fieldbook/installation";
 import { spawn } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";

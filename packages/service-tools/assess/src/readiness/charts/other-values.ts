@@ -1,5 +1,5 @@
 /** Checks whether a chart's defaults hold with the other values files that it may be deployed with. */
-import { plainDataOf } from "@fieldbook/schema";
+import { plainDataOf } from "@fieldbook/input";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { globSync } from "tinyglobby";

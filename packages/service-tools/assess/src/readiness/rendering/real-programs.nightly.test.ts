@@ -1,4 +1,4 @@
-import { describeMissingTool } from "@fieldbook/trials";
+import { describeMissingTool } from "@fieldbook/test-servers";
 import { describe, expect, it } from "vitest";
 import { findServices } from "../find-services.ts";
 import { checkWeb, createDir, healthy } from "./programs.fixture.ts";

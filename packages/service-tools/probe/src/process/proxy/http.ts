@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { TLSSocket } from "node:tls";
-import { isSafeMethod } from "@fieldbook/harness/traffic";
+import { isSafeMethod } from "@fieldbook/processes/traffic";
 import { isTelemetry } from "../../outside/telemetry.ts";
 import { toDisplayText } from "../diagram.ts";
 import type { Sandbox } from "../sandbox.ts";

@@ -1,4 +1,4 @@
-import { declineMysqlOptions, MysqlSession, splitPackets } from "@fieldbook/harness/traffic";
+import { declineMysqlOptions, MysqlSession, splitPackets } from "@fieldbook/processes/traffic";
 import type { Command, Protocol, ProtocolEvents, RoundTrip } from "./protocol.ts";
 
 /** The errors of MariaDB's max_statement_time and MySQL's max_execution_time. */

@@ -1,5 +1,5 @@
 // Splits a message that writes and commits, so that a rival can run in between. That finds `insert … where not exists`.
-import { buildFrame, frameType, splitFrames, splitStatements } from "@fieldbook/harness/traffic";
+import { buildFrame, frameType, splitFrames, splitStatements } from "@fieldbook/processes/traffic";
 import type { Command } from "./protocol.ts";
 
 type Plan = Command["sendUncommitted"];

@@ -1,4 +1,4 @@
-import { decodeCall, frameType, readSqlState, splitFrames } from "@fieldbook/harness/traffic";
+import { decodeCall, frameType, readSqlState, splitFrames } from "@fieldbook/processes/traffic";
 import { planHeldCommit } from "./postgres-commit.ts";
 import type { Command, Protocol, ProtocolEvents } from "./protocol.ts";
 

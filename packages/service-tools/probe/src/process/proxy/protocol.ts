@@ -1,4 +1,4 @@
-import type { DecodedCall } from "@fieldbook/harness/traffic";
+import type { DecodedCall } from "@fieldbook/processes/traffic";
 
 /** Sends bytes to the server, and returns its whole reply. */
 export type RoundTrip = (bytes: Buffer) => Promise<Buffer>;

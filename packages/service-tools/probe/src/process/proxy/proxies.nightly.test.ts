@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { connect } from "node:net";
 import { createSecureContext } from "node:tls";
-import { runProgram, waitFor } from "@fieldbook/harness";
-import { createAuthority } from "@fieldbook/harness/internal";
+import { runProgram, waitFor } from "@fieldbook/processes";
+import { createAuthority } from "@fieldbook/processes/internal";
 import { createConnection } from "mysql2/promise";
 import { Client } from "pg";
 import { expect, it, onTestFinished } from "vitest";

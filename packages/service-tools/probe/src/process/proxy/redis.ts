@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { decodeCall, splitCommands } from "@fieldbook/harness/traffic";
+import { decodeCall, splitCommands } from "@fieldbook/processes/traffic";
 import type { Command, Protocol } from "./protocol.ts";
 
 const encode = (command: readonly string[]): Buffer =>

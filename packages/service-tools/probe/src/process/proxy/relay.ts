@@ -1,6 +1,6 @@
 import { connect } from "node:net";
 import type { Socket } from "node:net";
-import type { DecodedCall } from "@fieldbook/harness/traffic";
+import type { DecodedCall } from "@fieldbook/processes/traffic";
 import { classifyCommands } from "../../servers/redis-commands.ts";
 import type { Store } from "../sandbox.ts";
 import { Link } from "./link.ts";

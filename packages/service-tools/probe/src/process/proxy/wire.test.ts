@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import { buildFrame } from "@fieldbook/harness/traffic";
+import { buildFrame } from "@fieldbook/processes/traffic";
 import { keyedRandom } from "@fieldbook/kernel";
 import { expect, it } from "vitest";
 import { Link } from "./link.ts";

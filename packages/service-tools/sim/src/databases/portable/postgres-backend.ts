@@ -1,4 +1,4 @@
-import { buildFrame, frameType, splitFrames } from "@fieldbook/harness/traffic";
+import { buildFrame, frameType, splitFrames } from "@fieldbook/processes/traffic";
 import { NoVerdictError } from "../../errors.ts";
 import { checkParameters, disarmTimeouts, rewriteClock } from "./postgres-clock.ts";
 import type { Timeouts } from "./postgres-clock.ts";

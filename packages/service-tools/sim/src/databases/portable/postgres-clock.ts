@@ -2,7 +2,7 @@
 // disarmed here and fired by `PortablePostgres`. Any other use of the clock that can be recognized has no verdict.
 import { renameSync, writeFileSync } from "node:fs";
 import type { Client } from "pg";
-import { blankQuoted, quoted } from "@fieldbook/harness/traffic";
+import { blankQuoted, quoted } from "@fieldbook/processes/traffic";
 import { NoVerdictError } from "../../errors.ts";
 import { epochMs } from "../../internals/clocks.ts";
 

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { buildFrame } from "@fieldbook/harness/traffic";
+import { buildFrame } from "@fieldbook/processes/traffic";
 import { NoVerdictError } from "../../errors.ts";
 import type { Delivery } from "../../model.ts";
 import { signalBackend } from "../backend-process.ts";

@@ -1,4 +1,4 @@
-import { splitCommands } from "@fieldbook/harness/traffic";
+import { splitCommands } from "@fieldbook/processes/traffic";
 import { NoVerdictError } from "../../errors.ts";
 import { epochMs } from "../../internals/clocks.ts";
 import type { Delivery, Rollback } from "../../model.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { seconds } from "@fieldbook/kernel";
-import { describeMissingTool } from "@fieldbook/trials";
+import { describeMissingTool } from "@fieldbook/test-servers";
 import { describe, expect, it } from "vitest";
 import { makeGraph, poisson } from "../graph.fixture.ts";
 import { simulateGraph } from "../simulate-graph.ts";
