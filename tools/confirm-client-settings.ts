@@ -1,8 +1,7 @@
 // Runs `fieldbook faults` before and after each setting that its advice names, and stores both results.
 // docs/reference/http-clients.md has the commands.
-import { checks, resolveConfig, runFaults } from "@fieldbook/faults";
-import type { ClientSettings } from "@fieldbook/faults/internal";
-import { clientSettings } from "@fieldbook/faults/internal";
+import { checks, clientSettings, resolveConfig, runFaults } from "@fieldbook/faults";
+import type { ClientSettings } from "@fieldbook/faults";
 import { freePort, Supervisor } from "@fieldbook/processes";
 import { execSync } from "node:child_process";
 import { cpSync, writeFileSync } from "node:fs";

@@ -1,5 +1,5 @@
 // Generates docs/reference/http-clients.md from the stored results.
-import { clientSettings } from "@fieldbook/faults/internal";
+import { clientSettings } from "@fieldbook/faults";
 import { readFileSync, writeFileSync } from "node:fs";
 import type { StoredClient, StoredFinding, StoredResults } from "./manuals/http-clients.ts";
 import { resultsFile, settingsLanguages } from "./manuals/http-clients.ts";

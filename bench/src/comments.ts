@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { anchorChapter, indexRevision, splitSentences } from "../../packages/content/src/anchors/index.ts";
 import type { AnchorChapter } from "../../packages/content/src/anchors/index.ts";
 import { assembleBook } from "../../packages/content/src/index.ts";

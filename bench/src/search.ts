@@ -1,6 +1,6 @@
 // node bench/src/search.ts [FILE]: counts the questions for which search finds a usable section. See ../README.md.
-import { findRenamedId, isWeakMatch, listSearchEntries, SectionSearch } from "@fieldbook/content/internal";
-import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/internal";
+import { findRenamedId, isWeakMatch, listSearchEntries, SectionSearch } from "@fieldbook/content/browser";
+import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/book-text";
 import { readFileSync } from "node:fs";
 import { repoPath } from "../../tools/shared/paths.mjs";
 

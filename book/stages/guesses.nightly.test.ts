@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { claims } from "../index.ts";
-import { findAnswer, guesses, listValues, meetsTarget, reviewGuesses } from "../internal.ts";
-import type { Guess } from "../internal.ts";
+import { findAnswer, guesses, listValues, meetsTarget, reviewGuesses } from "./index.ts";
+import type { Guess } from "./index.ts";
 
 function measure({ claim, parameters, slider, measures, runs }: Guess, value: number): number {
   const { experiment, parameters: base } = claims.find(({ id }) => id === claim)!;

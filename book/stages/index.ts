@@ -1,16 +1,16 @@
-/** The stages and guesses that chapters refer to. These names can change in any release. */
-import type { Guess } from "./stages/guess.ts";
-import * as ducksInARow from "./operate/stages/ducks-in-a-row.stage.ts";
-import * as queues from "./operate/stages/queues.stage.ts";
-import * as failureDomains from "./robust/stages/failure-domains.stage.ts";
-import * as metastableFailure from "./robust/stages/metastable-failure.stage.ts";
-import * as overload from "./robust/stages/overload.stage.ts";
-import type { Step } from "./stages/stage.ts";
+/** The stages and guesses that chapters refer to. */
+import type { Guess } from "./guess.ts";
+import * as ducksInARow from "../operate/stages/ducks-in-a-row.stage.ts";
+import * as queues from "../operate/stages/queues.stage.ts";
+import * as failureDomains from "../robust/stages/failure-domains.stage.ts";
+import * as metastableFailure from "../robust/stages/metastable-failure.stage.ts";
+import * as overload from "../robust/stages/overload.stage.ts";
+import type { Step } from "./stage.ts";
 
-export { findAnswer, listValues, meetsTarget } from "./stages/guess.ts";
-export type { Guess } from "./stages/guess.ts";
-export { reviewGuesses } from "./stages/review-guesses.ts";
-export type * from "./stages/stage.ts";
+export { findAnswer, listValues, meetsTarget } from "./guess.ts";
+export type { Guess } from "./guess.ts";
+export { reviewGuesses } from "./review-guesses.ts";
+export type * from "./stage.ts";
 
 const stages = [metastableFailure, overload, queues, ducksInARow];
 

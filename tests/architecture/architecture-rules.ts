@@ -29,7 +29,7 @@ const isPure = ({ row, name }: Workspace): boolean => row === "simulation" || na
 
 /** The exceptions that may use Node's APIs. */
 const canUseNode = (path: string): boolean =>
-  path.startsWith("packages/simulation/lab/src/node/") || path === "book/folder.ts";
+  path.startsWith("packages/simulation/lab/src/node/") || path === "book/dir.ts";
 
 const isTest = (path: string): boolean => /\.(test|trial|fixture)\.ts$|\/testing\//.test(path);
 
@@ -81,7 +81,7 @@ function checkDeterminism({ path, text }: SourceFile): string[] {
   const pure = workspace !== undefined && (isPure(workspace) || (workspace.dir === "book" && path.endsWith(".ts")));
   if (!pure || isTest(path) || canUseNode(path)) return [];
   return listImports({ path, text })
-    .filter((specifier) => specifier.startsWith("node:") || /(^|\/)node(\/|$)|@fieldbook\/book\/folder/.test(specifier))
+    .filter((specifier) => specifier.startsWith("node:") || /(^|\/)node(\/|$)|@fieldbook\/book\/dir/.test(specifier))
     .map((specifier) => `"${specifier}" isn't deterministic: pass the value to simulation code as an argument`);
 }
 

@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import { evidenceDir } from "@fieldbook/book/folder";
+import { evidenceDir } from "@fieldbook/book/dir";
 import { CampaignPool, experimentIdentities, proveClaim, readEvidence } from "@fieldbook/lab/node";
 import { afterAll, expect, it } from "vitest";
 

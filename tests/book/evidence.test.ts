@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import { evidenceDir } from "@fieldbook/book/folder";
+import { evidenceDir } from "@fieldbook/book/dir";
 import { completeValues, controlProblem, isCurrent, isProved } from "@fieldbook/lab";
 import type { Claim, ClaimSide, Parameter, ParameterValue } from "@fieldbook/lab";
 import { listProvedClaims, experimentIdentities, findModules, readEvidence } from "@fieldbook/lab/node";

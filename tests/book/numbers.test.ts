@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { claims } from "@fieldbook/book";
-import { bookDir, evidenceDir } from "@fieldbook/book/folder";
+import { bookDir, evidenceDir } from "@fieldbook/book/dir";
 import { assembleBook, numberProblem } from "@fieldbook/content";
 import { readEvidence } from "@fieldbook/lab/node";
 import { expect, it } from "vitest";

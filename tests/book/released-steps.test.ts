@@ -1,6 +1,6 @@
 /** An edition can replace one step with its copy from a release, and that copy only defines what the step did then. */
-import { bookDir } from "@fieldbook/book/folder";
-import { parseRunbookSteps, readMarkdown } from "@fieldbook/content/internal/runbook-steps";
+import { bookDir } from "@fieldbook/book/dir";
+import { parseRunbookSteps, readMarkdown } from "@fieldbook/content/runbook-steps";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -1,7 +1,7 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { listRecipes, listRetiredRecipes, listRunbooks } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { getStepNumber, listRehearsals } from "@fieldbook/content/internal/rehearsals";
+import { getStepNumber, listRehearsals } from "@fieldbook/content/rehearsals";
 import { expect, it } from "vitest";
 import { chapters, listSnippetTests } from "../../tools/book/snippets.ts";
 import released from "../released-names/recipes.json" with { type: "json" };

@@ -1,6 +1,6 @@
 import { listAnswerPages } from "@fieldbook/content";
-import { listSearchEntries, SectionSearch } from "@fieldbook/content/internal";
-import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/internal";
+import { listSearchEntries, SectionSearch } from "@fieldbook/content/browser";
+import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/book-text";
 import { expect, it } from "vitest";
 import releasedErrors from "../released-names/errors.json" with { type: "json" };
 

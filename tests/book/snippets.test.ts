@@ -1,7 +1,7 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { extractCodeBlocks, listRunbooks, parseCodeMeta, readSnippetResult } from "@fieldbook/content";
 import type { Block, Chapter, CodeBlock } from "@fieldbook/content";
-import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
+import { listRehearsals } from "@fieldbook/content/rehearsals";
 import { describe, expect, it } from "vitest";
 import { listSnippetTests, chapters } from "../../tools/book/snippets.ts";
 

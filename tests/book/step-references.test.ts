@@ -1,5 +1,5 @@
 /** A step's number changes whenever its page is edited, so other pages have to refer to it by name. */
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -1,5 +1,5 @@
 /** Runs every PostgreSQL recipe, in order, on one untidy database that follows the book's other advice. */
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { extractCodeBlocks, listRetiredRecipes } from "@fieldbook/content";
 import { connect, describeMissingTool, openPool, runProgram } from "@fieldbook/test-servers";
 import { readFileSync } from "node:fs";

@@ -1,5 +1,5 @@
-import { writeStaticSite } from "@fieldbook/publish/internal";
-import { securityHeaders } from "@fieldbook/server/internal";
+import { writeStaticSite } from "@fieldbook/publish/static-site";
+import { securityHeaders } from "@fieldbook/server/startup";
 import { once } from "node:events";
 import { cpSync, mkdtempSync, readFile, rmSync } from "node:fs";
 import { createServer } from "node:http";

@@ -1,4 +1,4 @@
-import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { QuestionGrading } from "@fieldbook/content/browser";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { findProblemsInAllLayouts } from "./axe.ts";

@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook, listAnswerPages, pinEdition } from "@fieldbook/content";
 import { keyedRandom } from "@fieldbook/kernel";
 import * as fs from "node:fs";

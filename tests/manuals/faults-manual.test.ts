@@ -1,5 +1,4 @@
-import { checks, experimentNames, resolveConfig } from "@fieldbook/faults";
-import { clientSettings } from "@fieldbook/faults/internal";
+import { checks, clientSettings, experimentNames, resolveConfig } from "@fieldbook/faults";
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { formatClientsPage } from "../../tools/http-clients-page.ts";

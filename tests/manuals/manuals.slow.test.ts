@@ -2,8 +2,8 @@
 import { claims } from "@fieldbook/book";
 import { puzzles } from "@fieldbook/book/puzzles";
 import { assembleBook } from "@fieldbook/content";
-import { findRenamedId, splitMarkdown } from "@fieldbook/content/internal";
-import { readManuals } from "@fieldbook/site/internal";
+import { findRenamedId, splitMarkdown } from "@fieldbook/content/browser";
+import { readManuals } from "@fieldbook/site/book-text";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { expect, it } from "vitest";

@@ -16,7 +16,7 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { listSearchEntries } from "@fieldbook/content/internal";
+import { listSearchEntries } from "@fieldbook/content/browser";
 import { runSystem } from "@fieldbook/engine";
 import { whyNoChromium } from "@fieldbook/publish/chromium";
 import { engineIdentity } from "@fieldbook/lab/node";

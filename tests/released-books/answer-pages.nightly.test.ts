@@ -1,7 +1,7 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { findAnswerUrl, listAnswerPages } from "@fieldbook/content";
-import { splitMarkdown, toSearchEntry } from "@fieldbook/content/internal";
-import { buildMarkdownPages } from "@fieldbook/site/internal";
+import { splitMarkdown, toSearchEntry } from "@fieldbook/content/browser";
+import { buildMarkdownPages } from "@fieldbook/site/book-text";
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";

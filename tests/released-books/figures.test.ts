@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { brotliDecompressSync } from "node:zlib";

@@ -6,7 +6,7 @@ import {
   resolveAnchors,
   selectorsFor,
 } from "@fieldbook/content";
-import { buildMarkdownPages } from "@fieldbook/site/internal";
+import { buildMarkdownPages } from "@fieldbook/site/book-text";
 import { describe, expect, it } from "vitest";
 import { readSource } from "../../packages/cli/src/commands/docs/answer-source.ts";
 import { parseId, readSection } from "../../packages/cli/src/commands/docs/look-up.ts";

@@ -1,6 +1,6 @@
 /** Hides or replaces released blocks in today's book, and reports whatever else changed. */
 import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleEdition, ContentError, listAnswerPages } from "@fieldbook/content";
 import type { AnswerPage, Block, Chapter, EditionBook, Override } from "@fieldbook/content";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,5 +1,5 @@
 /** Writes the files that tell an edition's overlay what earlier releases had. See `released-book.ts` in `content`. */
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";

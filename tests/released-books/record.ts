@@ -1,8 +1,8 @@
 /** Records everything in this release's book that an edition can refer to, as VERSION.json.br in this directory. */
 import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook } from "@fieldbook/content";
-import { inlineAnswers } from "@fieldbook/content/internal/answer-file";
+import { inlineAnswers } from "@fieldbook/content/answer-file";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";

@@ -1,7 +1,7 @@
 /** Checks that a new title changes nothing for an edition or a thread from 0.8.0. */
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { anchorChapter, indexRevision, listAnswerPages, resolveAnchors, selectorsFor } from "@fieldbook/content";
-import { inlineAnswers } from "@fieldbook/content/internal/answer-file";
+import { inlineAnswers } from "@fieldbook/content/answer-file";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";

@@ -70,7 +70,7 @@ export class PackageExports {
   #resolve(from: string, specifier: string): string | undefined {
     if (specifier.startsWith(".")) return join(dirname(from), specifier);
     const [, name, subpath] = /^@fieldbook\/(\w+)(.*)/.exec(specifier) ?? [];
-    const dir = join(this.#root, "node_modules", "@fieldbook", name);
+    const dir = join(this.#root, "node_modules", "@fieldbook", name!);
     if (!existsSync(join(dir, "package.json"))) return undefined;
     const manifest = JSON.parse(readFileSync(join(dir, "package.json"), "utf8")) as { exports: Record<string, string> };
     const target = manifest.exports[`.${subpath}`];

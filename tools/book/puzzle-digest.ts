@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import type { Puzzle } from "@fieldbook/book/puzzles";
 import { computeModuleDigest } from "@fieldbook/lab/node";
 import { join } from "node:path";

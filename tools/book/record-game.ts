@@ -1,7 +1,7 @@
 // npm run record-game: plays `checkout` from a script, and stores the game that the site shows. Use an idle machine.
-import { bookDir } from "@fieldbook/book/folder";
-import { recordedGameFile } from "@fieldbook/content/internal/runbook-steps";
-import type { GamePart, RecordedGame } from "@fieldbook/content/internal/runbook-steps";
+import { bookDir } from "@fieldbook/book/dir";
+import { recordedGameFile } from "@fieldbook/content/runbook-steps";
+import type { GamePart, RecordedGame } from "@fieldbook/content/runbook-steps";
 import { buildDebrief, formatBriefing, formatGrade, Game, incidents, maxWidth } from "@fieldbook/rehearse";
 import assert from "node:assert";
 import { writeFileSync } from "node:fs";

@@ -1,6 +1,6 @@
 // Reruns the exhaustive search of each puzzle whose code has changed, and stores the results.
 // Usage: npm run search-puzzles
-import { evidenceDir } from "@fieldbook/book/folder";
+import { evidenceDir } from "@fieldbook/book/dir";
 import { puzzles, searchPuzzle, storedSearches } from "@fieldbook/book/puzzles";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook, snippetTests, computeTestDigest } from "@fieldbook/content";
 import type { Chapter, SnippetTest, SnippetResult } from "@fieldbook/content";
 import { runTrial, getToolVersion, tryAlerts } from "@fieldbook/test-servers";

@@ -1,5 +1,5 @@
 // Builds the package into dist/, unless it's up to date. docs/contributing/releasing.md describes its layout.
-import { listSearchEntries, SectionIndex } from "@fieldbook/content/internal";
+import { listSearchEntries, SectionIndex } from "@fieldbook/content/browser";
 import { release } from "@fieldbook/installation/release";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync, writeFileSync, globSync } from "node:fs";

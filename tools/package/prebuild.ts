@@ -3,11 +3,11 @@
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "../../packages/site/src/build/builder/set-language.ts";
 import { claims } from "@fieldbook/book";
-import { useResultStore } from "@fieldbook/content/internal";
+import { useResultStore } from "@fieldbook/content/browser";
 import { experiments } from "@fieldbook/lab";
 import { prebuilt, recordPrebuilt } from "@fieldbook/installation";
 import { experimentIdentities } from "@fieldbook/lab/node";
-import { buildMarkdownPages, formatPageList, readSiteBook } from "@fieldbook/site/internal";
+import { buildMarkdownPages, formatPageList, readSiteBook } from "@fieldbook/site/book-text";
 import { findLastCommitDate } from "@fieldbook/site/static";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";

@@ -2,8 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readMetricsHistory } from "@fieldbook/assess";
-import { findPartialDrop } from "@fieldbook/assess/internal";
+import { findPartialDrop, readMetricsHistory } from "@fieldbook/assess";
 import type { TimeSeries } from "@fieldbook/slo";
 import { steps } from "./exporters.ts";
 

@@ -1,6 +1,5 @@
 /** The API server and the scheduler are real. There are no kubelets, so the test writes what one would report, and serves logs. */
-import { Supervisor, waitFor } from "@fieldbook/processes";
-import { createCertificate } from "@fieldbook/processes/internal";
+import { createCertificate, Supervisor, waitFor } from "@fieldbook/processes";
 import { startKubernetes, trial } from "@fieldbook/test-servers";
 import type { TestKubernetes, TrialContext } from "@fieldbook/test-servers";
 import assert from "node:assert/strict";

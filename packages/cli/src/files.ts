@@ -1,4 +1,4 @@
-import { assertInputSize, decodeInput, describeForeignFormat } from "@fieldbook/input/internal";
+import { assertInputSize, decodeInput, describeForeignFormat } from "@fieldbook/input";
 import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { UserError } from "./terminal.ts";

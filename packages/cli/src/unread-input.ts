@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { formatAccount } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { formatAccount } from "@fieldbook/input";
 import { UserError } from "./terminal.ts";
 
 export const skipUnreadHelp = "report a result even if input that couldn't be read might change it";

@@ -1,4 +1,4 @@
-/** Browser-safe parts for the site and the CLI. These names can change in any release. */
+/** The parts that also run in a browser. Commands import them from here too, because the index is slow to load. */
 export * from "./search/index.ts";
 export { docsBundleFile, formatDocsBundle, parseDocsBundle, parsePageList } from "./built-docs.ts";
 export type { Docs } from "./built-docs.ts";

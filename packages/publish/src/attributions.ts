@@ -1,5 +1,5 @@
 import { listAnswerPages } from "@fieldbook/content";
-import { renderAttribution } from "@fieldbook/site/internal";
+import { renderAttribution } from "@fieldbook/site/book-text";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Root } from "hast";
 import { fromHtml } from "hast-util-from-html";

@@ -1,6 +1,6 @@
 import { renderSourceList } from "@fieldbook/content";
 import { escapeHtml } from "@fieldbook/kernel/internal";
-import { groupAnswers, renderAnswerLead, renderTakeaways } from "@fieldbook/site/internal";
+import { groupAnswers, renderAnswerLead, renderTakeaways } from "@fieldbook/site/book-text";
 import { renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element, ElementContent } from "hast";

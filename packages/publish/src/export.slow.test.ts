@@ -1,5 +1,5 @@
 import { listAnswerPages, listAnswers, listRecipes } from "@fieldbook/content";
-import { listStepsInOrder } from "@fieldbook/site/internal";
+import { listStepsInOrder } from "@fieldbook/site/book-text";
 import { EpubCheck } from "@likecoin/epubcheck-ts";
 import { strFromU8, unzipSync } from "fflate";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";

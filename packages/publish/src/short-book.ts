@@ -8,8 +8,8 @@ import {
   renderBridge,
   renderOpening,
   renderPrintedRecall,
-} from "@fieldbook/site/internal";
-import type { Lesson } from "@fieldbook/site/internal";
+} from "@fieldbook/site/book-text";
+import type { Lesson } from "@fieldbook/site/book-text";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element, ElementContent } from "hast";
 import assert from "node:assert";

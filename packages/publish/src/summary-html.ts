@@ -1,6 +1,6 @@
 import { describeReview, findLensBlock, renderLensBox } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { groupChaptersByPart, listChaptersInOrder } from "@fieldbook/site/internal";
+import { groupChaptersByPart, listChaptersInOrder } from "@fieldbook/site/book-text";
 import { getBookTitle, listDecisions, renderDecisionTable, renderOptions } from "@fieldbook/site/static";
 import type { SiteBook } from "@fieldbook/site/static";
 import type { Element } from "hast";

@@ -1,6 +1,6 @@
 import { verificationStatus } from "@fieldbook/content";
 import type { Chapter, Lens } from "@fieldbook/content";
-import { groupChaptersByPart, listStepsInOrder, outlineContents } from "@fieldbook/site/internal";
+import { groupChaptersByPart, listStepsInOrder, outlineContents } from "@fieldbook/site/book-text";
 import { getBookTitle, readDrills, renderDrillText } from "@fieldbook/site/static";
 import type { ChapterGroup, SiteBook } from "@fieldbook/site/static";
 import type { Element } from "hast";

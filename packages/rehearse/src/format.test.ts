@@ -1,4 +1,4 @@
-import { parseIncidentFile } from "@fieldbook/content/internal/incident-file";
+import { parseIncidentFile } from "@fieldbook/content/incident-file";
 import { expect, it } from "vitest";
 import { formatRun, formatRunbookHelp, formatSummary } from "./format.ts";
 import { gradeCheck } from "./grade.ts";

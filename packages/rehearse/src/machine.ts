@@ -1,5 +1,5 @@
 // What a rehearsal's messages need to know about the machine that it's on.
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { UserError } from "@fieldbook/kernel";
 
 /** This machine lacks something that a rehearsal needs. A container may have it. */

@@ -1,4 +1,4 @@
-/** Exports for other Fieldbook packages. These names can change in any release. */
+/** The parts that a command needs before the server has loaded, such as the checks of its settings and its store. */
 export { securityHeaders } from "./security-headers.ts";
 export { checkStore } from "./check-store.ts";
 export { isInUse } from "./data/dialects.ts";

@@ -29,3 +29,19 @@ export type { Direction, ProxyConnection, ProxyOptions } from "./tcp-proxy.ts";
 export { Watchdog } from "./watchdog.ts";
 export { waitFor, WaitTimeoutError } from "./wait-for.ts";
 export type { WaitOptions } from "./wait-for.ts";
+export { findVirtualTimeBlocker } from "./clock/probe.ts";
+export { findVdso, ProcessClock } from "./clock/process-clock.ts";
+export { planVdsoPatch, readSymbols } from "./clock/vdso-patch.ts";
+export { pause, readWallTime } from "./clock/wall-clock.ts";
+export { namespaceFixes, tryNamespaces } from "./namespaces.ts";
+export { initPostgres, launchPostgres } from "./postgres.ts";
+export type { StartPostgresProgram } from "./postgres.ts";
+export { readProc } from "./process-tree.ts";
+export { createAuthority, createCertificate } from "./tls/certificate.ts";
+export {
+  buildTrustStores,
+  caVariables,
+  formatJavaTrustOption,
+  formatPhpScanDirs,
+  listCaVariables,
+} from "./tls/trust-stores.ts";

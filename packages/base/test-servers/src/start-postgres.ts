@@ -4,9 +4,8 @@ import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import pg from "pg";
-import { Supervisor } from "@fieldbook/processes";
-import { initPostgres, launchPostgres } from "@fieldbook/processes/internal";
-import type { StartPostgresProgram } from "@fieldbook/processes/internal";
+import { initPostgres, launchPostgres, Supervisor } from "@fieldbook/processes";
+import type { StartPostgresProgram } from "@fieldbook/processes";
 
 /** A real PostgreSQL server dedicated to one test. */
 export interface TestPostgres {

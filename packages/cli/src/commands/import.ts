@@ -1,4 +1,4 @@
-import { decodeInput } from "@fieldbook/input/internal";
+import { decodeInput } from "@fieldbook/input";
 import { formatImportNotes, importGraph, maxImportBytes } from "@fieldbook/playground/import";
 import type { Command } from "commander";
 import { basename } from "node:path";

@@ -37,8 +37,8 @@ export async function publishSite(edition: string | undefined, output: string, f
   const inputs = edition ? [edition] : [];
   assertReplaceable(output, inputs);
   assertWritable(output, force);
-  const { writeStaticSite } = await import("@fieldbook/publish/internal");
-  const { securityHeaders } = await import("@fieldbook/server/internal");
+  const { writeStaticSite } = await import("@fieldbook/publish/static-site");
+  const { securityHeaders } = await import("@fieldbook/server/startup");
   await withFreshBuild(edition, (site) => {
     const copy = `${site}-static`;
     writeStaticSite(site, copy, { url, policy: securityHeaders["Content-Security-Policy"] });

@@ -1,7 +1,7 @@
 import { exportGraphRun, graphExportFormats, maxSeed } from "@fieldbook/lab";
 import type { DeclarationEdit, ServiceGraph } from "@fieldbook/load";
 import { readServiceGraph, replicatedChanges, replicateGraph, simulateGraph } from "@fieldbook/load";
-import { formatServiceGraph } from "@fieldbook/playground";
+import { formatServiceGraph, lacksCapacities, listGuessedPaths, listUnreachedServices } from "@fieldbook/playground";
 import type { Command } from "commander";
 import { basename } from "node:path";
 import { pluralize } from "@fieldbook/kernel/internal";
@@ -13,7 +13,6 @@ import { createProgressLine, UserError } from "../terminal.ts";
 import { describeChanges, describeGraphRun } from "./graph-text.ts";
 import type { WeakSpotOptions } from "./weak-spots/weak-spots.ts";
 import { reportWeakSpots } from "./weak-spots/weak-spots.ts";
-import { lacksCapacities, listGuessedPaths, listUnreachedServices } from "@fieldbook/playground/internal";
 import { formatGuessWarning } from "./weak-spots/format-report.ts";
 
 interface SimulateOptions extends WeakSpotOptions {

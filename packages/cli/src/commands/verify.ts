@@ -1,4 +1,4 @@
-import { evidenceDir } from "@fieldbook/book/folder";
+import { evidenceDir } from "@fieldbook/book/dir";
 import type { Dispute } from "@fieldbook/content/discussion";
 import { controlProblem, count, findClaim, isCurrent, isProved, systems } from "@fieldbook/lab";
 import type { Claim, Evidence, SideEvidence } from "@fieldbook/lab";
@@ -44,7 +44,7 @@ export async function replayDisputes(
   environment: Environment,
 ): Promise<readonly Dispute[] | undefined> {
   const { readSettings, replayDisputed } = await import("@fieldbook/server");
-  const { assertTeamStore, findStore } = await import("@fieldbook/server/internal");
+  const { assertTeamStore, findStore } = await import("@fieldbook/server/startup");
   const settings = readSettings(environment);
   // A team's data may be missing because of a setting, which has to be reported.
   await assertTeamStore(settings);

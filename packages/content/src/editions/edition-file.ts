@@ -1,5 +1,4 @@
-import { findLines, textSchema } from "@fieldbook/input";
-import { aliasedObject } from "@fieldbook/input/internal";
+import { aliasedObject, findLines, textSchema } from "@fieldbook/input";
 import * as v from "valibot";
 import type { SourceLocation } from "../content-error.ts";
 import { ContentError } from "../content-error.ts";

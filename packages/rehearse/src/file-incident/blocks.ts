@@ -1,5 +1,5 @@
 // The steps that a file's incident takes on any servers: its setup, and the record of its fault.
-import type { IncidentFile, IncidentScript, ScriptKind } from "@fieldbook/content/internal/incident-file";
+import type { IncidentFile, IncidentScript, ScriptKind } from "@fieldbook/content/incident-file";
 import type { Check } from "../incident.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import { readUnitStates } from "../sandbox/unit-states.ts";

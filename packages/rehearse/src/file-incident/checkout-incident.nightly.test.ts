@@ -1,4 +1,4 @@
-import { parseIncidentFile } from "@fieldbook/content/internal/incident-file";
+import { parseIncidentFile } from "@fieldbook/content/incident-file";
 import { describe, expect, it } from "vitest";
 import { Rehearsal } from "../rehearsal.ts";
 import { listMissingPackages } from "../sandbox/programs.ts";

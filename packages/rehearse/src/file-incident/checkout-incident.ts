@@ -1,5 +1,5 @@
 // Runs a team's own fault against checkout's servers, and grades the recovery with that incident's checks.
-import type { IncidentFile } from "@fieldbook/content/internal/incident-file";
+import type { IncidentFile } from "@fieldbook/content/incident-file";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { readFileSync } from "node:fs";
 import type { Check, FileIncident } from "../incident.ts";

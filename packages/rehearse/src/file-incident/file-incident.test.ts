@@ -1,4 +1,4 @@
-import { parseIncidentFile } from "@fieldbook/content/internal/incident-file";
+import { parseIncidentFile } from "@fieldbook/content/incident-file";
 import { expect, it } from "vitest";
 import { createSandbox, failure } from "../grade.fixture.ts";
 import { failover } from "../incidents/failover.ts";

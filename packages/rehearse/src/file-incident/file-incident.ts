@@ -1,4 +1,4 @@
-import type { IncidentFile } from "@fieldbook/content/internal/incident-file";
+import type { IncidentFile } from "@fieldbook/content/incident-file";
 import type { FileIncident } from "../incident.ts";
 import { createCheckoutIncident } from "./checkout-incident.ts";
 import { createShopIncident } from "./shop-incident.ts";

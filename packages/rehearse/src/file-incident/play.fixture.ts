@@ -1,4 +1,4 @@
-import { parseIncidentFile } from "@fieldbook/content/internal/incident-file";
+import { parseIncidentFile } from "@fieldbook/content/incident-file";
 import { readFileSync } from "node:fs";
 import { parseRunbook } from "../runbook/read-runbook.ts";
 import { gradeRunbook } from "../runbook/run-runbook.ts";

@@ -1,5 +1,5 @@
 // Runs a file's blocks. Their text only goes through pipes, so the player can't find it in a file or a process list.
-import type { IncidentScript, ScriptKind } from "@fieldbook/content/internal/incident-file";
+import type { IncidentScript, ScriptKind } from "@fieldbook/content/incident-file";
 import { FileError } from "@fieldbook/kernel";
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { readFileSync } from "node:fs";

@@ -1,5 +1,5 @@
 // Runs a team's own fault against the plain shop, and grades the recovery with the general checks.
-import type { IncidentFile } from "@fieldbook/content/internal/incident-file";
+import type { IncidentFile } from "@fieldbook/content/incident-file";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Check, FileIncident } from "../incident.ts";

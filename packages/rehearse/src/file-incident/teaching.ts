@@ -1,5 +1,5 @@
 // The briefing and the lessons for an incident from a file. They have to be true for any fault.
-import type { IncidentFile } from "@fieldbook/content/internal/incident-file";
+import type { IncidentFile } from "@fieldbook/content/incident-file";
 import type { Complication } from "../incident.ts";
 import { teaching as checkout } from "../teaching/checkout.ts";
 import { rules, sharedLessons } from "../teaching/postgres.ts";

@@ -1,4 +1,4 @@
-import { computeStepsDigest } from "@fieldbook/content/internal/runbook-steps";
+import { computeStepsDigest } from "@fieldbook/content/runbook-steps";
 import { describe, expect, it } from "vitest";
 import { readHandbookRunbook } from "../runbook/read-runbook.ts";
 import { doesNothing } from "../testing/control.ts";

@@ -1,6 +1,6 @@
 // A runbook's plain command is in a sentence, so its rehearsal never runs it.
-import { bookDir } from "@fieldbook/book/folder";
-import { getAnswerFile } from "@fieldbook/content/internal/answer-file";
+import { bookDir } from "@fieldbook/book/dir";
+import { getAnswerFile } from "@fieldbook/content/answer-file";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";

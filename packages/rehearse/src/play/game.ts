@@ -1,4 +1,4 @@
-import type { Timeline } from "@fieldbook/content/internal/runbook-steps";
+import type { Timeline } from "@fieldbook/content/runbook-steps";
 import { toSingleLine } from "@fieldbook/kernel/printable";
 import { once } from "node:events";
 import type { Writable } from "node:stream";

@@ -1,5 +1,5 @@
 // Describes what customers are seeing. Orders can succeed while data is missing, so this never says that all is well.
-import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
+import { formatElapsed } from "@fieldbook/content/runbook-steps";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { wrap } from "../screens/wrap.ts";
 import { Buckets } from "../timeline/buckets.ts";

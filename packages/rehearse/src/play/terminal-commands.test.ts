@@ -1,4 +1,4 @@
-import type { TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
+import type { TimelineCommand } from "@fieldbook/content/runbook-steps";
 import { expect, it } from "vitest";
 import { TerminalCommands } from "./terminal-commands.ts";
 

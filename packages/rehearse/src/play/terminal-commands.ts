@@ -1,5 +1,5 @@
 // Finds the player's commands in a terminal's output, using the markers that bashrc.sh prints.
-import type { TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
+import type { TimelineCommand } from "@fieldbook/content/runbook-steps";
 import { stripVTControlCharacters } from "node:util";
 
 /** A marker is this prefix, a command in Base64, and a bell. One with no command means that the prompt is back. */

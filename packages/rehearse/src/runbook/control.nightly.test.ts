@@ -1,4 +1,4 @@
-import { parseIncidentFile } from "@fieldbook/content/internal/incident-file";
+import { parseIncidentFile } from "@fieldbook/content/incident-file";
 import { expect, it } from "vitest";
 import { createFileIncident } from "../file-incident/file-incident.ts";
 import { withFault } from "../file-incident/play.fixture.ts";

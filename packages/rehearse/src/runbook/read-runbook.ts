@@ -1,8 +1,8 @@
-import { bookDir } from "@fieldbook/book/folder";
-import { getAnswerFile, parseAnswerFile } from "@fieldbook/content/internal/answer-file";
-import { readRunbookPage } from "@fieldbook/content/internal/rehearsals";
-import type { RunbookNote } from "@fieldbook/content/internal/rehearsals";
-import type { RunbookStep } from "@fieldbook/content/internal/runbook-steps";
+import { bookDir } from "@fieldbook/book/dir";
+import { getAnswerFile, parseAnswerFile } from "@fieldbook/content/answer-file";
+import { readRunbookPage } from "@fieldbook/content/rehearsals";
+import type { RunbookNote } from "@fieldbook/content/rehearsals";
+import type { RunbookStep } from "@fieldbook/content/runbook-steps";
 import { UserError } from "@fieldbook/kernel";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

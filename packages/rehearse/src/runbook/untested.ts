@@ -1,5 +1,5 @@
 // Notices when part of a step couldn't run, which leaves the runbook without a verdict.
-import type { RunbookStep } from "@fieldbook/content/internal/runbook-steps";
+import type { RunbookStep } from "@fieldbook/content/runbook-steps";
 import { stripVTControlCharacters } from "node:util";
 import type { WatchedResult } from "./watched-result.ts";
 import { sessionLanguages } from "./prompts.ts";

@@ -1,5 +1,5 @@
 // How a sandbox's namespaces are created, and what to say on a machine that doesn't allow them.
-import { namespaceFixes, tryNamespaces } from "@fieldbook/processes/internal";
+import { namespaceFixes, tryNamespaces } from "@fieldbook/processes";
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { getUserShell, isInOurContainer, UnsupportedMachineError } from "../machine.ts";

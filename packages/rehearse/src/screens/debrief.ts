@@ -1,7 +1,7 @@
 // The content of a debrief, as text that both the terminal and the HTML page lay out.
-import type { TextBlock } from "@fieldbook/content/internal/incident-file";
-import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
-import type { Timeline } from "@fieldbook/content/internal/runbook-steps";
+import type { TextBlock } from "@fieldbook/content/incident-file";
+import { formatElapsed } from "@fieldbook/content/runbook-steps";
+import type { Timeline } from "@fieldbook/content/runbook-steps";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { combineVerdicts } from "../grade.ts";
 import type { GradedCheck, Verdict } from "../grade.ts";

@@ -1,5 +1,5 @@
 // Lays out a section of a team's own file for a terminal.
-import type { TextBlock, TextSpan } from "@fieldbook/content/internal/incident-file";
+import type { TextBlock, TextSpan } from "@fieldbook/content/incident-file";
 import { maxWidth, wrap } from "./wrap.ts";
 
 /** Adds a link's address after its label, unless the label is the address. */

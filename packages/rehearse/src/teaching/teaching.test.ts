@@ -1,5 +1,5 @@
-import { bookDir } from "@fieldbook/book/folder";
-import { getAnswerFile } from "@fieldbook/content/internal/answer-file";
+import { bookDir } from "@fieldbook/book/dir";
+import { getAnswerFile } from "@fieldbook/content/answer-file";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

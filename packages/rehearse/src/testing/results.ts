@@ -1,6 +1,6 @@
-import { bookDir } from "@fieldbook/book/folder";
-import { computeStepsDigest } from "@fieldbook/content/internal/runbook-steps";
-import type { RehearsalCard, RehearsalResult } from "@fieldbook/content/internal/runbook-steps";
+import { bookDir } from "@fieldbook/book/dir";
+import { computeStepsDigest } from "@fieldbook/content/runbook-steps";
+import type { RehearsalCard, RehearsalResult } from "@fieldbook/content/runbook-steps";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { GradedCheck } from "../grade.ts";

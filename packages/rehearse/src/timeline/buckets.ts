@@ -1,4 +1,4 @@
-import type { Timeline } from "@fieldbook/content/internal/runbook-steps";
+import type { Timeline } from "@fieldbook/content/runbook-steps";
 import { hasFailed } from "./requests.ts";
 import type { ClientRequest } from "./requests.ts";
 

@@ -1,6 +1,6 @@
 // Draws a timeline in a terminal. Good and failed requests have separate rows, so it needs no color.
-import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
-import type { Timeline, TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
+import { formatElapsed } from "@fieldbook/content/runbook-steps";
+import type { Timeline, TimelineCommand } from "@fieldbook/content/runbook-steps";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { toSingleLine } from "@fieldbook/kernel/printable";
 import assert from "node:assert";

@@ -1,4 +1,4 @@
-import type { Timeline, TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
+import type { Timeline, TimelineCommand } from "@fieldbook/content/runbook-steps";
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { stripVTControlCharacters } from "node:util";
 import { Buckets } from "./buckets.ts";

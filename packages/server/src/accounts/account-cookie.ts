@@ -1,5 +1,5 @@
 /** Tells the site's scripts who's signed in before they read the browser's storage, which may hold someone else's work. */
-import type { AccountCookie, SignedOut } from "@fieldbook/content/internal";
+import type { AccountCookie, SignedOut } from "@fieldbook/content/browser";
 import type { Context, MiddlewareHandler } from "hono";
 import { getCookie, setCookie } from "hono/cookie";
 import type { Actor } from "./actor.ts";

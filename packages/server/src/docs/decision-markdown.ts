@@ -1,5 +1,5 @@
 /** Accepted decisions as Markdown. A decision's page ID is its thread's path, so search results link to the thread. */
-import { formatHeadingNotes, splitMarkdown } from "@fieldbook/content/internal";
+import { formatHeadingNotes, splitMarkdown } from "@fieldbook/content/browser";
 import { sanitizeName } from "../threads/sanitize-name.ts";
 import type { AcceptedDecision } from "./accepted-decisions.ts";
 

@@ -1,4 +1,4 @@
-import { listSearchEntries, parseDocsBundle, parsePageList } from "@fieldbook/content/internal";
+import { listSearchEntries, parseDocsBundle, parsePageList } from "@fieldbook/content/browser";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /** Adds accepted decisions to the built site's search index and Markdown, so that accepting one needs no rebuild. */
-import { docsBundleFile, formatDocsBundle, listSearchEntries, parsePageList } from "@fieldbook/content/internal";
-import type { SearchEntry } from "@fieldbook/content/internal";
+import { docsBundleFile, formatDocsBundle, listSearchEntries, parsePageList } from "@fieldbook/content/browser";
+import type { SearchEntry } from "@fieldbook/content/browser";
 import type { MiddlewareHandler } from "hono";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";

@@ -1,4 +1,4 @@
-import type { SavedWork, WorkChange } from "@fieldbook/content/internal";
+import type { SavedWork, WorkChange } from "@fieldbook/content/browser";
 import { Hono } from "hono";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";

@@ -1,5 +1,5 @@
 /** Stores each user's progress, exercise code, and decisions. Browsers do the merging, and send conditional writes. */
-import type { NumbersPrefix, SavedWork, WorkChange, WorkItem } from "@fieldbook/content/internal";
+import type { NumbersPrefix, SavedWork, WorkChange, WorkItem } from "@fieldbook/content/browser";
 import type { Kysely } from "kysely";
 import type { Store } from "../data/store.ts";
 import { getWorkDatabase } from "./work-tables.ts";

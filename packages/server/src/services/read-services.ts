@@ -1,7 +1,6 @@
 import { FileError } from "@fieldbook/kernel";
-import { readReadinessDir } from "@fieldbook/assess";
+import { mayRunRenderer, readReadinessDir } from "@fieldbook/assess";
 import type { Timestamp, ReadinessDir } from "@fieldbook/assess";
-import { mayRunRenderer } from "@fieldbook/assess/internal";
 import { once } from "node:events";
 import { dirname } from "node:path";
 import { Worker } from "node:worker_threads";

@@ -1,7 +1,6 @@
 import { capitalize } from "@fieldbook/kernel/internal";
-import { listExpiringItems, listMissingEvidence, formatDate } from "@fieldbook/assess";
+import { decideReadiness, formatDate, listExpiringItems, listMissingEvidence } from "@fieldbook/assess";
 import type { ItemResult, Loss, Result, ServiceReport } from "@fieldbook/assess";
-import { decideReadiness } from "@fieldbook/assess/internal";
 import { expiryWarningDays } from "./service-directory.ts";
 import type { ServicesSnapshot } from "./service-directory.ts";
 

@@ -1,5 +1,5 @@
 /** Works out the change that a suggestion would make to the edition's files. It only reads them. */
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import type { SuggestionCheck } from "@fieldbook/content/discussion";
 import type * as Edits from "@fieldbook/content/edits";
 import type { PublishedText } from "../anchors/published-text.ts";

@@ -84,3 +84,8 @@ export { guessService, readServiceNames, ServiceNames } from "./input/service-na
 export { capitalize } from "@fieldbook/kernel/internal";
 export * from "./released/delivery.ts";
 export * from "./released/names.ts";
+export { accountForSeries, listCounters } from "./objectives/history-warnings.ts";
+export { assertNotSummed, findPartialDrop } from "./objectives/summed-counters.ts";
+export { mayRunRenderer } from "./readiness/read-dir.ts";
+export { decideReadiness } from "./readiness/settle.ts";
+export { applyColumnRoles } from "./what-if/column-roles.ts";

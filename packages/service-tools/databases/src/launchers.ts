@@ -1,4 +1,4 @@
-/** Server lookup and launchers for Fieldbook's other packages. They can change in any release. */
+/** Finds and starts database servers, without loading the checkers. */
 export { launchMariadb, launchMysql } from "./drivers/mysql-servers.ts";
 export { connectResp } from "./drivers/resp.ts";
 export type { SendCommand } from "./drivers/resp.ts";

@@ -23,3 +23,5 @@ export { formatHtml } from "./report/html.ts";
 export { formatJunit } from "./report/junit.ts";
 export { formatJson, formatMarkdown, formatText } from "./report/text.ts";
 export { runFaults } from "./run/run-faults.ts";
+export { clientSettings } from "./advice/settings.ts";
+export type { ClientSettings } from "./advice/client-settings.ts";

@@ -8,7 +8,7 @@
  * const report = await runTest({ workload, config, runs: 20 }); // `config` is a TestConfig, which names the program
  * if (report.verdict === "failed") console.log(report.says);
  */
-export { findVirtualTimeBlocker } from "@fieldbook/processes/internal";
+export { findVirtualTimeBlocker } from "@fieldbook/processes";
 export { isWorkload } from "./define-workload.ts";
 export * from "./custom-workload.ts";
 export type { TestConfig } from "./run/config.ts";

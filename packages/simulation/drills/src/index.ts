@@ -44,3 +44,6 @@ export type { LogLine } from "./telemetry/logs.ts";
 export type { CallMetrics, InstanceMetrics, Metric, RequestMetrics } from "./telemetry/metrics.ts";
 export type { Telemetry } from "./telemetry/telemetry.ts";
 export type { Trace } from "./telemetry/traces.ts";
+export { isHardMode } from "./moves.ts";
+export { pickDrill } from "./pick-drill.ts";
+export { toGraphActions } from "./progress.ts";

@@ -33,3 +33,16 @@ export { sketch } from "./document/sketch.ts";
 
 /** @deprecated A text helper that was never meant to be public. */
 export { formatPercent } from "@fieldbook/kernel/internal";
+export { isDatabase } from "./document/defaults.ts";
+export { describeGuesses, isLoadOrCapacity, lacksCapacities, listGuessedPaths } from "./document/guesses.ts";
+export { computeCallerTimeout } from "./experiment/normal-day.ts";
+export { recordAttempts } from "./experiment/record-attempts.ts";
+export { isLookup, listUnreachedServices } from "./topology.ts";
+export {
+  countRequests,
+  countWaiting,
+  describeCounts,
+  describeWaiting,
+  formatExact,
+  recordTimeline,
+} from "./experiment/declared-timeline.ts";

@@ -1,4 +1,4 @@
-/** The text for `fieldbook docs`, the package, and the exports. These names can change in any release. */
+/** The book's text without the pages around it, for `fieldbook docs`, `fieldbook publish`, and the package. */
 export { readManuals } from "./data/manuals.ts";
 export { buildMarkdownPages, formatPageList } from "./data/markdown-files.ts";
 export { getBookTitle, readSiteBook } from "./data/site-book.ts";

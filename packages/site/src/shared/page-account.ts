@@ -1,5 +1,5 @@
 /** On a team server, several people may use one browser. A page belongs to the user who was signed in when it loaded. */
-import type { AccountCookie, SignedOut } from "@fieldbook/content/internal";
+import type { AccountCookie, SignedOut } from "@fieldbook/content/browser";
 
 const cookieName: AccountCookie = "fieldbook-account";
 export const signedOut: SignedOut = "signed-out";

@@ -41,7 +41,7 @@ export async function withUserErrors<Value>(work: () => Promise<Value>): Promise
  */
 async function readStoreSettings(environment: Environment) {
   const { readSettings } = await loadServer();
-  const { assertRenamed, hasSqliteFile, isInUse } = await import("@fieldbook/server/internal");
+  const { assertRenamed, hasSqliteFile, isInUse } = await import("@fieldbook/server/startup");
   assertRenamed(environment);
   const settings = { ...readSettings(environment), upgrades: false };
   const { dataDir, databaseUrl } = settings;
@@ -55,14 +55,14 @@ async function readStoreSettings(environment: Environment) {
 /** Returns the settings for the store that a restore fills. It may be missing, or not the team's. */
 export async function loadTargetSettings(environment: Environment) {
   const settings = await readStoreSettings(environment);
-  await (await import("@fieldbook/server/internal")).assertNoDataLeftBehind(environment);
+  await (await import("@fieldbook/server/startup")).assertNoDataLeftBehind(environment);
   return settings;
 }
 
 /** Returns the settings for the configured store, which has to exist, because opening a store creates it. */
 export async function loadExistingStore(environment: Environment) {
   const settings = await readStoreSettings(environment);
-  const { checkStore, describeStore, findStore } = await import("@fieldbook/server/internal");
+  const { checkStore, describeStore, findStore } = await import("@fieldbook/server/startup");
   await checkStore(environment);
   const contents = await findStore(settings);
   if (contents !== undefined) return { settings, id: contents.id };

@@ -79,7 +79,7 @@ function addMove(data: Command, terminal: Terminal, environment: Environment): v
     .requiredOption("--to <url>", "postgres://user:password@host:5432/name?sslmode=verify-full")
     .action(async ({ to }: { readonly to: string }) => {
       const { move, openFieldbookStore } = await loadServer();
-      const { assertDatabaseUrl, assertRenamed, writeStoreRecord } = await import("@fieldbook/server/internal");
+      const { assertDatabaseUrl, assertRenamed, writeStoreRecord } = await import("@fieldbook/server/startup");
       assertDatabaseUrl("--to", to);
       assertRenamed(environment);
       const counts = await withUserErrors(async () => {

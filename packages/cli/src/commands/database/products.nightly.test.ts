@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { findInstallation, loadProducts } from "@fieldbook/databases";
 import { getCellId, recheck, listSettings, countOperations } from "@fieldbook/databases/report";
 import type { Report } from "@fieldbook/databases/report";

@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { omitUsed } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { omitUsed } from "@fieldbook/input";
 import type {
   DeploymentRecord,
   RecordProblem,

@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { formatAccount } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { formatAccount } from "@fieldbook/input";
 import type { FileLocation } from "@fieldbook/kernel";
 import { formatMinute } from "@fieldbook/assess";
 import type { Warning, RecordProblem, Measured, Period, Rule } from "@fieldbook/assess";

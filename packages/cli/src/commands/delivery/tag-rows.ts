@@ -1,6 +1,6 @@
 import type { Row } from "@fieldbook/assess";
-import type { Account } from "@fieldbook/input/internal";
-import { Ledger, omitted, used } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { Ledger, omitted, used } from "@fieldbook/input";
 import { UserError } from "../../terminal.ts";
 import type { Repository, Tag } from "./git.ts";
 import { readTags } from "./git.ts";

@@ -1,7 +1,7 @@
 import type { ParsedDeployments, RecordProblem, Target } from "@fieldbook/assess";
 import { msPerDay } from "@fieldbook/assess";
-import type { Account } from "@fieldbook/input/internal";
-import { omitted } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { omitted } from "@fieldbook/input";
 import type { DeliveryOptions } from "./options.ts";
 import { readPeriod } from "./options.ts";
 

@@ -12,7 +12,7 @@ export async function readSource(input: string): Promise<string> {
   const example = "fieldbook docs --source answers/a-manual-failover";
   if (input === "") throw new UserError(`--source needs an answer, as in: ${example}`);
   const { findAnswerUrl, indexAnswerPages, listAnswerPages } = await import("@fieldbook/content");
-  const { findAnswerSource, readSiteBook } = await import("@fieldbook/site/internal");
+  const { findAnswerSource, readSiteBook } = await import("@fieldbook/site/book-text");
   const book = await readSiteBook("");
   const sources = listAnswerPages(book).filter(({ heading }) => heading.answer !== undefined);
   const path = (findAnswerUrl(book, input) ?? input).replace(/[?#].*/, "").replace(/(?:\/|\/index\.html|\.md)$/, "");

@@ -1,4 +1,4 @@
-import { docsBundleFile, parseDocsBundle } from "@fieldbook/content/internal";
+import { docsBundleFile, parseDocsBundle } from "@fieldbook/content/browser";
 import { UserError } from "../../terminal.ts";
 import type { Copy } from "./saved-copy.ts";
 

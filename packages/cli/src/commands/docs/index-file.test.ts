@@ -1,4 +1,4 @@
-import { listSearchEntries, SectionIndex, SectionSearch } from "@fieldbook/content/internal";
+import { listSearchEntries, SectionIndex, SectionSearch } from "@fieldbook/content/browser";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { decodeIndex, encodeIndex } from "./index-file.ts";

@@ -2,8 +2,8 @@
  * A stored search index: a SHA-256 digest, and then Brotli-compressed JSON. The digest covers the inputs and the rest of
  * the file, so one comparison rejects another version's index, a stale one, and a damaged one.
  */
-import { SectionIndex } from "@fieldbook/content/internal";
-import type { Docs, SearchEntry, StoredSections } from "@fieldbook/content/internal";
+import { SectionIndex } from "@fieldbook/content/browser";
+import type { Docs, SearchEntry, StoredSections } from "@fieldbook/content/browser";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";

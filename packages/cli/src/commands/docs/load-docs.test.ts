@@ -1,4 +1,4 @@
-import { formatDocsBundle } from "@fieldbook/content/internal";
+import { formatDocsBundle } from "@fieldbook/content/browser";
 import { existsSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";

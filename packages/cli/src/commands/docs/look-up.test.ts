@@ -1,4 +1,4 @@
-import { formatHeadingNotes } from "@fieldbook/content/internal";
+import { formatHeadingNotes } from "@fieldbook/content/browser";
 import { expect, it } from "vitest";
 import { parseId, readSection } from "./look-up.ts";
 

@@ -8,8 +8,8 @@ import {
   slugify,
   splitMarkdown,
   triageAnswerId,
-} from "@fieldbook/content/internal";
-import type { SearchEntry, Section } from "@fieldbook/content/internal";
+} from "@fieldbook/content/browser";
+import type { SearchEntry, Section } from "@fieldbook/content/browser";
 import { UserError } from "../../terminal.ts";
 import { openSearch } from "./open-search.ts";
 import type { Docs } from "./read-docs.ts";

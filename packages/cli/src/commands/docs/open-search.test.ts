@@ -1,4 +1,4 @@
-import { listSearchEntries, SectionIndex } from "@fieldbook/content/internal";
+import { listSearchEntries, SectionIndex } from "@fieldbook/content/browser";
 import { existsSync, readFileSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";

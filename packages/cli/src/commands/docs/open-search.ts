@@ -1,5 +1,5 @@
 /** Reuses a stored index, because building one takes most of a query's time. */
-import { listSearchEntries, SectionIndex, SectionSearch } from "@fieldbook/content/internal";
+import { listSearchEntries, SectionIndex, SectionSearch } from "@fieldbook/content/browser";
 import { readFileSync } from "node:fs";
 import { decodeIndex, encodeIndex } from "./index-file.ts";
 import { identifyIndexer } from "./own-docs.ts";

@@ -1,5 +1,5 @@
-import { docsBundleFile, formatDocsBundle, parsePageList } from "@fieldbook/content/internal";
-import type { Docs as BuiltDocs } from "@fieldbook/content/internal";
+import { docsBundleFile, formatDocsBundle, parsePageList } from "@fieldbook/content/browser";
+import type { Docs as BuiltDocs } from "@fieldbook/content/browser";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readTextFile, writeFile } from "../../files.ts";

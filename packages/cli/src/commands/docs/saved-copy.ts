@@ -1,5 +1,5 @@
 /** The last copy of an edition. The file's first line is its version, and the rest is the docs bundle. */
-import { formatDocsBundle, parseDocsBundle } from "@fieldbook/content/internal";
+import { formatDocsBundle, parseDocsBundle } from "@fieldbook/content/browser";
 import { existsSync, readFileSync, statSync, utimesSync } from "node:fs";
 import { writePrivateFile } from "./private-files.ts";
 import type { Docs } from "./read-docs.ts";

@@ -1,4 +1,4 @@
-import { formatFormerId, triageAnswerId } from "@fieldbook/content/internal";
+import { formatFormerId, triageAnswerId } from "@fieldbook/content/browser";
 import { expect, it } from "vitest";
 import { readSection } from "./look-up.ts";
 import { searchDocs } from "./search-docs.ts";

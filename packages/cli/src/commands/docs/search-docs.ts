@@ -1,6 +1,6 @@
 /** Answers a question with the best sections, as text and as JSON. */
-import { findExcerpt, formatSectionTitle, groupHits, isWeakMatch, putMatchesFirst } from "@fieldbook/content/internal";
-import type { SearchEntry, SearchHit } from "@fieldbook/content/internal";
+import { findExcerpt, formatSectionTitle, groupHits, isWeakMatch, putMatchesFirst } from "@fieldbook/content/browser";
+import type { SearchEntry, SearchHit } from "@fieldbook/content/browser";
 import { describeOtherOverrides, listEmergencies, maxQuotedOverrides, offerTriage } from "./look-up.ts";
 import { openSearch } from "./open-search.ts";
 import type { Docs } from "./read-docs.ts";

@@ -1,4 +1,4 @@
-import { formatDocsBundle } from "@fieldbook/content/internal";
+import { formatDocsBundle } from "@fieldbook/content/browser";
 import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
 import { createServer } from "node:http";

@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import type { Chapter } from "@fieldbook/content";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

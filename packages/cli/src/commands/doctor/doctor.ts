@@ -1,4 +1,4 @@
-import { bookDir, evidenceDir } from "@fieldbook/book/folder";
+import { bookDir, evidenceDir } from "@fieldbook/book/dir";
 import {
   assembleBook,
   criteria,

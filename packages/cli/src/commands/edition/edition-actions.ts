@@ -1,7 +1,7 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook, ContentError, formatWarning, suggestNames, pinEdition } from "@fieldbook/content";
 import type { Book, EditionBook, Override } from "@fieldbook/content";
-import { failsStrict, formatNotices, isOutdated } from "@fieldbook/content/internal";
+import { failsStrict, formatNotices, isOutdated } from "@fieldbook/content/browser";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { isProved } from "@fieldbook/lab";
 import {

@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook } from "@fieldbook/content";
 import { claim as checkClaim } from "@fieldbook/lab";
 import { readEvidence } from "@fieldbook/lab/node";

@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook, parseCourse, parseSources } from "@fieldbook/content";
 import { readEvidence } from "@fieldbook/lab/node";
 import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import type { Command } from "commander";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook, numberProblem } from "@fieldbook/content";
 import { chunksOf, mergeTallies, runChunk } from "@fieldbook/lab";
 import type { Claim } from "@fieldbook/lab";

@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { addReviews } from "@fieldbook/content";
 import type { EditionBook, SignedReview } from "@fieldbook/content";
 import { existsSync } from "node:fs";

@@ -1,5 +1,5 @@
 /** Writes the patch for a suggested edit. */
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { applySuggestion, assembleBook } from "@fieldbook/content";
 import type { EditionBook } from "@fieldbook/content";
 import {
@@ -14,7 +14,7 @@ import {
   withLocation,
 } from "@fieldbook/content/edits";
 import type { EditTarget } from "@fieldbook/content/edits";
-import { parseAnswerFile } from "@fieldbook/content/internal/answer-file";
+import { parseAnswerFile } from "@fieldbook/content/answer-file";
 import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

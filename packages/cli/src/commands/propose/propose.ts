@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import type { EditionBook } from "@fieldbook/content";
 import { extractSuggestionWithTabs, isUnedited, withoutCellMarks } from "@fieldbook/content/discussion";
 import { useShippedResults } from "@fieldbook/site/static";

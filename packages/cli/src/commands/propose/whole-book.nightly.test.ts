@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { anchorChapter } from "@fieldbook/content";
 import type { EditionBook } from "@fieldbook/content";
 import { applyEdit, EditError, listBlockSources, planEdit } from "@fieldbook/content/edits";

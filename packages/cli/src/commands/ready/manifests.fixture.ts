@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import type { Handbook } from "@fieldbook/assess";
 import { checkServices, readItems, readReadinessDir } from "@fieldbook/assess";
 import { describeMissingTool } from "@fieldbook/test-servers";

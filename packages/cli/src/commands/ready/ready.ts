@@ -1,5 +1,5 @@
 import { toExitCode } from "@fieldbook/kernel/verdict";
-import { formatAccount } from "@fieldbook/input/internal";
+import { formatAccount } from "@fieldbook/input";
 import type { Command } from "commander";
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -100,7 +100,7 @@ async function report(
   else if (options.oscal === true) terminal.out(operate.formatOscal(result));
   else if (options.markdown === true) terminal.out(operate.formatMarkdownReport(result));
   else terminal.out(options.explain === true ? operate.formatExplanation(result) : operate.formatTextReport(result));
-  const { decideReadiness } = await import("@fieldbook/assess/internal");
+  const { decideReadiness } = await import("@fieldbook/assess");
   exitStatus.code = toExitCode(decideReadiness(services));
 }
 

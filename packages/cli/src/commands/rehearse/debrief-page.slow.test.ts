@@ -1,4 +1,4 @@
-import { parseIncidentFile } from "@fieldbook/content/internal/incident-file";
+import { parseIncidentFile } from "@fieldbook/content/incident-file";
 import type { Debrief, GradedCheck, Verdict } from "@fieldbook/rehearse";
 import { createHash } from "node:crypto";
 import { appendFileSync, readdirSync, readFileSync } from "node:fs";

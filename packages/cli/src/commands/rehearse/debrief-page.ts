@@ -1,9 +1,9 @@
-import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
-import type { TimelineCommand } from "@fieldbook/content/internal/runbook-steps";
+import { formatElapsed } from "@fieldbook/content/runbook-steps";
+import type { TimelineCommand } from "@fieldbook/content/runbook-steps";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { toPrintable } from "@fieldbook/kernel/printable";
 import type { Debrief, Failure, GradedCheck, Verdict } from "@fieldbook/rehearse";
-import { drawTimeline, Markup, markup, readDebriefStyles } from "@fieldbook/site/internal";
+import { drawTimeline, Markup, markup, readDebriefStyles } from "@fieldbook/site/book-text";
 import { createHash } from "node:crypto";
 import { stripVTControlCharacters } from "node:util";
 import { renderRichText } from "./render-rich-text.ts";

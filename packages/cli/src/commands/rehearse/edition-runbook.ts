@@ -1,6 +1,6 @@
 /** Chooses the steps for `--runbook` without a file. A verdict on the stock steps mustn't be taken for an edition's. */
 import type { AnswerPage, Block, EditionBook } from "@fieldbook/content";
-import { parseRunbookSteps } from "@fieldbook/content/internal/runbook-steps";
+import { parseRunbookSteps } from "@fieldbook/content/runbook-steps";
 import { quote } from "@fieldbook/rehearse";
 import type { Incident } from "@fieldbook/rehearse";
 import { dirname, join, relative } from "node:path";
@@ -66,7 +66,7 @@ async function renderPage(editionDir: string, { id }: AnswerPage): Promise<strin
 }
 
 async function readEditionRunbook(incident: IncidentRunbook, editionDir: string, cwd: string): Promise<RunbookSource> {
-  const { bookDir } = await import("@fieldbook/book/folder");
+  const { bookDir } = await import("@fieldbook/book/dir");
   const { assembleBook, listAnswerPages } = await import("@fieldbook/content");
   const { readEditionBook, useShippedResults } = await import("@fieldbook/site/static");
   useShippedResults();

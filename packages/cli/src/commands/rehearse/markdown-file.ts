@@ -1,5 +1,5 @@
-import { readMarkdown } from "@fieldbook/content/internal/runbook-steps";
-import { decodeText, removeFence } from "@fieldbook/input/internal";
+import { readMarkdown } from "@fieldbook/content/runbook-steps";
+import { decodeText, removeFence } from "@fieldbook/input";
 import { readFileBytes } from "../../files.ts";
 
 const maxFileBytes = 1_000_000;

@@ -1,7 +1,7 @@
 // Renders a section of a team's own file for the HTML debrief.
-import type { TextBlock, TextSpan } from "@fieldbook/content/internal/incident-file";
-import { markup } from "@fieldbook/site/internal";
-import type { Markup } from "@fieldbook/site/internal";
+import type { TextBlock, TextSpan } from "@fieldbook/content/incident-file";
+import { markup } from "@fieldbook/site/book-text";
+import type { Markup } from "@fieldbook/site/book-text";
 
 const tags = { code: "code", strong: "strong", emphasis: "em", delete: "del" };
 

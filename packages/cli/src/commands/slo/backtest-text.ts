@@ -1,6 +1,5 @@
 import type { BacktestResult, Labels, PrometheusRelease } from "@fieldbook/slo";
-import { goodText, minutesText, percentText, seriesText } from "@fieldbook/slo";
-import { computeWindowCoverage } from "@fieldbook/slo/internal";
+import { computeWindowCoverage, goodText, minutesText, percentText, seriesText } from "@fieldbook/slo";
 import { formatDuration, formatMinute } from "@fieldbook/assess";
 import type { Replay } from "@fieldbook/assess";
 import { formatTable } from "../../table.ts";

@@ -1,9 +1,9 @@
 import { toExitCode } from "@fieldbook/kernel/verdict";
-import type { Account } from "@fieldbook/input/internal";
-import { formatAccount } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { formatAccount } from "@fieldbook/input";
 import type { PrometheusRelease } from "@fieldbook/slo";
 import type { Replay, RuleReplay, ThousandsSeparator } from "@fieldbook/assess";
-import { accountForSeries, assertNotSummed, listCounters } from "@fieldbook/assess/internal";
+import { accountForSeries, assertNotSummed, listCounters } from "@fieldbook/assess";
 import type { ExitStatus } from "../../command-line.ts";
 import { readInputFile } from "../../files.ts";
 import { parseNumberKind } from "../../number-kinds.ts";

@@ -1,7 +1,6 @@
 import { formatPercent } from "@fieldbook/kernel/internal";
 import type { Fix, OtherFix, Report, WeakSpot } from "@fieldbook/playground";
-import { buildFaultVerdict } from "@fieldbook/playground";
-import { describeGuesses } from "@fieldbook/playground/internal";
+import { buildFaultVerdict, describeGuesses } from "@fieldbook/playground";
 import type { SearchVerdict } from "./verdict.ts";
 
 const formatFix = ({ title, effect, tradeoff, sideEffects, chapter }: Fix): string[] => [

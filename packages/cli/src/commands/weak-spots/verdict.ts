@@ -1,7 +1,7 @@
 import { decideVerdict } from "@fieldbook/kernel/verdict";
 import type { ToolVerdict } from "@fieldbook/kernel/verdict";
 import type { Report } from "@fieldbook/playground";
-import { describeGuesses, isLoadOrCapacity } from "@fieldbook/playground/internal";
+import { describeGuesses, isLoadOrCapacity } from "@fieldbook/playground";
 
 export interface SearchVerdict {
   readonly verdict: ToolVerdict;

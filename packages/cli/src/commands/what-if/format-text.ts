@@ -1,6 +1,6 @@
 import { toPrintable } from "@fieldbook/kernel/printable";
 import type { ToolVerdict } from "@fieldbook/kernel/verdict";
-import { formatAccount } from "@fieldbook/input/internal";
+import { formatAccount } from "@fieldbook/input";
 import type { WhatIf } from "@fieldbook/load";
 import { wrapText } from "@fieldbook/assess";
 import { basename } from "node:path";

@@ -1,4 +1,4 @@
-import type { Account } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
 import { capitalize } from "@fieldbook/kernel/internal";
 import type { Change, Caveat, ModelCheck, Mitigation, WhatIf } from "@fieldbook/load";
 import { durationText } from "@fieldbook/load";

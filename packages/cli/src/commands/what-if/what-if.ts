@@ -70,7 +70,7 @@ async function run(options: WhatIfOptions, terminal: Terminal, exitStatus: ExitS
     { getVerdict, formatGraphFile, formatJson, formatText },
   ] = await Promise.all([
     import("@fieldbook/assess"),
-    import("@fieldbook/assess/internal"),
+    import("@fieldbook/assess"),
     import("@fieldbook/load"),
     import("./format-text.ts"),
   ]);

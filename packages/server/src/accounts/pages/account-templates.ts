@@ -1,4 +1,4 @@
-import type { SavedWork } from "@fieldbook/content/internal";
+import type { SavedWork } from "@fieldbook/content/browser";
 import { mailChoices } from "../../mail/mail-tables.ts";
 import type { MailChoice } from "../../mail/mail-tables.ts";
 import { markup } from "../../threads/pages/html.ts";

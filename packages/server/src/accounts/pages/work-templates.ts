@@ -1,4 +1,4 @@
-import type { SavedWork } from "@fieldbook/content/internal";
+import type { SavedWork } from "@fieldbook/content/browser";
 import { isNumbers, maxWorkBytes, measureWork } from "../../saved-work/saved-work.ts";
 import { markup } from "../../threads/pages/html.ts";
 import type { Html } from "../../threads/pages/html.ts";

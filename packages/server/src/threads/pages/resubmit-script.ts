@@ -1,4 +1,4 @@
-import type { AccountCookie } from "@fieldbook/content/internal";
+import type { AccountCookie } from "@fieldbook/content/browser";
 
 /** Served without sign-in, because the author's session may have expired. */
 export const resubmitScriptPath = "/threads/resubmit.js";

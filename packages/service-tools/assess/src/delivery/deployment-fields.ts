@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { accountFor, unresolved, used } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { accountFor, unresolved, used } from "@fieldbook/input";
 import type { RecordProblem } from "../input/fields.ts";
 import { findFlagAt, findTextAt, buildTimeKeys } from "../input/fields.ts";
 import type { Fields, Row } from "../input/read-rows.ts";

@@ -1,4 +1,4 @@
-import { Ledger, omitted } from "@fieldbook/input/internal";
+import { Ledger, omitted } from "@fieldbook/input";
 import type { FileLocation } from "@fieldbook/kernel";
 import { normalizeCdEvents } from "./cd-events.ts";
 import type { RecordProblem } from "../input/fields.ts";

@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { omitted, unresolved, used } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { omitted, unresolved, used } from "@fieldbook/input";
 import type { FileLocation } from "@fieldbook/kernel";
 import type { Timestamp } from "../input/timestamp.ts";
 import { checkColumns, fieldNames, findResult } from "./deployment-fields.ts";

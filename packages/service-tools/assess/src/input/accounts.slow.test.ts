@@ -1,5 +1,5 @@
 import { keyedRandom } from "@fieldbook/kernel";
-import type { Account } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
 import { expect, it } from "vitest";
 import { readDeployments } from "../delivery/read-deployments.ts";
 import { readIncidents } from "../delivery/read-incidents.ts";

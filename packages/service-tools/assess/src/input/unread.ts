@@ -1,5 +1,5 @@
-import type { Account, Disposition } from "@fieldbook/input/internal";
-import { accountFor, omitted, unresolved, used } from "@fieldbook/input/internal";
+import type { Account, Disposition } from "@fieldbook/input";
+import { accountFor, omitted, unresolved, used } from "@fieldbook/input";
 import type { TimeSeries } from "@fieldbook/slo";
 import type { Fields, Row } from "./read-rows.ts";
 import { isMap } from "./read-rows.ts";

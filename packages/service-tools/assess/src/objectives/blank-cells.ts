@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { accountFor, omitted, unresolved } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { accountFor, omitted, unresolved } from "@fieldbook/input";
 import { seriesText } from "@fieldbook/slo";
 import type { RawSeries } from "./series-builder.ts";
 

@@ -1,6 +1,5 @@
-import type { TimeSeries } from "@fieldbook/slo";
+import type { Expression, Selector, TimeSeries } from "@fieldbook/slo";
 import { matcherOf, parseQuery, QueryError, windowMark } from "@fieldbook/slo";
-import type { Expression, Selector } from "@fieldbook/slo/internal";
 import type { NumberKind } from "./number-kinds.ts";
 import { requireKind, toCounter } from "./number-kinds.ts";
 import type { RawSeries } from "./series-builder.ts";

@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { accountFor, omitted, unresolved, used } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { accountFor, omitted, unresolved, used } from "@fieldbook/input";
 import type { RuleGroup, ServiceObjective, SkippedSeries, TimeSeries } from "@fieldbook/slo";
 import { minutesText, seriesText, findUnusedSeries } from "@fieldbook/slo";
 import { classifyUnusedColumn } from "../input/unread.ts";

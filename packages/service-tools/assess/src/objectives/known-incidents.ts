@@ -1,4 +1,4 @@
-import type { Account } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import { capitalize } from "@fieldbook/kernel/internal";
 import type { KnownIncident } from "@fieldbook/slo";

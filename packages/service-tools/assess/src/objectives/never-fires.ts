@@ -1,8 +1,6 @@
 /** Proves that a query returns nothing, whatever the metrics are, by tracking the range of each part's values. */
-import type { Rule } from "@fieldbook/slo";
-import { matcherOf, parseQuery, QueryError } from "@fieldbook/slo";
-import type { Aggregation, Binary, Expression, Selector } from "@fieldbook/slo/internal";
-import { formatSelector, getMetricName, isContradictory } from "@fieldbook/slo/internal";
+import type { Aggregation, Binary, Expression, Rule, Selector } from "@fieldbook/slo";
+import { formatSelector, getMetricName, isContradictory, matcherOf, parseQuery, QueryError } from "@fieldbook/slo";
 
 /** Inclusive bounds on every value except NaN. */
 type Range = readonly [low: number, high: number];

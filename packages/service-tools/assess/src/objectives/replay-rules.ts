@@ -9,8 +9,17 @@ import type {
   SkippedSeries,
   TimeSeries,
 } from "@fieldbook/slo";
-import { findGaps, buildGrid, ruleLimit, runRules } from "@fieldbook/slo";
-import { findDetection, isFullyCovered, isLimitAssumed, limitAssumption, overlaps } from "@fieldbook/slo/internal";
+import {
+  buildGrid,
+  findDetection,
+  findGaps,
+  isFullyCovered,
+  isLimitAssumed,
+  limitAssumption,
+  overlaps,
+  ruleLimit,
+  runRules,
+} from "@fieldbook/slo";
 import { createServiceMatcher } from "../input/service-labels.ts";
 import type { ServiceNames } from "../input/service-names.ts";
 import { convertCountedColumns } from "./counted-series.ts";

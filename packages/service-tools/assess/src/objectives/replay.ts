@@ -9,8 +9,15 @@ import type {
   SkippedSeries,
   TimeSeries,
 } from "@fieldbook/slo";
-import { backtest, canJudge, measure, problemsOf, QueryError } from "@fieldbook/slo";
-import { detectImpossibleCounts, mergeIncidentReports } from "@fieldbook/slo/internal";
+import {
+  backtest,
+  canJudge,
+  detectImpossibleCounts,
+  measure,
+  mergeIncidentReports,
+  problemsOf,
+  QueryError,
+} from "@fieldbook/slo";
 import { ServiceNames } from "../input/service-names.ts";
 import { formatMinute } from "../input/timestamp.ts";
 import { completeLabels } from "./complete-labels.ts";

@@ -1,5 +1,5 @@
-import type { Account, Disposition } from "@fieldbook/input/internal";
-import { accountFor, omitted, unresolved, used } from "@fieldbook/input/internal";
+import type { Account, Disposition } from "@fieldbook/input";
+import { accountFor, omitted, unresolved, used } from "@fieldbook/input";
 import { FileError, groupBy } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import type { Labels, SkippedSeries, TimeSeries } from "@fieldbook/slo";

@@ -1,7 +1,6 @@
 import { FileError } from "@fieldbook/kernel";
 import type { Rule } from "@fieldbook/slo";
-import { ruleLimit } from "@fieldbook/slo";
-import { isLimitAssumed, limitAssumption } from "@fieldbook/slo/internal";
+import { isLimitAssumed, limitAssumption, ruleLimit } from "@fieldbook/slo";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { createServiceMatcher } from "../input/service-labels.ts";
 import { createEmptinessProver } from "../objectives/never-fires.ts";

@@ -1,5 +1,5 @@
-import type { Account, Disposition } from "@fieldbook/input/internal";
-import { accountFor, holdsData, identifyContainer, omitted, used } from "@fieldbook/input/internal";
+import type { Account, Disposition } from "@fieldbook/input";
+import { accountFor, holdsData, identifyContainer, omitted, used } from "@fieldbook/input";
 import { posix } from "node:path";
 import { namePattern } from "./declaration.ts";
 import type { Fact } from "./fact.ts";

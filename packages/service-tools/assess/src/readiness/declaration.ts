@@ -1,5 +1,4 @@
-import { findLines, suggestNames, readYaml, textSchema } from "@fieldbook/input";
-import { aliasedObject } from "@fieldbook/input/internal";
+import { aliasedObject, findLines, readYaml, suggestNames, textSchema } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import * as v from "valibot";

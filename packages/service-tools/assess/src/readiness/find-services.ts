@@ -1,5 +1,5 @@
 import { toSingleLine } from "@fieldbook/kernel/printable";
-import type { Account } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";

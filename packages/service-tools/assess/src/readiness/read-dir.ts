@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { accountFor, assertInputSize, decodeInput, omitted, used } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { accountFor, assertInputSize, decodeInput, omitted, used } from "@fieldbook/input";
 import { FileError, UserError } from "@fieldbook/kernel";
 import type { FileLocation } from "@fieldbook/kernel";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";

@@ -1,5 +1,5 @@
-import type { Account, Disposition } from "@fieldbook/input/internal";
-import { accountFor, decodeInput, omitted, used } from "@fieldbook/input/internal";
+import type { Account, Disposition } from "@fieldbook/input";
+import { accountFor, decodeInput, omitted, used } from "@fieldbook/input";
 import { FileError, UserError } from "@fieldbook/kernel";
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, statSync } from "node:fs";

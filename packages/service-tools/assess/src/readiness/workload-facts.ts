@@ -1,4 +1,4 @@
-import { identifyContainer, runsScript } from "@fieldbook/input/internal";
+import { identifyContainer, runsScript } from "@fieldbook/input";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import { distances, precedences } from "./fact.ts";
 import { isSidecar, listChanges, listWrites, toPatchFacts } from "./patch-facts.ts";

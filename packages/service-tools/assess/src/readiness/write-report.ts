@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { formatAccount } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { formatAccount } from "@fieldbook/input";
 import { capitalize } from "@fieldbook/kernel/internal";
 import type { Declaration } from "./declaration.ts";
 import { escapeMarkdown } from "../output/escape-markdown.ts";

@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { accountFor, unresolved, used } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { accountFor, unresolved, used } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
 import type { TrafficRecord } from "@fieldbook/load";
 import { findTextAt } from "../input/fields.ts";

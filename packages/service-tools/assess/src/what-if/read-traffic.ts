@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { accountFor, omitted, used } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { accountFor, omitted, used } from "@fieldbook/input";
 import { FileError, UserError } from "@fieldbook/kernel";
 import type { TrafficRecord } from "@fieldbook/load";
 import type { Row } from "../input/read-rows.ts";

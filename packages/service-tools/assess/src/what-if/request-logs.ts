@@ -1,5 +1,5 @@
-import { parseCompoundDuration } from "@fieldbook/slo/internal";
-import type { Account } from "@fieldbook/input/internal";
+import { parseCompoundDuration } from "@fieldbook/slo";
+import type { Account } from "@fieldbook/input";
 import { findTextAt } from "../input/fields.ts";
 import type { Fields, Row } from "../input/read-rows.ts";
 import { isMap } from "../input/read-rows.ts";

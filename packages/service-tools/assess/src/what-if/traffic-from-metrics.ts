@@ -1,5 +1,5 @@
-import type { Account } from "@fieldbook/input/internal";
-import { accountFor, used } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
+import { accountFor, used } from "@fieldbook/input";
 import type { Latencies, TrafficRecord } from "@fieldbook/load";
 import type { TimeSeries } from "@fieldbook/slo";
 import { seriesText } from "@fieldbook/slo";

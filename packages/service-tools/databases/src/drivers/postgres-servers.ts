@@ -1,4 +1,4 @@
-import { initPostgres, launchPostgres } from "@fieldbook/processes/internal";
+import { initPostgres, launchPostgres } from "@fieldbook/processes";
 import type { Sandbox } from "../sandbox.ts";
 import { postgresDriver as driver } from "./postgres.ts";
 

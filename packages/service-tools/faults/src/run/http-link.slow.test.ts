@@ -1,4 +1,4 @@
-import { waitFor } from "@fieldbook/processes";
+import { createCertificate, waitFor } from "@fieldbook/processes";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
@@ -13,7 +13,6 @@ import { text } from "node:stream/consumers";
 import { connect as connectTls, createSecureContext } from "node:tls";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { resolveConfig } from "../config/resolve.ts";
-import { createCertificate } from "@fieldbook/processes/internal";
 import { HttpLink } from "./http-link.ts";
 import type { Trust } from "./trust.ts";
 import { createTrust } from "./trust.ts";

@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import type { Config } from "../config/config.ts";
 import { isCompound, formatProxyAddress } from "../config/values.ts";
-import { formatJavaTrustOption, formatPhpScanDirs, listCaVariables } from "@fieldbook/processes/internal";
+import { formatJavaTrustOption, formatPhpScanDirs, listCaVariables } from "@fieldbook/processes";
 
 /** Everything needed to start one instance of the service. */
 export interface Launch {

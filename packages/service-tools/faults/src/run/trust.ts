@@ -1,5 +1,5 @@
 /** Makes the service trust the proxy, and the proxy trust the CAs that the service was configured with. */
-import { buildTrustStores, caVariables, createCertificate } from "@fieldbook/processes/internal";
+import { buildTrustStores, caVariables, createCertificate } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-import { readWallTime } from "@fieldbook/processes/internal";
+import { readWallTime } from "@fieldbook/processes";
 import type { Microseconds } from "@fieldbook/kernel";
 
 /** A period in which Fieldbook itself didn't deliver messages on time. */

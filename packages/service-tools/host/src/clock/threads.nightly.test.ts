@@ -3,13 +3,7 @@ import type { ChildProcessByStdio } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync, readFileSync, readSync, writeSync } from "node:fs";
 import type { Readable, Writable } from "node:stream";
-import {
-  findVdso,
-  findVirtualTimeBlocker,
-  planVdsoPatch,
-  ProcessClock,
-  readSymbols,
-} from "@fieldbook/processes/internal";
+import { findVdso, findVirtualTimeBlocker, planVdsoPatch, ProcessClock, readSymbols } from "@fieldbook/processes";
 import { describe, expect, it } from "vitest";
 import { isBusy } from "./threads.ts";
 

@@ -1,5 +1,5 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from "node:fs";
-import { findVirtualTimeBlocker } from "@fieldbook/processes/internal";
+import { findVirtualTimeBlocker } from "@fieldbook/processes";
 import type { Microseconds } from "@fieldbook/kernel";
 import { hasExited, isDenied, isGone } from "./processes.ts";
 import { hasGoBuildInfo, parseWait } from "./waits.ts";

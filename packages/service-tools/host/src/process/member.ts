@@ -1,5 +1,5 @@
 import type { Completion } from "@fieldbook/engine";
-import { pause } from "@fieldbook/processes/internal";
+import { pause } from "@fieldbook/processes";
 import type { Microseconds } from "@fieldbook/kernel";
 import type { AnyBody } from "../workload.ts";
 import { ProblemError, quote } from "./problem.ts";

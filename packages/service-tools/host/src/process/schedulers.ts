@@ -1,5 +1,5 @@
 import type { Fault } from "@fieldbook/engine";
-import { pause, readWallTime } from "@fieldbook/processes/internal";
+import { pause, readWallTime } from "@fieldbook/processes";
 import type { Microseconds } from "@fieldbook/kernel";
 import { sumCpuTicks } from "../clock/processes.ts";
 import { RealTime } from "../clock/real-time.ts";

@@ -1,4 +1,4 @@
-import { pause, ProcessClock, readWallTime } from "@fieldbook/processes/internal";
+import { pause, ProcessClock, readWallTime } from "@fieldbook/processes";
 import type { Microseconds } from "@fieldbook/kernel";
 import { findKernelTimer } from "../clock/kernel-timers.ts";
 import { sumCpuTicks } from "../clock/processes.ts";

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { findVirtualTimeBlocker, pause } from "@fieldbook/processes/internal";
+import { findVirtualTimeBlocker, pause } from "@fieldbook/processes";
 import { expect, test } from "vitest";
 import { echo } from "../workloads/echo.ts";
 import type { Workload } from "../workload.ts";

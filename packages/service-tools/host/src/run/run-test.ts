@@ -1,6 +1,6 @@
 import { planIn } from "@fieldbook/engine";
 import type { Plan } from "@fieldbook/engine";
-import { findVirtualTimeBlocker } from "@fieldbook/processes/internal";
+import { findVirtualTimeBlocker } from "@fieldbook/processes";
 import type { Microseconds } from "@fieldbook/kernel";
 import { capitalize } from "@fieldbook/kernel/internal";
 import { WorkDir } from "../process/work-dir.ts";

@@ -1,4 +1,4 @@
-import { findVirtualTimeBlocker } from "@fieldbook/processes/internal";
+import { findVirtualTimeBlocker } from "@fieldbook/processes";
 import { describeMissingTool } from "@fieldbook/test-servers";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

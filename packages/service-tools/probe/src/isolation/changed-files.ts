@@ -1,6 +1,6 @@
 import { closeSync, openSync, readdirSync, readSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
-import { readProc } from "@fieldbook/processes/internal";
+import { readProc } from "@fieldbook/processes";
 
 const header = Buffer.from("SQLite format 3\0");
 

@@ -1,7 +1,7 @@
 // Finds a way to start a process in its own network, mount, and PID namespaces.
 import { spawnSync } from "node:child_process";
 import { readlinkSync } from "node:fs";
-import { namespaceFixes, tryNamespaces } from "@fieldbook/processes/internal";
+import { namespaceFixes, tryNamespaces } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
 
 /** An ordinary user's PATH often lacks `ip`. */

@@ -2,7 +2,7 @@
 import * as fs from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
-import { readProc } from "@fieldbook/processes/internal";
+import { readProc } from "@fieldbook/processes";
 import { listChangedFiles, listEntries } from "./changed-files.ts";
 import { runTool, tryTool } from "./namespaces.ts";
 

@@ -1,7 +1,7 @@
 // The variables that point a service at the private servers and the stubs.
 import { readFileSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { formatJavaTrustOption, formatPhpScanDirs, listCaVariables } from "@fieldbook/processes/internal";
+import { formatJavaTrustOption, formatPhpScanDirs, listCaVariables } from "@fieldbook/processes";
 import type { ProxyPorts, StoreKind } from "../process/sandbox.ts";
 import { createExpander, parseDotenv } from "../requests/dotenv.ts";
 import { databaseName } from "../servers/server.ts";

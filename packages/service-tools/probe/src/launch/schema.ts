@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
-import { readSqlFiles } from "@fieldbook/databases/internal";
+import { readSqlFiles } from "@fieldbook/databases/launchers";
 import { NoVerdict } from "../backend.ts";
 import type { SqlServer } from "../servers/server.ts";
 

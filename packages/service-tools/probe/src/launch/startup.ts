@@ -1,9 +1,8 @@
 // Waits for a command, and explains its failure.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { listSockets } from "@fieldbook/processes";
+import { listSockets, readProc } from "@fieldbook/processes";
 import type { SupervisedProcess } from "@fieldbook/processes";
-import { readProc } from "@fieldbook/processes/internal";
 import { capitalize } from "@fieldbook/kernel/internal";
 import { readBytes } from "../isolation/changed-files.ts";
 

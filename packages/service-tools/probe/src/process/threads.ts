@@ -1,6 +1,6 @@
 // Asks Linux whether a service has anything to do. A thread that's waiting for a CPU is busy, however long it waits.
 import { readdirSync, readFileSync } from "node:fs";
-import { readProc } from "@fieldbook/processes/internal";
+import { readProc } from "@fieldbook/processes";
 
 const read = (path: string): string => readProc(() => readFileSync(path, "utf8")) ?? "";
 /** The state follows the command's name, which can contain anything. */

@@ -1,7 +1,7 @@
 // Finds the variables in every file that a service may load. They're only read so that reports can hide them.
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { readProc } from "@fieldbook/processes/internal";
+import { readProc } from "@fieldbook/processes";
 import { listEntries } from "../isolation/changed-files.ts";
 import { parseDotenv } from "../requests/dotenv.ts";
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { launchMariadb, launchMysql } from "@fieldbook/databases/internal";
-import type { Sandbox } from "@fieldbook/databases/internal";
+import { launchMariadb, launchMysql } from "@fieldbook/databases/launchers";
+import type { Sandbox } from "@fieldbook/databases/launchers";
 import type { LockWait } from "../process/sandbox.ts";
 import { MysqlTables, restoreMode } from "./mysql-tables.ts";
 import { lockTimeoutSeconds } from "./server.ts";

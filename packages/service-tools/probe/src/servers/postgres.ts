@@ -1,5 +1,5 @@
-import type { Sandbox } from "@fieldbook/databases/internal";
-import { initPostgres, launchPostgres } from "@fieldbook/processes/internal";
+import type { Sandbox } from "@fieldbook/databases/launchers";
+import { initPostgres, launchPostgres } from "@fieldbook/processes";
 import type { Client } from "pg";
 import { countHeld, readCatalog, readKeyColumns, skipIds } from "./postgres-queries.ts";
 import type { Queryable } from "./postgres-queries.ts";

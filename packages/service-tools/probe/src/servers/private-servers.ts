@@ -1,5 +1,5 @@
 // Finds the installed database programs, and starts throwaway servers from them.
-import * as databases from "@fieldbook/databases/internal";
+import * as databases from "@fieldbook/databases/launchers";
 import { isUserError } from "@fieldbook/kernel";
 import { NoVerdict } from "../backend.ts";
 import { startMysql } from "./mysql.ts";

@@ -1,5 +1,5 @@
-import { connectResp } from "@fieldbook/databases/internal";
-import type { Sandbox, SendCommand } from "@fieldbook/databases/internal";
+import { connectResp } from "@fieldbook/databases/launchers";
+import type { Sandbox, SendCommand } from "@fieldbook/databases/launchers";
 import { freePort } from "@fieldbook/processes";
 import { decodeBytes } from "../data/bytes.ts";
 import { parseCommands, readCommands } from "./redis-commands.ts";

@@ -1,6 +1,5 @@
-import { buildServerPath, findInstallation } from "@fieldbook/databases/internal";
-import { Supervisor } from "@fieldbook/processes";
-import { findVirtualTimeBlocker } from "@fieldbook/processes/internal";
+import { buildServerPath, findInstallation } from "@fieldbook/databases/launchers";
+import { findVirtualTimeBlocker, Supervisor } from "@fieldbook/processes";
 import { currentProcess, outside, unsupported } from "../context.ts";
 import { messageOf, NoVerdictError } from "../errors.ts";
 import { assertUsable } from "../internals/install.ts";

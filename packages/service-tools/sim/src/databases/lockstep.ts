@@ -2,7 +2,7 @@ import { once } from "node:events";
 import net from "node:net";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import type { Supervisor } from "@fieldbook/processes";
-import { ProcessClock } from "@fieldbook/processes/internal";
+import { ProcessClock } from "@fieldbook/processes";
 import type { Database, DatabaseMode } from "../api.ts";
 import { abandon, outside } from "../context.ts";
 import { NoVerdictError } from "../errors.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { pause } from "@fieldbook/processes/internal";
-import type { ProcessClock } from "@fieldbook/processes/internal";
+import { pause } from "@fieldbook/processes";
+import type { ProcessClock } from "@fieldbook/processes";
 import { endsRequest, frameType, splitFrames } from "@fieldbook/processes/traffic";
 import type { Delivery } from "../model.ts";
 import { BackendMonitor, signalBackend } from "./backend-process.ts";

@@ -1,6 +1,5 @@
 import type { Socket } from "node:net";
-import type { Supervisor } from "@fieldbook/processes";
-import type { ProcessClock } from "@fieldbook/processes/internal";
+import type { ProcessClock, Supervisor } from "@fieldbook/processes";
 import { splitCommands } from "@fieldbook/processes/traffic";
 import type { Delivery } from "../model.ts";
 import type { Link } from "./lockstep.ts";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { redis } from "@fieldbook/databases/internal";
+import { redis } from "@fieldbook/databases/launchers";
 import type { Database } from "../api.ts";
 import { isPortable, launch } from "./launch.ts";
 import { connectTo, takeClock } from "./lockstep.ts";

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pause } from "@fieldbook/processes/internal";
+import { pause } from "@fieldbook/processes";
 import { expect, it, onTestFinished } from "vitest";
 import { simulate } from "../index.ts";
 import { run } from "../programs.fixture.ts";

@@ -1,6 +1,6 @@
 /** The released player, as an adapter around the current one. */
 import * as drills from "@fieldbook/drills";
-import { toGraphActions } from "@fieldbook/drills/internal";
+import { toGraphActions } from "@fieldbook/drills";
 import type { Microseconds } from "@fieldbook/kernel";
 import type { GraphRun } from "@fieldbook/load";
 import { CompanyWithForesight, courseOf, toCurrentMove } from "./drill-adapters.ts";

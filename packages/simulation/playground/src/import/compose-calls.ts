@@ -1,6 +1,6 @@
 import { groupBy } from "@fieldbook/kernel";
-import type { Disposition } from "@fieldbook/input/internal";
-import { omitted, unresolved, used } from "@fieldbook/input/internal";
+import type { Disposition } from "@fieldbook/input";
+import { omitted, unresolved, used } from "@fieldbook/input";
 import { rankBy } from "../numbers.ts";
 import type { Container, Evidence } from "./compose-services.ts";
 import { AcyclicCalls, ImportError } from "./draft.ts";

@@ -1,5 +1,5 @@
-import type { ContainerRole } from "@fieldbook/input/internal";
-import { identifyContainer, runsScript } from "@fieldbook/input/internal";
+import type { ContainerRole } from "@fieldbook/input";
+import { identifyContainer, runsScript } from "@fieldbook/input";
 import { rankBy } from "../numbers.ts";
 import type { Fields } from "./draft.ts";
 import { asFields, asList, asText, ImportError } from "./draft.ts";

@@ -1,4 +1,4 @@
-import type { ContainerRole } from "@fieldbook/input/internal";
+import type { ContainerRole } from "@fieldbook/input";
 import { YAMLSeq } from "yaml";
 import { guessTimeout } from "../document/defaults.ts";
 import { guess, placeholder } from "../document/guesses.ts";

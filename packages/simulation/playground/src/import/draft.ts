@@ -1,4 +1,4 @@
-import type { Account } from "@fieldbook/input/internal";
+import type { Account } from "@fieldbook/input";
 import { UserError } from "@fieldbook/kernel";
 import type { Call } from "@fieldbook/load";
 import type { Scalar } from "yaml";

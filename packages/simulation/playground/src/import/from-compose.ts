@@ -1,6 +1,6 @@
 import { pluralize } from "@fieldbook/kernel/internal";
-import type { Disposition } from "@fieldbook/input/internal";
-import { accountFor, omitted, unresolved, used } from "@fieldbook/input/internal";
+import type { Disposition } from "@fieldbook/input";
+import { accountFor, omitted, unresolved, used } from "@fieldbook/input";
 import { createDefaultRetry, guessTimeout } from "../document/defaults.ts";
 import { guess, placeholder, unknownEntry } from "../document/guesses.ts";
 import type { ComposeOptions, PossibleCall, Topology } from "./compose-calls.ts";

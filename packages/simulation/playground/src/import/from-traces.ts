@@ -1,5 +1,5 @@
 import { pluralize } from "@fieldbook/kernel/internal";
-import { formatAccount } from "@fieldbook/input/internal";
+import { formatAccount } from "@fieldbook/input";
 import { groupBy } from "@fieldbook/kernel";
 import { mean, rankBy } from "../numbers.ts";
 import { guess } from "../document/guesses.ts";

@@ -1,5 +1,5 @@
 import { toPrintable } from "@fieldbook/kernel/printable";
-import { accountFor, describeForeignFormat, formatAccount, omitted as omit, used } from "@fieldbook/input/internal";
+import { accountFor, describeForeignFormat, formatAccount, omitted as omit, used } from "@fieldbook/input";
 import type { ServiceGraph } from "@fieldbook/load";
 import { readServiceGraph } from "@fieldbook/load";
 import { DeclarationError } from "@fieldbook/load/declare";

@@ -1,6 +1,6 @@
 import { pluralize } from "@fieldbook/kernel/internal";
-import type { Account, Disposition } from "@fieldbook/input/internal";
-import { Ledger, omitted, unresolved, used } from "@fieldbook/input/internal";
+import type { Account, Disposition } from "@fieldbook/input";
+import { Ledger, omitted, unresolved, used } from "@fieldbook/input";
 import { groupBy } from "@fieldbook/kernel";
 import { rankBy } from "../numbers.ts";
 import type { CallTiming } from "./call-timing.ts";

@@ -4,7 +4,7 @@
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "./set-language.ts";
 import { formatWarning } from "@fieldbook/content";
-import { failsStrict, formatNotices, useResultStore } from "@fieldbook/content/internal";
+import { failsStrict, formatNotices, useResultStore } from "@fieldbook/content/browser";
 import { isUserError, UserError } from "@fieldbook/kernel";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";

@@ -1,8 +1,8 @@
 // The builder process for `fieldbook open`, `npm start`, and `npm run dev`. It builds the files that its parent asks for.
 // oxlint-disable-next-line import/no-unassigned-import -- It has to run before the other imports.
 import "./set-language.ts";
-import { bookDir } from "@fieldbook/book/folder";
-import { parseAhead } from "@fieldbook/content/internal/parse-ahead";
+import { bookDir } from "@fieldbook/book/dir";
+import { parseAhead } from "@fieldbook/content/parse-ahead";
 import { isPackaged } from "@fieldbook/installation";
 import { mkdirSync, rmSync } from "node:fs";
 import { relative, resolve } from "node:path";
@@ -48,7 +48,7 @@ async function openBuild(): Promise<SiteBuild> {
       book = await readBookForBuild();
       parser?.stop();
       const { formatWarning } = await import("@fieldbook/content");
-      const { formatNotices } = await import("@fieldbook/content/internal");
+      const { formatNotices } = await import("@fieldbook/content/browser");
       process.stderr.write(formatNotices(book.edition));
       for (const warning of book.edition?.warnings ?? []) process.stderr.write(`${formatWarning(warning)}\n`);
     }

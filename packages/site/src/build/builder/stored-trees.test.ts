@@ -1,5 +1,5 @@
 import { useTreeStore } from "@fieldbook/content";
-import { readMarkdown } from "@fieldbook/content/internal";
+import { readMarkdown } from "@fieldbook/content/browser";
 import { expect, it, onTestFinished } from "vitest";
 import { cacheTrees } from "./stored-trees.ts";
 

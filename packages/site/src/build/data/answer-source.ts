@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { findBasePin, readAnswerSource } from "@fieldbook/content";
 import type { AnswerPage } from "@fieldbook/content";
 import type { SiteBook } from "./site-book.ts";

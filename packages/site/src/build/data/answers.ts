@@ -1,6 +1,6 @@
 import { answerTopics, getChapterSubject, listAnswerPages, listAnswers } from "@fieldbook/content";
 import type { AnswerPage, AnswerTopic, Chapter, ShortAnswer } from "@fieldbook/content";
-import { slugify, splitMarkdown, toSearchEntry, triageAnswerId, unsearchedMark } from "@fieldbook/content/internal";
+import { slugify, splitMarkdown, toSearchEntry, triageAnswerId, unsearchedMark } from "@fieldbook/content/browser";
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { groupChaptersByPart } from "./contents.ts";
 import { groupChaptersByUnit } from "./course.ts";

@@ -7,7 +7,7 @@
  *         A lab
  */
 import type { Chapter } from "@fieldbook/content";
-import type { PlannedPart } from "@fieldbook/content/internal";
+import type { PlannedPart } from "@fieldbook/content/browser";
 import assert from "node:assert";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { appendixId, getFirstStep, groupChapters, isLesson } from "./course.ts";

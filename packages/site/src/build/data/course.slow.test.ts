@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { reviewGuesses } from "@fieldbook/book/internal";
+import { reviewGuesses } from "@fieldbook/book/stages";
 import { buildChapterPage } from "../pages/chapter-page.ts";
 import { buildUnitRedirects } from "../pages/redirect-page.ts";
 import { buildUnitPages } from "../pages/unit-pages.ts";

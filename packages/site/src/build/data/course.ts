@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import {
   chapterUrl,
   checkCourse,
@@ -10,8 +10,8 @@ import {
   getChapterSubject,
 } from "@fieldbook/content";
 import type { Book, Chapter, EditionBook, Part, StepKind } from "@fieldbook/content";
-import { reuse } from "@fieldbook/content/internal";
-import type { PlannedQuestion, ShortBookPlan } from "@fieldbook/content/internal";
+import { reuse } from "@fieldbook/content/browser";
+import type { PlannedQuestion, ShortBookPlan } from "@fieldbook/content/browser";
 import { exercises } from "@fieldbook/exercises/course";
 import { systems } from "@fieldbook/lab";
 import { suggestNames } from "@fieldbook/input";

@@ -1,6 +1,6 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { ContentError } from "@fieldbook/content";
-import { reuse } from "@fieldbook/content/internal";
+import { reuse } from "@fieldbook/content/browser";
 import { recheck } from "@fieldbook/databases/report";
 import type { Report } from "@fieldbook/databases/report";
 import { readdirSync, readFileSync } from "node:fs";

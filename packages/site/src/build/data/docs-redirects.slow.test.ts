@@ -1,4 +1,4 @@
-import { findRenamedId } from "@fieldbook/content/internal";
+import { findRenamedId } from "@fieldbook/content/browser";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

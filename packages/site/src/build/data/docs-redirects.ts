@@ -1,7 +1,7 @@
 /** The site's redirects, as comments in a page's Markdown. That's all that `fieldbook docs` gets from a server. */
 import { listAnswerPages, listRemovedAnswerPages } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { formatFormerId } from "@fieldbook/content/internal";
+import { formatFormerId } from "@fieldbook/content/browser";
 import type { SiteBook } from "./site-book.ts";
 
 const topAnchor = "_top";

@@ -1,5 +1,5 @@
-import { bookDir } from "@fieldbook/book/folder";
-import { reuse } from "@fieldbook/content/internal";
+import { bookDir } from "@fieldbook/book/dir";
+import { reuse } from "@fieldbook/content/browser";
 import { readDrill } from "@fieldbook/drills";
 import type { Drill } from "@fieldbook/drills";
 import { UserError } from "@fieldbook/kernel";

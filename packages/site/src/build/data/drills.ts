@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { chapterUrl, getChapterSubject } from "@fieldbook/content";
 import { SpeculativeSimulation, computeFingerprint, computeOutcomes } from "@fieldbook/drills";
 import type { Drill, StoredOutcomes, Outcomes } from "@fieldbook/drills";

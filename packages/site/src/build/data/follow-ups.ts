@@ -1,5 +1,5 @@
 import type { Book } from "@fieldbook/content";
-import type { Decision } from "@fieldbook/content/internal";
+import type { Decision } from "@fieldbook/content/browser";
 
 /** Returns the decision for a reader who answers no: its own, or the one that it names, unless an edition hides that. */
 export function findFollowUp(

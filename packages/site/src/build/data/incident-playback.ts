@@ -1,13 +1,13 @@
 /** Turns an incident's run into the words and pictures on its card. */
 import { microsecondsPerSecond } from "@fieldbook/kernel";
-import { formatNumber } from "@fieldbook/playground";
 import {
   countRequests,
   countWaiting,
   describeCounts,
   describeWaiting,
   formatExact,
-} from "@fieldbook/playground/internal";
+  formatNumber,
+} from "@fieldbook/playground";
 import type { ChartLine } from "../../drawing/dashboard/chart.ts";
 import type { Playback } from "../../features/incident/incident-view.ts";
 import { buildDiagram } from "../../features/playground/diagram.ts";

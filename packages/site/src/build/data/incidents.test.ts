@@ -1,6 +1,6 @@
-import type { Incident } from "@fieldbook/content/internal";
+import type { Incident } from "@fieldbook/content/browser";
 import { readServiceGraph, simulateGraph } from "@fieldbook/load";
-import { countRequests } from "@fieldbook/playground/internal";
+import { countRequests } from "@fieldbook/playground";
 import { expect, it } from "vitest";
 import { buildPlayback, findFirstFrame, summarize } from "./incident-playback.ts";
 import { runIncident } from "./incidents.ts";

@@ -1,12 +1,18 @@
 /** Runs the incidents that an edition's pages embed. */
 import { ContentError } from "@fieldbook/content";
-import type { GraphFile, Incident } from "@fieldbook/content/internal";
+import type { GraphFile, Incident } from "@fieldbook/content/browser";
 import { isUserError, seconds } from "@fieldbook/kernel";
 import { readServiceGraph } from "@fieldbook/load";
 import type { ServiceGraph } from "@fieldbook/load";
-import { ExperimentError, formatServiceGraph, listFaults, recordExperiment, timeline } from "@fieldbook/playground";
+import {
+  ExperimentError,
+  formatServiceGraph,
+  listFaults,
+  recordExperiment,
+  recordTimeline,
+  timeline,
+} from "@fieldbook/playground";
 import type { Recording } from "@fieldbook/playground";
-import { recordTimeline } from "@fieldbook/playground/internal";
 import { isDeepStrictEqual } from "node:util";
 import { parse } from "../../features/playground/model.ts";
 import type { Model } from "../../features/playground/model.ts";

@@ -1,10 +1,10 @@
 /** The rules that keep briefs and decisions honest. */
 import { computeBarLengths, ContentError } from "@fieldbook/content";
 import type { Chapter, LensBlock } from "@fieldbook/content";
-import { findContentError } from "@fieldbook/content/internal";
-import type { Comparison, Decision, Omissions, RunSpec } from "@fieldbook/content/internal";
-import { collectNames, evaluate } from "@fieldbook/content/sums";
-import type { Formula } from "@fieldbook/content/sums";
+import { findContentError } from "@fieldbook/content/browser";
+import type { Comparison, Decision, Omissions, RunSpec } from "@fieldbook/content/browser";
+import { collectNames, evaluate } from "@fieldbook/content/calculators";
+import type { Formula } from "@fieldbook/content/calculators";
 import { getMeans, getNumericParameters, planRun } from "./leader-runs.ts";
 import type { PlannedRun, RunSource } from "./leader-runs.ts";
 

@@ -3,10 +3,10 @@
  * stored next to that evidence, and the build only simulates one that's missing, such as an edition's.
  */
 import type { Book } from "@fieldbook/content";
-import { evidenceDir } from "@fieldbook/book/folder";
+import { evidenceDir } from "@fieldbook/book/dir";
 import { ContentError } from "@fieldbook/content";
-import type { RunSpec } from "@fieldbook/content/internal";
-import type { Values } from "@fieldbook/content/sums";
+import type { RunSpec } from "@fieldbook/content/browser";
+import type { Values } from "@fieldbook/content/calculators";
 import { completeValues, fitParameters, ParameterError, writeValue } from "@fieldbook/lab";
 import type { AnyValues, Claim, Evidence } from "@fieldbook/lab";
 import { existsSync, readFileSync } from "node:fs";

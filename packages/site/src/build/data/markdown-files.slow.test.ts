@@ -1,5 +1,5 @@
 import { listAnswerPages } from "@fieldbook/content";
-import { listSearchEntries, splitMarkdown } from "@fieldbook/content/internal";
+import { listSearchEntries, splitMarkdown } from "@fieldbook/content/browser";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { buildEditionPages } from "../pages/edition-page.ts";

@@ -1,6 +1,6 @@
 import { describeAttribution, getChapterSubject, listAnswerPages, renderChapterMarkdown } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { addAttributions, addQuestions, unsearchedMark } from "@fieldbook/content/internal";
+import { addAttributions, addQuestions, unsearchedMark } from "@fieldbook/content/browser";
 import { describeEditionClaim } from "../../features/claim/edition-claim.ts";
 import { escapeMarkdown } from "../../features/decision/memo.ts";
 import { formatLeadersNumbers } from "../sections/leaders-section.ts";

@@ -1,5 +1,5 @@
 /** Looks up the wording and links of the questions on the leaders' page. */
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import {
   chapterUrl,
   ContentError,
@@ -9,8 +9,8 @@ import {
   indexAnswerPages,
 } from "@fieldbook/content";
 import type { Block, Chapter } from "@fieldbook/content";
-import type { PlannedQuestion } from "@fieldbook/content/internal";
-import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
+import type { PlannedQuestion } from "@fieldbook/content/browser";
+import { listRehearsals } from "@fieldbook/content/rehearsals";
 import { suggestNames } from "@fieldbook/input";
 import { listAllPages } from "./site-book.ts";
 import type { SiteBook } from "./site-book.ts";

@@ -1,5 +1,5 @@
 import type { Chapter, ClaimBlock } from "@fieldbook/content";
-import type { Question, QuestionResult } from "@fieldbook/content/internal";
+import type { Question, QuestionResult } from "@fieldbook/content/browser";
 import { afterAll, describe, expect, it } from "vitest";
 import { buildClaimData, getPropertyName } from "../../features/claim/claim-data.ts";
 import { matchesSide } from "../../features/claim/comparison.ts";

@@ -4,7 +4,7 @@
  * second doesn't read the chapters, so it needn't run again when one is edited.
  */
 import { claims } from "@fieldbook/book";
-import { evidenceDir } from "@fieldbook/book/folder";
+import { evidenceDir } from "@fieldbook/book/dir";
 import { runChunk } from "@fieldbook/lab";
 import type { AnyValues } from "@fieldbook/lab";
 import { readEvidence } from "@fieldbook/lab/node";

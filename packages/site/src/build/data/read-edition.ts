@@ -1,7 +1,7 @@
-import { bookDir, evidenceDir } from "@fieldbook/book/folder";
+import { bookDir, evidenceDir } from "@fieldbook/book/dir";
 import { assembleEdition, ContentError } from "@fieldbook/content";
 import type { EditionBook, Override, PublishedIds } from "@fieldbook/content";
-import { isOutdated } from "@fieldbook/content/internal";
+import { isOutdated } from "@fieldbook/content/browser";
 import { completeValues, isCurrent, isProved } from "@fieldbook/lab";
 import type { Claim, EngineIdentity, Evidence } from "@fieldbook/lab";
 import { readEvidence } from "@fieldbook/lab/node";

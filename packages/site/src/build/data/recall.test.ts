@@ -1,4 +1,4 @@
-import type { Question } from "@fieldbook/content/internal";
+import type { Question } from "@fieldbook/content/browser";
 import { expect, it } from "vitest";
 import { buildRefresherPage, buildTakeawaysPage } from "../pages/recall-pages.ts";
 import { renderLessonEnd } from "../sections/step-end.ts";

@@ -7,7 +7,7 @@
  */
 import { hasOriginalSections } from "@fieldbook/content";
 import type { HeadingBlock, TextBlock } from "@fieldbook/content";
-import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { QuestionGrading } from "@fieldbook/content/browser";
 import { isUnchanged } from "../sections/cues.ts";
 import { outlineShortBook } from "./short-book.ts";
 import type { Lesson } from "./short-book.ts";

@@ -1,9 +1,9 @@
 /** The rehearsals that the book's runbooks name. */
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { chapterUrl, listAnswerPages } from "@fieldbook/content";
 import type { Book, Chapter } from "@fieldbook/content";
-import { listRehearsals } from "@fieldbook/content/internal/rehearsals";
-import type { Rehearsal, RehearsalCard } from "@fieldbook/content/internal/rehearsals";
+import { listRehearsals } from "@fieldbook/content/rehearsals";
+import type { Rehearsal, RehearsalCard } from "@fieldbook/content/rehearsals";
 import type { ResumeStep } from "../../features/course/resume-data.ts";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { rehearsalText } from "../../shared/i18n/rehearsal-text.ts";

@@ -1,6 +1,6 @@
 /** The lookup tables that answers replaced. Links to them and their rows still work. */
-import { bookDir } from "@fieldbook/book/folder";
-import { splitMarkdown, unsearchedMark } from "@fieldbook/content/internal";
+import { bookDir } from "@fieldbook/book/dir";
+import { splitMarkdown, unsearchedMark } from "@fieldbook/content/browser";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { SiteBook } from "./site-book.ts";

@@ -1,6 +1,6 @@
 /** The short book's parts, lessons, and bridges, for the site, the PDF, and the EPUB. */
 import type { Chapter } from "@fieldbook/content";
-import type { PlannedBridge } from "@fieldbook/content/internal";
+import type { PlannedBridge } from "@fieldbook/content/browser";
 import { outlineContents } from "./contents.ts";
 import type { ContentsPart } from "./contents.ts";
 import { listCoreChaptersWithSteps } from "./course.ts";

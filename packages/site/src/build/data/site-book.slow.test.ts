@@ -1,6 +1,6 @@
 import { undefinedTerms } from "@fieldbook/content";
 import { claims } from "@fieldbook/book";
-import { evidenceDir } from "@fieldbook/book/folder";
+import { evidenceDir } from "@fieldbook/book/dir";
 import { experimentIdentities, readEvidence } from "@fieldbook/lab/node";
 import { describe, expect, test } from "vitest";
 import { edges } from "../../features/map/edges.ts";

@@ -1,4 +1,4 @@
-import { bookDir, evidenceDir } from "@fieldbook/book/folder";
+import { bookDir, evidenceDir } from "@fieldbook/book/dir";
 import {
   assembleBook,
   resolveChapterId,
@@ -22,8 +22,8 @@ import type {
   SectionQuestions,
   VerificationStatus,
 } from "@fieldbook/content";
-import { reuse } from "@fieldbook/content/internal";
-import type { ClaimView } from "@fieldbook/content/internal";
+import { reuse } from "@fieldbook/content/browser";
+import type { ClaimView } from "@fieldbook/content/browser";
 import { isCurrent, isProved } from "@fieldbook/lab";
 import type { Claim, EngineIdentity, Evidence } from "@fieldbook/lab";
 import { engineIdentity, experimentIdentities, openEvidence } from "@fieldbook/lab/node";

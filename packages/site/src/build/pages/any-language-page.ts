@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { escapeHtml } from "../html.ts";

@@ -1,5 +1,5 @@
 import { renderManual } from "@fieldbook/content";
-import { reuse } from "@fieldbook/content/internal";
+import { reuse } from "@fieldbook/content/browser";
 import { prebuilt } from "@fieldbook/installation";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 import { chapterUrl, describeOverride } from "@fieldbook/content";
 import type { Chapter, Override, OverrideTarget } from "@fieldbook/content";
-import { getBaseQuotes, isOutdated } from "@fieldbook/content/internal";
+import { getBaseQuotes, isOutdated } from "@fieldbook/content/browser";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { listChangedParameters } from "../../features/claim/edition-claim.ts";
 import { readEditionDrills } from "../data/drills.ts";

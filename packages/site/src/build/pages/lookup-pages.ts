@@ -1,4 +1,4 @@
-import { reuse } from "@fieldbook/content/internal";
+import { reuse } from "@fieldbook/content/browser";
 import { collectChapterNames, renderChapterName } from "../data/chapter-names.ts";
 import { typeset } from "@fieldbook/content";
 import { escapeHtml } from "../html.ts";

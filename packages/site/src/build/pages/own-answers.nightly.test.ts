@@ -1,6 +1,6 @@
 import { listAnswerPages } from "@fieldbook/content";
 import type { AnswerPage } from "@fieldbook/content";
-import { removeAnnotations, splitMarkdown, toSearchEntry } from "@fieldbook/content/internal";
+import { removeAnnotations, splitMarkdown, toSearchEntry } from "@fieldbook/content/browser";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { assembleBook } from "@fieldbook/content";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

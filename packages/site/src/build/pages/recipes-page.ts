@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { chapterUrl, getChapterSubject, listRecipes, listRetiredRecipes, typeset } from "@fieldbook/content";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import type { SiteBook } from "../data/site-book.ts";

@@ -1,6 +1,6 @@
-import { bookDir } from "@fieldbook/book/folder";
-import { recordedGameFile } from "@fieldbook/content/internal/runbook-steps";
-import type { RecordedGame } from "@fieldbook/content/internal/runbook-steps";
+import { bookDir } from "@fieldbook/book/dir";
+import { recordedGameFile } from "@fieldbook/content/runbook-steps";
+import type { RecordedGame } from "@fieldbook/content/runbook-steps";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

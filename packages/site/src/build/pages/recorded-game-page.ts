@@ -1,7 +1,7 @@
 /** One whole game of `checkout`, for readers who haven't installed anything. `npm run record-game` records it. */
-import { bookDir } from "@fieldbook/book/folder";
-import { formatElapsed, recordedGameFile } from "@fieldbook/content/internal/runbook-steps";
-import type { GamePart, RecordedCommand, RecordedGame } from "@fieldbook/content/internal/runbook-steps";
+import { bookDir } from "@fieldbook/book/dir";
+import { formatElapsed, recordedGameFile } from "@fieldbook/content/runbook-steps";
+import type { GamePart, RecordedCommand, RecordedGame } from "@fieldbook/content/runbook-steps";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { markup } from "../../drawing/dashboard/markup.ts";

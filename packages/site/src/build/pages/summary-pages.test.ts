@@ -1,5 +1,5 @@
 import { chapterUrl, findLensBlock, listAnswerPages } from "@fieldbook/content";
-import type { PlannedQuestion } from "@fieldbook/content/internal";
+import type { PlannedQuestion } from "@fieldbook/content/browser";
 import { expect, it } from "vitest";
 import { readMeeting } from "../data/meeting.ts";
 import { listMergedPages } from "../data/merged-pages.ts";

@@ -1,6 +1,6 @@
 import { chapterUrl, findLensBlock } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";
-import { sharedInputs } from "@fieldbook/content/internal";
+import { sharedInputs } from "@fieldbook/content/browser";
 import { groupChaptersByPart, listChaptersInOrder } from "../data/contents.ts";
 import { groupChaptersByUnit, renderPartAnchor } from "../data/course.ts";
 import { readMeeting } from "../data/meeting.ts";

@@ -1,7 +1,7 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { chapterUrl, compareVersions, queryGit } from "@fieldbook/content";
 import type { Chapter, VersionRow } from "@fieldbook/content";
-import { reuse } from "@fieldbook/content/internal";
+import { reuse } from "@fieldbook/content/browser";
 import { prebuilt } from "@fieldbook/installation";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 import type { Chapter } from "@fieldbook/content";
-import { useResultStore } from "@fieldbook/content/internal";
+import { useResultStore } from "@fieldbook/content/browser";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { reuseForChapter, reuseForClaim } from "./reuse-rendered.ts";

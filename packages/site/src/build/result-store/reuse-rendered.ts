@@ -1,7 +1,7 @@
 /** The inputs that decide whether something rendered for the stock handbook is also right for an edition. */
 import type { Chapter } from "@fieldbook/content";
-import { hasResultStore, reuse } from "@fieldbook/content/internal";
-import type { ResultGroup } from "@fieldbook/content/internal";
+import { hasResultStore, reuse } from "@fieldbook/content/browser";
+import type { ResultGroup } from "@fieldbook/content/browser";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 import { findFollowUp } from "../data/follow-ups.ts";
 import { findClaimView, getEditionNumber } from "../data/site-book.ts";

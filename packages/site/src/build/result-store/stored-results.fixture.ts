@@ -1,4 +1,4 @@
-import { useResultStore } from "@fieldbook/content/internal";
+import { useResultStore } from "@fieldbook/content/browser";
 import { afterAll, beforeAll } from "vitest";
 import { StoredResults } from "./stored-results.ts";
 

@@ -1,6 +1,6 @@
 /** The results of a build's slow steps, addressed by a hash of their inputs. A changed input is a cache miss. */
-import { hasResultStore, useResultStore } from "@fieldbook/content/internal";
-import type { ResultGroup, ResultStore } from "@fieldbook/content/internal";
+import { hasResultStore, useResultStore } from "@fieldbook/content/browser";
+import type { ResultGroup, ResultStore } from "@fieldbook/content/browser";
 import { packageDir } from "@fieldbook/installation";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";

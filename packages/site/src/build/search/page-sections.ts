@@ -1,5 +1,5 @@
-import { reuse } from "@fieldbook/content/internal";
-import type { SearchEntry } from "@fieldbook/content/internal";
+import { reuse } from "@fieldbook/content/browser";
+import type { SearchEntry } from "@fieldbook/content/browser";
 import type { Element, Nodes } from "hast";
 import { fromHtml } from "hast-util-from-html";
 

@@ -1,6 +1,6 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { ContentError, renderFigureFile, renderManual, typeset } from "@fieldbook/content";
-import type { PlannedBridge } from "@fieldbook/content/internal";
+import type { PlannedBridge } from "@fieldbook/content/browser";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 

@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { listRecipes, parseCodeMeta, snippetTests, readSnippetResult } from "@fieldbook/content";
 import type { Chapter, SnippetTest, RenderOptions, SnippetResult } from "@fieldbook/content";
 import { escapeHtml } from "../html.ts";

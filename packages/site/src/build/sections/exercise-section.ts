@@ -1,4 +1,4 @@
-import { reuse } from "@fieldbook/content/internal";
+import { reuse } from "@fieldbook/content/browser";
 import { readFileSync } from "node:fs";
 import type { AnyExercise } from "@fieldbook/exercises/course";
 import type { ExerciseData } from "../../features/exercise/exercise-data.ts";

@@ -1,4 +1,4 @@
-import { steps } from "@fieldbook/book/internal";
+import { steps } from "@fieldbook/book/stages";
 import { chapterUrl } from "@fieldbook/content";
 import { element, textElement } from "../../drawing/figures/svg.ts";
 import { renderStep } from "../../features/stage/static-step.ts";

@@ -1,5 +1,5 @@
 import { ContentError } from "@fieldbook/content";
-import type { Incident } from "@fieldbook/content/internal";
+import type { Incident } from "@fieldbook/content/browser";
 import { timeline } from "@fieldbook/playground";
 import { deflateRawSync } from "node:zlib";
 import { markup } from "../../drawing/dashboard/markup.ts";

@@ -1,7 +1,7 @@
 /** Fills briefs and decisions with the numbers from their runs. */
 import { chapterUrl } from "@fieldbook/content";
 import type { Chapter, LensBlock } from "@fieldbook/content";
-import type { Comparison, Decision, RunSpec } from "@fieldbook/content/internal";
+import type { Comparison, Decision, RunSpec } from "@fieldbook/content/browser";
 import { capitalize } from "@fieldbook/kernel/internal";
 import { metricText, writeValue } from "@fieldbook/lab";
 import { fitScale, renderScale } from "../../features/claim/bar-scale.ts";

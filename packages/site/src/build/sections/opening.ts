@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { collectReviewFacts, renderManual } from "@fieldbook/content";
 import { pluralize } from "@fieldbook/kernel/internal";
 import { readFileSync } from "node:fs";

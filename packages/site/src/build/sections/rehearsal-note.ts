@@ -1,6 +1,6 @@
 /** The notes in a rehearsed runbook: each step's output, the result, and the offer to rehearse it. */
 import type { Chapter, RenderOptions } from "@fieldbook/content";
-import type { Rehearsal, RehearsalResult } from "@fieldbook/content/internal/rehearsals";
+import type { Rehearsal, RehearsalResult } from "@fieldbook/content/rehearsals";
 import { rehearsalText as text } from "../../shared/i18n/rehearsal-text.ts";
 import { getRehearsalCommand, getRehearsals } from "../data/rehearsals.ts";
 import { escapeHtml } from "../html.ts";

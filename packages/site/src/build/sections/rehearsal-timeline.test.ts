@@ -1,4 +1,4 @@
-import type { Timeline } from "@fieldbook/content/internal/runbook-steps";
+import type { Timeline } from "@fieldbook/content/runbook-steps";
 import { expect, it } from "vitest";
 import { drawTimeline } from "./rehearsal-timeline.ts";
 

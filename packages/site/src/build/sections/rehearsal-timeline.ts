@@ -1,6 +1,6 @@
 // Draws a rehearsal's requests over time. Only the bars stretch with the page, so the labels stay readable on a phone.
-import { formatElapsed } from "@fieldbook/content/internal/runbook-steps";
-import type { Timeline } from "@fieldbook/content/internal/runbook-steps";
+import { formatElapsed } from "@fieldbook/content/runbook-steps";
+import type { Timeline } from "@fieldbook/content/runbook-steps";
 import { markup } from "../../drawing/dashboard/markup.ts";
 import type { Markup } from "../../drawing/dashboard/markup.ts";
 import { formatCoord } from "../../drawing/figures/svg.ts";

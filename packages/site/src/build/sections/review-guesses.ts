@@ -1,5 +1,5 @@
-import { reviewGuesses } from "@fieldbook/book/internal";
-import type { Guess } from "@fieldbook/book/internal";
+import { reviewGuesses } from "@fieldbook/book/stages";
+import type { Guess } from "@fieldbook/book/stages";
 import type { Chapter } from "@fieldbook/content";
 import type { SiteBook } from "../data/site-book.ts";
 import { isUnchanged } from "./cues.ts";

@@ -1,6 +1,6 @@
 /** The book's last page, for the site, the PDF, and the EPUB: a rule from each lesson, and what to do on Monday. */
 import { chapterUrl, ContentError, hasOriginalSections, typeset } from "@fieldbook/content";
-import type { PlannedTakeaway } from "@fieldbook/content/internal";
+import type { PlannedTakeaway } from "@fieldbook/content/browser";
 import { navigationText as labels } from "../../shared/i18n/navigation-text.ts";
 import { outlineShortBook } from "../data/short-book.ts";
 import type { Lesson } from "../data/short-book.ts";

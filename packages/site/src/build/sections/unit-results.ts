@@ -1,6 +1,6 @@
 /** The top of the review that ends an edition's own unit. Its cards lead to what there is to play, and a score only appears once there is one. */
-import { findAnswer, guesses } from "@fieldbook/book/internal";
-import type { Guess } from "@fieldbook/book/internal";
+import { findAnswer, guesses } from "@fieldbook/book/stages";
+import type { Guess } from "@fieldbook/book/stages";
 import { puzzles } from "@fieldbook/book/puzzles";
 import { chapterUrl, findLensBlock, getChapterSubject, typeset } from "@fieldbook/content";
 import type { Chapter } from "@fieldbook/content";

@@ -1,5 +1,5 @@
 /** On a team server, keeps the reader's work in sync with their account, and shows whether it's saved. */
-import type { SavedWork } from "@fieldbook/content/internal";
+import type { SavedWork } from "@fieldbook/content/browser";
 import { make } from "../../shared/dom.ts";
 import { isStorageForeign } from "../../shared/page-account.ts";
 import { StoredEvent, storedEvent } from "../../shared/storage.ts";

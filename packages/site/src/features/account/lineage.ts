@@ -2,7 +2,7 @@
  * An item's version vector: each browser's latest write to it, newest first, as in "k3f:12 9xq:4". A later time doesn't
  * show that one version builds on another, because restoring a backup forks the item's history.
  */
-import type { WorkItem } from "@fieldbook/content/internal";
+import type { WorkItem } from "@fieldbook/content/browser";
 
 type Version = Pick<WorkItem, "changedAt" | "lineage">;
 

@@ -1,5 +1,5 @@
 /** Merges an account's work into the browser. Whatever the browser keeps is unsaved afterward, and is sent next. */
-import type { SavedWork, WorkItem } from "@fieldbook/content/internal";
+import type { SavedWork, WorkItem } from "@fieldbook/content/browser";
 import { parseFields } from "../../shared/storage.ts";
 import { getMarkKey } from "../course/progress.ts";
 import { getDraftKey, getOtherVersionPrefix } from "../exercise/exercise-data.ts";

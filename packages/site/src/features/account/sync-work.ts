@@ -1,5 +1,5 @@
 /** Exchanges changes with the server until both sides agree. */
-import type { SavedWork, WorkChange, WorkUpdate } from "@fieldbook/content/internal";
+import type { SavedWork, WorkChange, WorkUpdate } from "@fieldbook/content/browser";
 import { parseFields } from "../../shared/storage.ts";
 import { decisionsKey, parseEntries } from "../decision/entry-keys.ts";
 import { pinSignatures } from "../decision/signature.ts";

@@ -1,4 +1,4 @@
-import type { WorkItem } from "@fieldbook/content/internal";
+import type { WorkItem } from "@fieldbook/content/browser";
 import { afterEach, beforeEach, vi } from "vitest";
 import { createMemoryStorage } from "../../shared/memory-storage.fixture.ts";
 import { listUnsaved, loadState } from "./sync-state.ts";

@@ -1,5 +1,5 @@
 /** Maps the browser's storage to the items that are saved to an account. Each item is merged separately. */
-import type { NumbersPrefix } from "@fieldbook/content/internal";
+import type { NumbersPrefix } from "@fieldbook/content/browser";
 import { listKeys } from "../../shared/storage.ts";
 import { isPortable } from "../course/progress-file.ts";
 import { decisionsKey, findChoiceOwner, omitKeys, parseEntries } from "../decision/entry-keys.ts";

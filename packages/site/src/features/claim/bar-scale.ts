@@ -1,5 +1,5 @@
 /** Chooses the scale of a claim's bars. Every scale starts at zero, and both sides share it. */
-import type { ClaimPart } from "@fieldbook/content/internal";
+import type { ClaimPart } from "@fieldbook/content/browser";
 import { escapeHtml } from "@fieldbook/kernel/internal";
 import type { MetricSpec } from "@fieldbook/lab";
 import type { ClaimData } from "./claim-data.ts";

@@ -1,4 +1,4 @@
-import type { ClaimView } from "@fieldbook/content/internal";
+import type { ClaimView } from "@fieldbook/content/browser";
 import { completeValues } from "@fieldbook/lab";
 import type {
   AnyValues,

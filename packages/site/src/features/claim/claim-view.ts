@@ -1,4 +1,4 @@
-import type { ClaimPart, ClaimView, FigureControl, Tone } from "@fieldbook/content/internal";
+import type { ClaimPart, ClaimView, FigureControl, Tone } from "@fieldbook/content/browser";
 import { capitalize } from "@fieldbook/kernel/internal";
 import type { Claim, ClaimSide } from "@fieldbook/lab";
 import { uiText } from "../../shared/i18n/ui-text.ts";

@@ -1,4 +1,4 @@
-import type { TimeUnit } from "@fieldbook/content/internal";
+import type { TimeUnit } from "@fieldbook/content/browser";
 
 const milliseconds: Readonly<Record<TimeUnit, number>> = {
   ms: 1,

@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import type { ClaimView } from "@fieldbook/content/internal";
+import type { ClaimView } from "@fieldbook/content/browser";
 import { completeValues, judge, runChunk, sideEvidence, wantedProperties } from "@fieldbook/lab";
 import type { Claim, ClaimSide, Evidence } from "@fieldbook/lab";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { parseCourse } from "@fieldbook/content";
 import { readFileSync } from "node:fs";
 import fc from "fast-check";

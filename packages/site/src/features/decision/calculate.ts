@@ -1,6 +1,6 @@
-import type { Answer, DecisionInput, NumberFormat } from "@fieldbook/content/internal";
-import { evaluate, placeholderPattern } from "@fieldbook/content/sums";
-import type { Values } from "@fieldbook/content/sums";
+import type { Answer, DecisionInput, NumberFormat } from "@fieldbook/content/browser";
+import { evaluate, placeholderPattern } from "@fieldbook/content/calculators";
+import type { Values } from "@fieldbook/content/calculators";
 import type { DecisionData } from "./decision-data.ts";
 import { getInputKey } from "./entry-keys.ts";
 import type { Entries } from "./entry-keys.ts";

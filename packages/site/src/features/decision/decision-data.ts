@@ -1,4 +1,4 @@
-import type { Decision } from "@fieldbook/content/internal";
+import type { Decision } from "@fieldbook/content/browser";
 
 /** A simulated number, rounded as it's shown, so that readers can repeat the arithmetic. */
 interface SimulatedValue {

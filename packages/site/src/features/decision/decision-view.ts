@@ -1,7 +1,7 @@
 /** A decision's HTML. The build renders it with no entries, and the browser renders the parts that change. */
-import type { DecisionInput, DecisionOption } from "@fieldbook/content/internal";
-import { evaluate, placeholderPattern } from "@fieldbook/content/sums";
-import type { Values } from "@fieldbook/content/sums";
+import type { DecisionInput, DecisionOption } from "@fieldbook/content/browser";
+import { evaluate, placeholderPattern } from "@fieldbook/content/calculators";
+import type { Values } from "@fieldbook/content/calculators";
 import { escapeHtml } from "@fieldbook/kernel/internal";
 import { calculateDecision, fillPlain, fillText, pickAnswer } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";

@@ -1,5 +1,5 @@
 /** What the reader has typed and chosen, and the links that carry it. */
-import type { DecisionOption } from "@fieldbook/content/internal";
+import type { DecisionOption } from "@fieldbook/content/browser";
 import type { DecisionData } from "./decision-data.ts";
 import { getInputKey, getRecordKey, listRecordKeys, omitKeys } from "./entry-keys.ts";
 import type { Entries, RecordField } from "./entry-keys.ts";

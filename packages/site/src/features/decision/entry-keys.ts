@@ -1,5 +1,5 @@
 /** How a reader's numbers and choices are named and stored. */
-import type { DecisionInput } from "@fieldbook/content/internal";
+import type { DecisionInput } from "@fieldbook/content/browser";
 
 export const decisionsKey = "fieldbook-decisions";
 

@@ -1,4 +1,4 @@
-import type { DecisionInput, NumberFormat } from "@fieldbook/content/internal";
+import type { DecisionInput, NumberFormat } from "@fieldbook/content/browser";
 
 export const formatPlain = (value: number): string => value.toLocaleString("en", { maximumFractionDigits: 2 });
 

@@ -1,6 +1,6 @@
 /** A decision as Markdown. The memo's layout follows MADR, a common format for decision records. */
-import type { DecisionOption } from "@fieldbook/content/internal";
-import type { Values } from "@fieldbook/content/sums";
+import type { DecisionOption } from "@fieldbook/content/browser";
+import type { Values } from "@fieldbook/content/calculators";
 import { calculateDecision, fillPlain, fillText, pickAnswer } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
 import { getInputKey, getRecordKey, readRecord } from "./entries.ts";

@@ -1,7 +1,7 @@
 /** Finds the option that the reader's numbers favor, and how far an estimate has to move to change that. */
-import type { DecisionInput, DecisionOption } from "@fieldbook/content/internal";
-import { collectNames, evaluate } from "@fieldbook/content/sums";
-import type { Formula, Values } from "@fieldbook/content/sums";
+import type { DecisionInput, DecisionOption } from "@fieldbook/content/browser";
+import { collectNames, evaluate } from "@fieldbook/content/calculators";
+import type { Formula, Values } from "@fieldbook/content/calculators";
 import { capitalize } from "@fieldbook/kernel/internal";
 import { calculateDecision, deriveValues } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";

@@ -1,5 +1,5 @@
 /** The yearly cost of all chosen options, for the roll-up. */
-import { evaluate } from "@fieldbook/content/sums";
+import { evaluate } from "@fieldbook/content/calculators";
 import { calculateDecision } from "./calculate.ts";
 import type { DecisionData } from "./decision-data.ts";
 import { readRecord } from "./entries.ts";

@@ -1,18 +1,19 @@
 /** Plays an on-call drill. The simulation runs in a worker, and this script renders it and handles input. */
 import {
-  getAttempt,
   applyRole,
   computeImpact,
-  joinTeam,
   formatPostmortem,
-  readMoves,
+  getAttempt,
+  isHardMode,
+  joinTeam,
   listRoles,
   listTeamMoves,
+  pickDrill,
   pickVariant,
+  readMoves,
   serializeMoves,
 } from "@fieldbook/drills";
 import type { Drill, DrillState, Move, Role, Scores } from "@fieldbook/drills";
-import { isHardMode, pickDrill } from "@fieldbook/drills/internal";
 import { markup } from "../../drawing/dashboard/markup.ts";
 import type { Markup } from "../../drawing/dashboard/markup.ts";
 import { patch } from "../../drawing/dashboard/patch.ts";

@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { isDeviceDrill } from "@fieldbook/drills";
 import { readServiceGraph } from "@fieldbook/load";
 import { expect, test } from "vitest";

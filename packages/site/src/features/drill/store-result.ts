@@ -1,6 +1,5 @@
-import { computeImpact, getAttempt, getImpactName, serializeMoves } from "@fieldbook/drills";
+import { computeImpact, getAttempt, getImpactName, isHardMode, serializeMoves } from "@fieldbook/drills";
 import type { Debrief, Move } from "@fieldbook/drills";
-import { isHardMode } from "@fieldbook/drills/internal";
 import { storeItem } from "../../shared/storage.ts";
 import { serializeChallenge } from "./challenge.ts";
 import { getResultKey } from "./drill-data.ts";

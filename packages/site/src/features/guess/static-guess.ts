@@ -1,5 +1,5 @@
-import { findAnswer, listValues, meetsTarget } from "@fieldbook/book/internal";
-import type { Guess } from "@fieldbook/book/internal";
+import { findAnswer, listValues, meetsTarget } from "@fieldbook/book/stages";
+import type { Guess } from "@fieldbook/book/stages";
 import { typeset } from "@fieldbook/content";
 import { element, textElement } from "../../drawing/figures/svg.ts";
 import { emphasize } from "../../drawing/scene/draw.ts";

@@ -1,6 +1,6 @@
 /** <fieldbook-calculator>: a calculator for the reader's own numbers. */
-import { getExampleValues } from "@fieldbook/content/sums";
-import type { CalculatorInput, Calculator } from "@fieldbook/content/sums";
+import { getExampleValues } from "@fieldbook/content/calculators";
+import type { CalculatorInput, Calculator } from "@fieldbook/content/calculators";
 import { make } from "../../shared/dom.ts";
 import { formatUnitLabel } from "../../drawing/figures/unit-label.ts";
 import { loadItem, parseFields, storeFields } from "../../shared/storage.ts";

@@ -1,4 +1,4 @@
-import type { Calculator } from "@fieldbook/content/sums";
+import type { Calculator } from "@fieldbook/content/calculators";
 import { expect, test } from "vitest";
 import { renderCalculator, renderResult } from "./calculator-view.ts";
 

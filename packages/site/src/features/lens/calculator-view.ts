@@ -1,5 +1,5 @@
-import { answerOf, evaluate, getExampleValues, formatNumber, calculate } from "@fieldbook/content/sums";
-import type { Calculator, Values } from "@fieldbook/content/sums";
+import { answerOf, evaluate, getExampleValues, formatNumber, calculate } from "@fieldbook/content/calculators";
+import type { Calculator, Values } from "@fieldbook/content/calculators";
 import { element, escapeText, textElement } from "../../drawing/figures/svg.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 

@@ -1,5 +1,5 @@
-import { collectNames, evaluate } from "@fieldbook/content/sums";
-import type { Calculator, Values } from "@fieldbook/content/sums";
+import { collectNames, evaluate } from "@fieldbook/content/calculators";
+import type { Calculator, Values } from "@fieldbook/content/calculators";
 import { parseNumber } from "../decision/calculate.ts";
 import type { Entries } from "../decision/entry-keys.ts";
 

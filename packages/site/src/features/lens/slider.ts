@@ -1,4 +1,4 @@
-import type { CalculatorInput } from "@fieldbook/content/sums";
+import type { CalculatorInput } from "@fieldbook/content/calculators";
 
 /** A mapping between slider steps and values. */
 export interface Slider {

@@ -1,8 +1,17 @@
 import { DeclarationError } from "@fieldbook/load";
 import type { DeclarationProblem, ServiceGraph } from "@fieldbook/load";
-import { computeAdjustableLoad, listCallSites, parseGraph, listFaults, listParts } from "@fieldbook/playground";
+import {
+  computeAdjustableLoad,
+  isDatabase,
+  isLookup,
+  lacksCapacities,
+  listCallSites,
+  listFaults,
+  listGuessedPaths,
+  listParts,
+  parseGraph,
+} from "@fieldbook/playground";
 import type { CallSite, Fault, Part } from "@fieldbook/playground";
-import { isDatabase, isLookup, lacksCapacities, listGuessedPaths } from "@fieldbook/playground/internal";
 
 /** Everything that the page shows about a valid document. A worker builds it, so the page needs no YAML parser. */
 export interface Model {

@@ -1,4 +1,4 @@
-import { assertInputSize, decodeInput, formatAccount } from "@fieldbook/input/internal";
+import { assertInputSize, decodeInput, formatAccount } from "@fieldbook/input";
 import {
   ChangeError,
   parseGraph,

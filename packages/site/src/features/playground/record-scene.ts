@@ -1,7 +1,6 @@
 import type { PoolPicture, QueuePicture, SceneEvent } from "@fieldbook/lab/internal";
 import type { ServedAttempt, ServiceGraph } from "@fieldbook/load";
-import { formatNumber, timeline } from "@fieldbook/playground";
-import { computeCallerTimeout, recordAttempts } from "@fieldbook/playground/internal";
+import { computeCallerTimeout, formatNumber, recordAttempts, timeline } from "@fieldbook/playground";
 
 export type SceneName = "queue" | "pool";
 

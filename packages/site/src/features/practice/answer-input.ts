@@ -1,5 +1,5 @@
 /** The two ways to answer a question: choices and a bar. */
-import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { QuestionGrading } from "@fieldbook/content/browser";
 import { make } from "../../shared/dom.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 

@@ -1,4 +1,4 @@
-import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { QuestionGrading } from "@fieldbook/content/browser";
 import { loadItem, storeItem } from "../../shared/storage.ts";
 
 /** Holds the reader's first and latest answers, separated by a space. */

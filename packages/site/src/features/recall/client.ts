@@ -1,5 +1,5 @@
 /** Swaps a lesson's earlier question for one that suits the reader better, or skips it if they already know it. */
-import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { QuestionGrading } from "@fieldbook/content/browser";
 import { siteUrl } from "../../shared/site-root.ts";
 import { attachGrading } from "../practice/question.ts";
 import { getStanding } from "../practice/saved-answers.ts";

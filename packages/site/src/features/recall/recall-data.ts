@@ -1,4 +1,4 @@
-import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { QuestionGrading } from "@fieldbook/content/browser";
 
 /** Returns the anchor of a question that's asked outside its Practice tab. */
 export const getAskedAnchor = ({ id }: QuestionGrading): string => `asked-${id}`;

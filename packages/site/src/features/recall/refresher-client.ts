@@ -1,5 +1,5 @@
 /** Narrows the page of questions to five from the lessons that the reader has finished, and counts the results. */
-import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { QuestionGrading } from "@fieldbook/content/browser";
 import { chooseRefresher } from "./choose-questions.ts";
 import { keepChoice } from "./keep-choice.ts";
 import { attachTally } from "./tally.ts";

@@ -1,4 +1,4 @@
-import type { QuestionGrading } from "@fieldbook/content/internal";
+import type { QuestionGrading } from "@fieldbook/content/browser";
 
 export interface UnitGuess {
   readonly id: string;

@@ -1,5 +1,5 @@
-import { steps } from "@fieldbook/book/internal";
-import type { QueueStep } from "@fieldbook/book/internal";
+import { steps } from "@fieldbook/book/stages";
+import type { QueueStep } from "@fieldbook/book/stages";
 import { describe, expect, it } from "vitest";
 import { Challenge } from "./challenge.ts";
 

@@ -1,4 +1,4 @@
-import type { Goal, QueueStep, QueueValues } from "@fieldbook/book/internal";
+import type { Goal, QueueStep, QueueValues } from "@fieldbook/book/stages";
 import type { AnyValues } from "@fieldbook/lab";
 import type { QueuePicture, SceneEvent } from "@fieldbook/lab/internal";
 import type { Stage } from "../../drawing/scene/stage.ts";

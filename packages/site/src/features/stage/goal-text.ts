@@ -1,4 +1,4 @@
-import type { QueueStep } from "@fieldbook/book/internal";
+import type { QueueStep } from "@fieldbook/book/stages";
 import { emphasize } from "../../drawing/scene/draw.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";
 

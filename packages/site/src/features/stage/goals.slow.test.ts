@@ -1,5 +1,5 @@
 import { claims } from "@fieldbook/book";
-import { steps } from "@fieldbook/book/internal";
+import { steps } from "@fieldbook/book/stages";
 import type { AnyValues } from "@fieldbook/lab";
 import type { SceneGoal, Slider } from "@fieldbook/lab/internal";
 import { expect, it } from "vitest";

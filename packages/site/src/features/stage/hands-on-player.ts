@@ -1,4 +1,4 @@
-import type { QueueStep } from "@fieldbook/book/internal";
+import type { QueueStep } from "@fieldbook/book/stages";
 import { prefersStills, Transport } from "../../drawing/scene/transport.ts";
 import { makeChallengeButton } from "../../shared/challenge-button.ts";
 import { uiText } from "../../shared/i18n/ui-text.ts";

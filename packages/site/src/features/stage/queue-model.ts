@@ -1,4 +1,4 @@
-import type { QueueReading, QueueValues } from "@fieldbook/book/internal";
+import type { QueueReading, QueueValues } from "@fieldbook/book/stages";
 import { drawExponential, keyedRandom } from "@fieldbook/kernel";
 import type { AttemptEvent, SceneEvent } from "@fieldbook/lab/internal";
 

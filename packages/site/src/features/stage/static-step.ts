@@ -1,4 +1,4 @@
-import type { Step } from "@fieldbook/book/internal";
+import type { Step } from "@fieldbook/book/stages";
 import type { AnyValues } from "@fieldbook/lab";
 import { escapeText, textElement } from "../../drawing/figures/svg.ts";
 import { formatSpeed } from "../../drawing/scene/draw.ts";

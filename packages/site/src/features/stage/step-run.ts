@@ -1,4 +1,4 @@
-import type { QueueStep, QueueValues, RecordedStep } from "@fieldbook/book/internal";
+import type { QueueStep, QueueValues, RecordedStep } from "@fieldbook/book/stages";
 import type { AnyValues } from "@fieldbook/lab";
 import { mapStrings } from "@fieldbook/lab/internal";
 import type { Recording, SceneEvent, ScenePicture } from "@fieldbook/lab/internal";

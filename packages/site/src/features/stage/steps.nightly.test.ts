@@ -1,4 +1,4 @@
-import { steps } from "@fieldbook/book/internal";
+import { steps } from "@fieldbook/book/stages";
 import { expect, it } from "vitest";
 import { listNames, matches } from "../scene/facts.ts";
 import { openStep } from "./static-step.ts";

@@ -3,7 +3,7 @@
  * has no offline mode, and downloads a URL in any field that takes a path, including a built-in plugin's config.
  */
 import { UserError } from "@fieldbook/kernel";
-import { decodeInput } from "@fieldbook/input/internal";
+import { decodeInput } from "@fieldbook/input";
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import type { Data } from "../../input/yaml-documents.ts";

@@ -1,8 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { connect } from "node:net";
 import { createSecureContext } from "node:tls";
-import { runProgram, waitFor } from "@fieldbook/processes";
-import { createAuthority } from "@fieldbook/processes/internal";
+import { createAuthority, runProgram, waitFor } from "@fieldbook/processes";
 import { createConnection } from "mysql2/promise";
 import { Client } from "pg";
 import { expect, it, onTestFinished } from "vitest";

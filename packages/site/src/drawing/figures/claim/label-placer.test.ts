@@ -1,4 +1,4 @@
-import { bookDir } from "@fieldbook/book/folder";
+import { bookDir } from "@fieldbook/book/dir";
 import { listProvedClaims, readEvidence } from "@fieldbook/lab/node";
 import { join } from "node:path";
 import { expect, it } from "vitest";
