@@ -4,7 +4,7 @@ import type { Chapter } from "@fieldbook/content";
 import { getStepNumber, listRehearsals } from "@fieldbook/content/rehearsals";
 import { expect, it } from "vitest";
 import { chapters, listSnippetTests } from "../../tools/book/snippets.ts";
-import released from "../released-names/recipes.json" with { type: "json" };
+import released from "../stored-data/ids/recipes.json" with { type: "json" };
 
 const tests = listSnippetTests();
 const retired = listRetiredRecipes(bookDir);

@@ -2,7 +2,7 @@ import { listAnswerPages } from "@fieldbook/content";
 import { listSearchEntries, SectionSearch } from "@fieldbook/content/browser";
 import { buildMarkdownPages, readManuals, readSiteBook } from "@fieldbook/site/book-text";
 import { expect, it } from "vitest";
-import releasedErrors from "../released-names/errors.json" with { type: "json" };
+import releasedErrors from "./searched-errors.json" with { type: "json" };
 
 const book = await readSiteBook();
 const entries = listSearchEntries(buildMarkdownPages(book, readManuals()));

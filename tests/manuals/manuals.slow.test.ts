@@ -113,7 +113,7 @@ it("every command and flag exists", async () => {
 
 it("every page and anchor from 0.2.0 redirects to one that exists", () => {
   const redirects = buildManualRedirects(readManuals());
-  const released = JSON.parse(read("tests/released-names/anchors.json")) as Record<string, string>;
+  const released = JSON.parse(read("tests/stored-data/ids/anchors.json")) as Record<string, string>;
   const broken = Object.entries(released).flatMap(([page, anchors]) =>
     ["", ...anchors.split(" ")].flatMap((anchor) => {
       const link = new RegExp(`<a ${anchor === "" ? "" : `id="${anchor}" `}href="\\.\\./([^"#]+)/([^"]*)"`);
@@ -125,7 +125,7 @@ it("every page and anchor from 0.2.0 redirects to one that exists", () => {
 });
 
 it("every heading in 0.9.0's manuals still exists, or has a Renamed comment", () => {
-  const released = JSON.parse(read("tests/released-names/manual-anchors.json")) as Record<string, string>;
+  const released = JSON.parse(read("tests/stored-data/ids/manual-anchors.json")) as Record<string, string>;
   const missing = Object.entries(released).flatMap(([file, anchors]) =>
     (anchors.match(/\S+/g) ?? [])
       .filter((anchor) => !exists(`${file}#${anchor}`) && findRenamedId(read(file), anchor) === undefined)

@@ -5,10 +5,10 @@ import { buildMarkdownPages } from "@fieldbook/site/book-text";
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { book as stock } from "../../packages/site/src/build/data/site-book.fixture.ts";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
-import { buildAnswersPage } from "../../packages/site/src/build/pages/answers-page.ts";
-import { buildChapterPage } from "../../packages/site/src/build/pages/chapter-page.ts";
+import { book as stock } from "../../../packages/site/src/build/data/site-book.fixture.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { buildAnswersPage } from "../../../packages/site/src/build/pages/answers-page.ts";
+import { buildChapterPage } from "../../../packages/site/src/build/pages/chapter-page.ts";
 import type { ReleasedBook } from "./record.ts";
 import { build, readChapters } from "./released-edition.ts";
 

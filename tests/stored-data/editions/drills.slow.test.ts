@@ -15,7 +15,7 @@ import {
 } from "@fieldbook/lab/drills";
 import type { KeptOutcomes } from "@fieldbook/lab/drills";
 import { expect, it } from "vitest";
-import { repoPath } from "../../tools/shared/paths.mjs";
+import { repoPath } from "../../../tools/shared/paths.mjs";
 
 const readFile = (name: string): string => readFileSync(repoPath(`book/drills/${name}`), "utf8");
 const drill = readDrill(readFile("a-zone-is-gone.drill.yaml"), "a-zone-is-gone.drill.yaml", readFile);

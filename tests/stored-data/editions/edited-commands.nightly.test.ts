@@ -2,9 +2,9 @@
 import { anchorChapter, indexRevision, selectorsFor, splitSentences } from "@fieldbook/content/anchors";
 import type { AnchorChapter } from "@fieldbook/content/anchors";
 import { describe, expect, it } from "vitest";
-import { resolveAnchors } from "../../packages/content/src/anchors/resolve-anchors.ts";
-import { buildChapterPage } from "../../packages/site/src/build/pages/chapter-page.ts";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { resolveAnchors } from "../../../packages/content/src/anchors/resolve-anchors.ts";
+import { buildChapterPage } from "../../../packages/site/src/build/pages/chapter-page.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { build, readChapters } from "./released-edition.ts";
 
 shareResults();

@@ -10,18 +10,18 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
-import manifest from "../../package.json" with { type: "json" };
-import { shopDrillYaml } from "../../packages/simulation/drills/src/drill.fixture.ts";
-import { readEditionDrills } from "../../packages/site/src/build/data/drills.ts";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
-import { buildAnswerPage } from "../../packages/site/src/build/pages/answer-page.ts";
-import { buildChapterPage } from "../../packages/site/src/build/pages/chapter-page.ts";
-import { buildUnitRedirects } from "../../packages/site/src/build/pages/redirect-page.ts";
-import { buildShortBookPage } from "../../packages/site/src/build/pages/short-book-page.ts";
-import { buildSummaryPage } from "../../packages/site/src/build/pages/summary-pages.ts";
-import { buildUnitPages } from "../../packages/site/src/build/pages/unit-pages.ts";
-import { buildVersionPages } from "../../packages/site/src/build/pages/version-pages.ts";
-import { compareReleases } from "../releases/recordings.ts";
+import manifest from "../../../package.json" with { type: "json" };
+import { shopDrillYaml } from "../../../packages/simulation/drills/src/drill.fixture.ts";
+import { readEditionDrills } from "../../../packages/site/src/build/data/drills.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { buildAnswerPage } from "../../../packages/site/src/build/pages/answer-page.ts";
+import { buildChapterPage } from "../../../packages/site/src/build/pages/chapter-page.ts";
+import { buildUnitRedirects } from "../../../packages/site/src/build/pages/redirect-page.ts";
+import { buildShortBookPage } from "../../../packages/site/src/build/pages/short-book-page.ts";
+import { buildSummaryPage } from "../../../packages/site/src/build/pages/summary-pages.ts";
+import { buildUnitPages } from "../../../packages/site/src/build/pages/unit-pages.ts";
+import { buildVersionPages } from "../../../packages/site/src/build/pages/version-pages.ts";
+import { compareReleases } from "../../releases/recordings.ts";
 import type { ReleasedBook } from "./record.ts";
 
 /*
@@ -65,7 +65,7 @@ async function build(plan: object, files: readonly (readonly [file: string, text
 
 const getText = ({ blocks }: Chapter): string => blocks.map(({ text }) => text).join("\n");
 
-it("has a recording of this release (node tests/released-books/record.ts)", () => {
+it("has a recording of this release (node tests/stored-data/editions/record.ts)", () => {
   expect(recordings).toContain(`${manifest.version}.json.br`);
 });
 

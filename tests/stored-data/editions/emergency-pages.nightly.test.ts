@@ -2,8 +2,8 @@
 import { listAnswerPages } from "@fieldbook/content";
 import type { Block } from "@fieldbook/content";
 import { describe, expect, it } from "vitest";
-import { book as stock } from "../../packages/site/src/build/data/site-book.fixture.ts";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { book as stock } from "../../../packages/site/src/build/data/site-book.fixture.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { build, readChapters } from "./released-edition.ts";
 
 shareResults();

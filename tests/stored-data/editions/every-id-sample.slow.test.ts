@@ -1,8 +1,8 @@
 /** A sample of what `hide-every-id.nightly.test.ts` and `replace-every-id.nightly.test.ts` check. */
 import { expect, it } from "vitest";
-import manifest from "../../package.json" with { type: "json" };
-import { hashContent } from "../../packages/content/src/parse/canonical-text.ts";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import manifest from "../../../package.json" with { type: "json" };
+import { hashContent } from "../../../packages/content/src/parse/canonical-text.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { toKey } from "./descent.ts";
 import { findProblems, isInTodaysBook, variants } from "./override-targets.ts";
 import { targets, versions } from "./released-targets.ts";

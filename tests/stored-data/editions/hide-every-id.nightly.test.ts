@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { toKey } from "./descent.ts";
 import { olderCases } from "./older-cases.ts";
 import { findHiddenSections, findProblems, toBatches } from "./override-targets.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { toKey } from "./descent.ts";
 import { findProblems, toBatches, variants } from "./override-targets.ts";
 import { targets } from "./released-targets.ts";

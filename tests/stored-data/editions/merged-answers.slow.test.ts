@@ -8,11 +8,11 @@ import {
 } from "@fieldbook/content";
 import { buildMarkdownPages } from "@fieldbook/site/book-text";
 import { describe, expect, it } from "vitest";
-import { readSource } from "../../packages/cli/src/commands/docs/answer-source.ts";
-import { parseId, readSection } from "../../packages/cli/src/commands/docs/look-up.ts";
-import { book as stock } from "../../packages/site/src/build/data/site-book.fixture.ts";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
-import { buildAnswerRedirects } from "../../packages/site/src/build/pages/redirect-page.ts";
+import { readSource } from "../../../packages/cli/src/commands/docs/answer-source.ts";
+import { parseId, readSection } from "../../../packages/cli/src/commands/docs/look-up.ts";
+import { book as stock } from "../../../packages/site/src/build/data/site-book.fixture.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { buildAnswerRedirects } from "../../../packages/site/src/build/pages/redirect-page.ts";
 import { build, readChapters } from "./released-edition.ts";
 
 shareResults();

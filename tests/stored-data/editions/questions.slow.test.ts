@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { findCurrentId } from "../../packages/content/src/parse/former-ids.ts";
-import { book } from "../../packages/site/src/build/data/site-book.fixture.ts";
+import { findCurrentId } from "../../../packages/content/src/parse/former-ids.ts";
+import { book } from "../../../packages/site/src/build/data/site-book.fixture.ts";
 import { readChapters } from "./released-edition.ts";
 
 const chapters = new Map(book.parts.flatMap((part) => part.chapters).map((chapter) => [chapter.id, chapter]));

@@ -3,7 +3,7 @@ import { bookDir } from "@fieldbook/book/dir";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
-import { introductionId } from "../../packages/content/src/editions/released-book.ts";
+import { introductionId } from "../../../packages/content/src/editions/released-book.ts";
 
 interface RecordedChapter {
   readonly id: string;

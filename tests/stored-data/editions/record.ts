@@ -6,7 +6,7 @@ import { inlineAnswers } from "@fieldbook/content/answer-file";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
-import manifest from "../../package.json" with { type: "json" };
+import manifest from "../../../package.json" with { type: "json" };
 import { recordSections } from "./record-sections.ts";
 
 const { parts, glossary, sources } = assembleBook(bookDir, claims);

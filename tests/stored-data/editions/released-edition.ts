@@ -7,9 +7,9 @@ import { dirname, join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { onTestFinished } from "vitest";
 import { stringify } from "yaml";
-import { hashContent } from "../../packages/content/src/parse/canonical-text.ts";
-import { buildAnswerPage } from "../../packages/site/src/build/pages/answer-page.ts";
-import { buildAnswerRedirects } from "../../packages/site/src/build/pages/redirect-page.ts";
+import { hashContent } from "../../../packages/content/src/parse/canonical-text.ts";
+import { buildAnswerPage } from "../../../packages/site/src/build/pages/answer-page.ts";
+import { buildAnswerRedirects } from "../../../packages/site/src/build/pages/redirect-page.ts";
 import type { ReleasedBook } from "./record.ts";
 
 export function readChapters(version: string): ReleasedBook["chapters"] {

@@ -1,8 +1,8 @@
 import { anchorChapter, indexRevision, resolveAnchors, selectorsFor } from "@fieldbook/content";
 import type { AnchorChapter } from "@fieldbook/content";
 import { expect, it } from "vitest";
-import { book as stock } from "../../packages/site/src/build/data/site-book.fixture.ts";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { book as stock } from "../../../packages/site/src/build/data/site-book.fixture.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { build, readChapters } from "./released-edition.ts";
 
 shareResults();

@@ -5,11 +5,11 @@ import { inlineAnswers } from "@fieldbook/content/answer-file";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { pinPage } from "../../packages/content/src/editions/pins.ts";
-import { hashContent } from "../../packages/content/src/parse/canonical-text.ts";
-import { book as stock } from "../../packages/site/src/build/data/site-book.fixture.ts";
-import { buildAnswersPage } from "../../packages/site/src/build/pages/answers-page.ts";
-import { shareResults } from "../../packages/site/src/build/result-store/stored-results.fixture.ts";
+import { pinPage } from "../../../packages/content/src/editions/pins.ts";
+import { hashContent } from "../../../packages/content/src/parse/canonical-text.ts";
+import { book as stock } from "../../../packages/site/src/build/data/site-book.fixture.ts";
+import { buildAnswersPage } from "../../../packages/site/src/build/pages/answers-page.ts";
+import { shareResults } from "../../../packages/site/src/build/result-store/stored-results.fixture.ts";
 import { build, readChapters } from "./released-edition.ts";
 
 shareResults();

@@ -4,7 +4,7 @@ import { assembleBook } from "@fieldbook/content";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import released from "./names.json" with { type: "json" };
+import released from "./book-ids.json" with { type: "json" };
 import releasedQuestions from "./questions.json" with { type: "json" };
 
 /*

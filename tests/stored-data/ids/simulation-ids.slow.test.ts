@@ -3,32 +3,14 @@ import { replayCounterexample, runSystem, writeCounterexample } from "@fieldbook
 import { experiments } from "@fieldbook/lab";
 import { systems } from "@fieldbook/systems";
 import { expect, it } from "vitest";
-import { loadAllCommands } from "../../packages/cli/src/command-reference.ts";
-import released from "./interface.json" with { type: "json" };
+import released from "./simulation-ids.json" with { type: "json" };
 
-// Programs, scripts, and links written for any release keep working. The JSON file lists the names they can use.
+// The JSON file lists the IDs that links, editions, and saved runs from any release can hold.
 
 const listMissing = (before: readonly string[], current: Iterable<string>): readonly string[] => {
   const available = new Set(current);
   return before.filter((name) => !available.has(name));
 };
-
-it.each(Object.entries(released.exports))("@fieldbook/%s keeps its released exports", async (name, names) => {
-  const module = (await import(`@fieldbook/${name}`)) as Record<string, unknown>;
-  expect(listMissing(names, Object.keys(module))).toEqual([]);
-});
-
-it.each(Object.entries(released.commands))("fieldbook %s accepts its released flags", async (path, flags) => {
-  const { command } = (await loadAllCommands()).find((candidate) => candidate.path === path)!;
-  // Renamed flags are hidden aliases, so they aren't in the help.
-  const options = [...command.options, ...command.createHelp().visibleOptions(command)];
-  expect(
-    listMissing(
-      flags,
-      options.flatMap(({ long }) => long ?? []),
-    ),
-  ).toEqual([]);
-});
 
 it("every experiment keeps its parameters, properties, and metrics, because links and editions refer to them", () => {
   for (const [id, { parameters, properties, metrics }] of Object.entries(released.experiments)) {

@@ -1,4 +1,4 @@
-/** Facts about earlier releases that a pin doesn't record. `tests/released-books/record.ts` writes the `released-*` files. */
+/** Facts about earlier releases that a pin doesn't record. `tests/stored-data/editions/record.ts` writes the `released-*` files. */
 import type { Vocabulary } from "../parse/inline.ts";
 
 type ByChapter<Value> = Readonly<Partial<Record<string, Value>>>;
