@@ -23,12 +23,5 @@ export function codeOf(system: string): string {
   return hash.digest("hex").slice(0, 12);
 }
 
-/** Returns a digest of a project module and its transitive imports, ignoring comments, types, and formatting. */
-export function computeModuleDigest(path: string): string {
-  const hash = createHash("sha256");
-  const graph = new CodeGraph(packages);
-  for (const reached of graph.listReachable([path])) {
-    hash.update(`${relative(packages, reached).replaceAll("\\", "/")}\0${graph.digest(reached)}\0`);
-  }
-  return hash.digest("hex").slice(0, 12);
-}
+/** Returns a digest of a project module and its transitive imports, ignoring comments, types, formatting, and paths. */
+export const computeModuleDigest = (path: string): string => new CodeGraph(packages).digest([path]);

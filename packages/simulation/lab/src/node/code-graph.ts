@@ -36,15 +36,22 @@ export class CodeGraph {
 
   /** Returns the sorted paths of these modules and everything they import. */
   listReachable(from: readonly string[]): readonly string[] {
-    const reached = new Set<string>();
-    const pending = [...from];
-    for (let path = pending.pop(); path !== undefined; path = pending.pop()) {
-      if (reached.has(path)) continue;
-      reached.add(path);
-      if (!this.#dependencies.has(path)) this.#dependencies.set(path, this.#listDependencies(path));
-      pending.push(...this.#dependencies.get(path)!);
-    }
-    return [...reached].sort();
+    return this.#traverse(from).toSorted();
+  }
+
+  /**
+   * Returns a digest of these modules and everything they import. It ignores comments, types, formatting, and paths.
+   * An import counts as its target's position in the traversal, so moving a file keeps the digest, but importing a
+   * different file changes it.
+   */
+  digest(from: readonly string[]): string {
+    const paths = this.#traverse(from);
+    const positions = new Map(paths.map((path, index) => [path, index]));
+    const modules = paths.map((path) => [
+      this.#getModule(path).digest,
+      this.#dependencies.get(path)!.map((dependency) => positions.get(dependency)),
+    ]);
+    return computeHash(JSON.stringify(modules)).slice(0, 12);
   }
 
   /** Returns a file's text, with LF line endings. */
@@ -54,9 +61,15 @@ export class CodeGraph {
     return text;
   }
 
-  /** Returns a digest of a file that ignores its comments, types, and formatting. */
-  digest(path: string): string {
-    return this.#getModule(path).digest;
+  /** Lists the reachable modules breadth first, in the order of their imports. */
+  #traverse(from: readonly string[]): readonly string[] {
+    const reached = new Set(from);
+    // The set grows during the loop.
+    for (const path of reached) {
+      if (!this.#dependencies.has(path)) this.#dependencies.set(path, this.#listDependencies(path));
+      for (const dependency of this.#dependencies.get(path)!) reached.add(dependency);
+    }
+    return [...reached];
   }
 
   #listDependencies(path: string): readonly string[] {

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { join, relative } from "node:path";
+import { join } from "node:path";
 import type { EngineIdentity } from "../evidence.ts";
 import { CodeGraph } from "./code-graph.ts";
 import { findModules, systemExperimentModule } from "./experiment-module.ts";
@@ -15,17 +15,6 @@ const verdictModules = ["campaign", "claim", "evidence", "judge"].map((name) =>
   join(getPackageDir("lab"), "src", `${name}.ts`),
 );
 
-function computeIdentity(paths: readonly string[], read: (path: string) => string): EngineIdentity {
-  const hash = createHash("sha256");
-  for (const path of paths) {
-    hash.update(relative(packages, path).replaceAll("\\", "/"));
-    hash.update("\0");
-    hash.update(read(path));
-    hash.update("\0");
-  }
-  return { version, digest: hash.digest("hex").slice(0, 12) };
-}
-
 /**
  * Returns Fieldbook's version and a digest of this checkout's simulation sources. It hashes their text, because the
  * server and most commands need it at startup and parsing them all would take a second.
@@ -33,14 +22,18 @@ function computeIdentity(paths: readonly string[], read: (path: string) => strin
 export function engineIdentity(): EngineIdentity {
   return prebuilt("engine-identity", () => {
     const graph = new CodeGraph(packages);
-    return computeIdentity(simulationPackages.flatMap(listSourceFiles).toSorted(), (path) => graph.text(path));
+    const hash = createHash("sha256");
+    for (const path of simulationPackages.flatMap((name) => listSourceFiles(name).toSorted())) {
+      hash.update(`${graph.text(path)}\0`);
+    }
+    return { version, digest: hash.digest("hex").slice(0, 12) };
   });
 }
 
 /**
  * Computes a digest per experiment, covering its transitive imports and the modules that tally and check runs. Changes
- * elsewhere don't invalidate its evidence, and neither do comments, types, or formatting. If an experiment's module isn't
- * found, the whole engine's digest is used.
+ * elsewhere don't invalidate its evidence, and neither do comments, types, formatting, or moving a file. If an
+ * experiment's module isn't found, the whole engine's digest is used.
  *
  * @returns A function that takes an experiment's ID.
  */
@@ -56,7 +49,7 @@ export function experimentIdentities(): (experiment: string) => EngineIdentity {
     const module = moduleOf(experiment);
     if (module === undefined) return engineIdentity();
     const roots = module.isSystem ? [module.path, systemExperimentModule] : [module.path];
-    return computeIdentity(graph.listReachable([...roots, ...verdictModules]), (path) => graph.digest(path));
+    return { version, digest: graph.digest([...roots, ...verdictModules]) };
   };
   return (experiment) => {
     const identity = cache.get(experiment) ?? compute(experiment);

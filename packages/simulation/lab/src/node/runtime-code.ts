@@ -27,12 +27,13 @@ const expressionEnds = new Set([semi, comma, ...closers]);
 const restrictedWords = new Set(["return", "yield", "break", "continue", "async"]);
 
 /**
- * Returns a module's code without comments, types, or formatting, for hashing. Two modules with the same result behave
- * the same. The reverse isn't guaranteed: an unusual reformatting only costs a rerun.
+ * Returns a module's code without comments, types, formatting, or the paths of the project's modules, for hashing. Two
+ * modules with the same result behave the same, if they import the same code. The reverse isn't guaranteed: an unusual
+ * reformatting only costs a rerun.
  */
 export function normalizeCode(runtimeTokens: readonly Token[]): string {
   const all = runtimeTokens.filter(({ type }) => !typeSyntax.has(type));
-  const tokens = dropRedundantParentheses(dropTypeDeclarations(all));
+  const tokens = dropRedundantParentheses(dropProjectPaths(dropTypeDeclarations(all)));
   const words = tokens.flatMap((token, index) => {
     const [previous, next] = [tokens[index - 1], tokens[index + 1]];
     if (isRedundantComma(previous, token, next)) return [];
@@ -54,6 +55,17 @@ function dropTypeDeclarations(tokens: readonly Token[]): readonly Token[] {
     else index = tokens[declaration.end]?.type === semi ? declaration.end : declaration.end - 1;
   }
   return kept;
+}
+
+/** Drops the specifiers that name the project's own modules. `CodeGraph` hashes the code that they lead to instead. */
+function dropProjectPaths(tokens: readonly Token[]): readonly Token[] {
+  const specifiers = new Set(
+    tokens.flatMap((_, index) => {
+      const declaration = parseDeclaration(tokens, index);
+      return declaration !== undefined && /^(?:\.|@fieldbook\/)/.test(declaration.from) ? [declaration.end - 1] : [];
+    }),
+  );
+  return tokens.filter((_, index) => !specifiers.has(index));
 }
 
 /** Trailing commas, and the commas that `type` specifiers leave behind in braces. Commas in an array can be holes. */
