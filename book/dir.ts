@@ -5,15 +5,3 @@ export const bookDir = fileURLToPath(new URL(".", import.meta.url));
 
 /** The evidence directory, with one file per claim. */
 export const evidenceDir = fileURLToPath(new URL("evidence", import.meta.url));
-
-/**
- * @deprecated Use `bookDir`.
- * @alias
- */
-export const bookFolder = bookDir;
-
-/**
- * @deprecated Use `evidenceDir`.
- * @alias
- */
-export const evidenceFolder = evidenceDir;

@@ -13,11 +13,6 @@ const exceptions: readonly Exception[] = [
     path: "packages/cli/package.json",
     reason: "the probe's test service imports pg, and these rules don't read testdata",
   },
-  ...["drills", "drill-adapters", "drill-player", "drill-tables"].map((name): Exception => ({
-    rule: "imports go one way",
-    path: `packages/simulation/lab/src/released/${name}.ts`,
-    reason: "drills were released as @fieldbook/lab/drills; nothing else in lab imports these files",
-  })),
   {
     rule: "each dependency is declared and used",
     path: "packages/base/test-servers/package.json",

@@ -1,7 +1,7 @@
 import { keyedRandom, naturalLogarithm, RunningHash } from "@fieldbook/kernel";
 import type { KeyedRandom } from "@fieldbook/kernel";
-import { detectionMinutes, standardAlerts } from "@fieldbook/load";
-import type { Objective } from "@fieldbook/load";
+import { workbookAlerts } from "@fieldbook/slo";
+import type { Objective } from "@fieldbook/slo";
 import { controlSeries, decimal, defineExperiment, flag, integer, pointsOf } from "@fieldbook/lab";
 import type { ValuesOf } from "@fieldbook/lab";
 
@@ -9,6 +9,10 @@ const streams = { arrivals: 1, errors: 2, deploy: 3, fails: 4 } as const;
 const minutesPerDay = 1_440;
 const objective: Objective = { name: "service", target: 0.999, days: 30 };
 const errorBudget = 1 - objective.target;
+/** The paging alert's burn rate conditions, fastest first. */
+const pageConditions = workbookAlerts(objective.name, objective.target, objective.days)
+  .filter(({ severity }) => severity === "page")
+  .flatMap(({ conditions }) => conditions);
 
 const alertParameters = {
   perHour: integer(
@@ -54,13 +58,12 @@ function countPages(
     bad[minute] = bad[minute - 1]! + failed;
     if (failed > 0) hash.add(minute);
   }
-  const rules = standardAlerts(objective).filter(({ severity }) => severity === "page");
-  const maxWindow = Math.max(...rules.map(({ long }) => long));
+  const maxWindow = Math.max(...pageConditions.map(({ long }) => long));
   let pages = 0;
   let wasFiring = false;
   // Start once every window is full. Otherwise, one failure in the first minute would be a huge error rate.
   for (let minute = maxWindow; minute <= minutes; minute += 1) {
-    const isFiring = rules.some(({ long, short, factor }) =>
+    const isFiring = pageConditions.some(({ long, short, factor }) =>
       [long, short].every((window) => {
         const requests = total[minute]! - total[minute - window]!;
         return requests > 0 && (bad[minute]! - bad[minute - window]!) / requests > factor * errorBudget;
@@ -97,8 +100,9 @@ export const alertQuality = defineExperiment({
   picture(values, seed, comparison) {
     const { pages } = countPages(values, seed);
     const rates = [10, 30, 69, 100, 300, 1_000];
-    const [fastBurnAlert] = standardAlerts(objective);
-    const detection = detectionMinutes(objective, fastBurnAlert!, 0.1);
+    const { long, above } = pageConditions[0]!;
+    // The long window fills with errors until its mean crosses the threshold.
+    const detection = (long * above) / 0.1;
     return {
       kind: "curve",
       title: "Pages in 30 days, by traffic",
@@ -115,7 +119,7 @@ export const alertQuality = defineExperiment({
         },
       ],
       here: values.perHour,
-      says: `${pages.toFixed(1)} pages in 30 days at ${values.perHour} requests per hour. A real outage with a 10% error rate is detected after ${detection?.toFixed(1) ?? "–"} minutes.`,
+      says: `${pages.toFixed(1)} pages in 30 days at ${values.perHour} requests per hour. A real outage with a 10% error rate is detected after ${detection.toFixed(1)} minutes.`,
     };
   },
 });

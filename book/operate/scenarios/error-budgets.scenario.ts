@@ -2,7 +2,7 @@ import type { AnyExperiment, RunResult, Visualization } from "@fieldbook/lab";
 import { choice, defineExperiment, flag, integer } from "@fieldbook/lab";
 import type { KeyedRandom } from "@fieldbook/kernel";
 import { keyedRandom, naturalLogarithm, RunningHash } from "@fieldbook/kernel";
-import { budgetOf, standardAlerts } from "@fieldbook/load";
+import { budgetOf, workbookAlerts } from "@fieldbook/slo";
 import type { Recorder } from "@fieldbook/lab/internal";
 
 const streams = { minutes: 1, customers: 2 } as const;
@@ -49,11 +49,13 @@ const isRecorded = (minute: number): boolean => minute >= outageAt - 60 && minut
 function listPageTimes({ rule, wait }: MonthValues, bad: Float64Array, record?: Recorder): readonly number[] {
   const computeErrorRate = (minute: number, window: number): number =>
     (bad[minute]! - bad[Math.max(0, minute - window)]!) / (window * perMinute);
-  const pageAlerts = standardAlerts(objective).filter(({ severity }) => severity === "page");
+  const pageConditions = workbookAlerts(objective.name, objective.target, objective.days)
+    .filter(({ severity }) => severity === "page")
+    .flatMap(({ conditions }) => conditions);
   const isBad = (minute: number): boolean =>
     rule === "one-percent"
       ? computeErrorRate(minute, 1) > 0.01
-      : pageAlerts.some(({ long, short, factor }) =>
+      : pageConditions.some(({ long, short, factor }) =>
           [long, short].every((window) => computeErrorRate(minute, window) > factor * (1 - objective.target)),
         );
   const requiredMinutes = rule === "one-percent" ? wait : 0;

@@ -65,30 +65,12 @@ it.each([
   expect((await runCli(...line.split(" "))).code).toBe(code);
 });
 
-describe("a renamed flag", () => {
-  it("isn't in the help", () => {
-    expect(reference).not.toMatch(/--(out|patience|seconds|seeds|day|export|repeat|copies) /);
-  });
-
-  it.each([
-    ["run raft --patience 0", "--timeout"],
-    ["campaign raft --patience=0", "--timeout"],
-    ["mutants raft --seconds 0", "--timeout"],
-    ["drill check a.yaml --seeds 0", "--runs"],
-    ["database sqlite --repeat 0", "--runs"],
-    ["ready --day tomorrow", "--today"],
-    ["simulate docs/examples/shop.yaml --export nothing", '"nothing"'],
-  ])("forwards its value: %s", async (line, expected) => {
-    expect(await runCli(...line.split(" "))).toEqual({ code: 2, text: expect.stringContaining(expected) as string });
-  });
-
-  it.each(["--out", "--output", "-o"])("writes a file with %s", async (flag) => {
-    const directory = mkdtempSync(join(tmpdir(), "fieldbook-flags-"));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
-    const file = join(directory, "run.json");
-    expect((await runCli("export", "raft", "--format", "perfetto", flag, file)).code).toBe(0);
-    expect(existsSync(file)).toBe(true);
-  });
+it.each(["--output", "-o"])("writes a file with %s", async (flag) => {
+  const directory = mkdtempSync(join(tmpdir(), "fieldbook-flags-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const file = join(directory, "run.json");
+  expect((await runCli("export", "raft", "--format", "perfetto", flag, file)).code).toBe(0);
+  expect(existsSync(file)).toBe(true);
 });
 
 describe("run", () => {

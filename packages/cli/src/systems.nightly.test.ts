@@ -236,7 +236,7 @@ describe("fieldbook mutants", () => {
 
   it("fails when a mutant isn't found", async () => {
     const undetected = writeTempFile("blind.ts", readManualExample().replace('"crash", ', ""));
-    const { code, out } = await runFieldbook("mutants", undetected, "--seconds", "1");
+    const { code, out } = await runFieldbook("mutants", undetected, "--timeout", "1");
     expect(code).toBe(1);
     expect(out).toMatch(/✕ tickets +forgets/);
     expect(out).toContain("0 of 1 found");
@@ -246,7 +246,7 @@ describe("fieldbook mutants", () => {
 describe("fieldbook export", () => {
   it("writes a run for another program", async () => {
     const out = getTempPath("run.json");
-    const exportResult = await runFieldbook("export", "swim", "--format", "perfetto", "--seed", "3", "--out", out);
+    const exportResult = await runFieldbook("export", "swim", "--format", "perfetto", "--seed", "3", "--output", out);
     expect(exportResult).toMatchObject({ code: 0, out: "" });
     expect(existsSync(out)).toBe(true);
     expect(JSON.parse(readFileSync(out, "utf8"))).toHaveProperty("traceEvents");

@@ -7,7 +7,7 @@ export type { PlannedBridge, PlannedPart, PlannedTakeaway, ShortBookPlan } from 
 export type { Cue } from "./chapter.ts";
 export type { GraphFile, Incident, Question, QuestionGrading, QuestionResult } from "./parse/markdown.ts";
 export { readMarkdown } from "./parse/markdown.ts";
-export type { ClaimForm, ClaimPart, ClaimView, TimeUnit, Tone } from "./parse/claim-view.ts";
+export type { ClaimPart, ClaimView, TimeUnit, Tone } from "./parse/claim-view.ts";
 export type { FigureControl } from "./parse/figure-controls.ts";
 export type {
   Answer,

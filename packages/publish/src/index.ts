@@ -13,8 +13,5 @@ export { whyNoChromium } from "./chromium.ts";
 export { bookEpub, shortBookEpub } from "./epub.ts";
 export { claimFigures } from "./figures.ts";
 export { offlineZip } from "./offline-zip.ts";
-export { OfflineError } from "./static-site.ts";
 export { bookPdf, shortBookPdf, summaryPdf } from "./pdf.ts";
 export { readSiteBook } from "@fieldbook/site/static";
-/** @deprecated Use `isUserError` from `@fieldbook/kernel`. */
-export { isForPeople as isAuthorsError } from "@fieldbook/kernel";

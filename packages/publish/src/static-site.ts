@@ -7,7 +7,7 @@ import type { Token } from "parse5";
 import { editHtml } from "./edit-html.ts";
 
 /** The site hasn't been built. */
-export class OfflineError extends UserError {
+class OfflineError extends UserError {
   override readonly name = "OfflineError";
 }
 

@@ -29,4 +29,4 @@ export { inMs, microsecondsPerMillisecond, microsecondsPerSecond, milliseconds, 
 export type { Microseconds } from "./time.ts";
 export { Trace } from "./trace.ts";
 export type { TraceEntry } from "./trace.ts";
-export { isForPeople, isUserError, UserError } from "./user-error.ts";
+export { isUserError, UserError } from "./user-error.ts";

@@ -6,12 +6,9 @@
  */
 export class UserError extends Error {
   override readonly name: string = "UserError";
-  readonly isForPeople = true;
+  readonly isUserError = true;
 }
 
 /** Checks for a `UserError`. Unlike `instanceof`, this works when several copies of this module are loaded. */
 export const isUserError = (error: unknown): error is UserError =>
-  error instanceof Error && "isForPeople" in error && error.isForPeople === true;
-
-/** The original name of `isUserError`. */
-export const isForPeople = (error: unknown): error is UserError => isUserError(error);
+  error instanceof Error && "isUserError" in error && error.isUserError === true;

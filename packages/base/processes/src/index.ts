@@ -21,7 +21,7 @@ export { runProgram } from "./run-program.ts";
 export type { ProgramResult, ProgramOptions } from "./run-program.ts";
 export { isLoopback, listSockets } from "./sockets.ts";
 export type { TcpSocket } from "./sockets.ts";
-export type { Exit, SupervisedProcess } from "./supervised-process.ts";
+export type { SupervisedProcess } from "./supervised-process.ts";
 export { Supervisor } from "./supervisor.ts";
 export type { StartOptions } from "./supervisor.ts";
 export { TcpProxy } from "./tcp-proxy.ts";

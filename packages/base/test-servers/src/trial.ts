@@ -19,10 +19,6 @@ export interface TrialContext {
   readonly blocks: Readonly<Record<string, string>>;
   /** A temporary directory containing the blocks, with scripts made executable. */
   readonly dir: string;
-  /** @deprecated Use `dir`. */
-  readonly folder: string;
-  /** @deprecated Use `testCase`. */
-  readonly situation: TrialContext["testCase"];
   /**
    * Runs a test case. `attempt` throws if the blocks don't behave as the chapter says, and otherwise returns a short
    * description of what happened.
@@ -80,7 +76,7 @@ export async function runTrial(
     for (const [file, text] of Object.entries(blocks)) {
       writeFileSync(join(dir, file), text, { mode: text.startsWith("#!") || file.endsWith(".sh") ? 0o755 : 0o644 });
     }
-    await run({ blocks, dir, testCase, control, folder: dir, situation: testCase });
+    await run({ blocks, dir, testCase, control });
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }

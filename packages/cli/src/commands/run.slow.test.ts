@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { fieldbookScript } from "../fieldbook.fixture.ts";
 
-it("stops a run of a user's system that exceeds --patience", () => {
+it("stops a run of a user's system that exceeds --timeout", () => {
   const file = join(mkdtempSync(join(tmpdir(), "fieldbook-patience-")), "spinning.ts");
   writeFileSync(
     file,
@@ -19,7 +19,7 @@ export const spinning = defineSystem({
 });
 `,
   );
-  const { stderr, status } = spawnSync(process.execPath, [fieldbookScript, "run", file, "--patience", "1"], {
+  const { stderr, status } = spawnSync(process.execPath, [fieldbookScript, "run", file, "--timeout", "1"], {
     encoding: "utf8",
     timeout: 60_000,
   });

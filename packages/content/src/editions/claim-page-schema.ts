@@ -1,5 +1,5 @@
 import { textSchema } from "@fieldbook/input";
-import type { ClaimFigure, ClaimGuess, ClaimSlider, CurveShape } from "@fieldbook/lab";
+import type { ClaimFigure, ClaimSlider } from "@fieldbook/lab";
 import * as v from "valibot";
 
 /** Schemas for presenting an edition's own claim. The lab's types document each field. */
@@ -8,34 +8,8 @@ export const numberSchema = v.number("expected a number");
 const textsSchema = v.array(textSchema, "expected a list of names");
 export const valueSchema = v.union([v.number(), v.boolean(), v.string()], "expected a number, on or off, or a word");
 
-const shapes = [
-  "back at once",
-  "back later",
-  "stays down",
-  "half way",
-  "level",
-  "rises",
-  "falls",
-  "peak",
-  "valley",
-  "saw",
-] as const satisfies readonly CurveShape[];
-
-const optionSchema = v.strictObject({
-  label: textSchema,
-  curve: v.exactOptional(
-    v.union([v.picklist(shapes), v.array(numberSchema)], `expected one of ${shapes.join(", ")}, or a list of heights`),
-  ),
-  value: v.exactOptional(numberSchema),
-  reply: v.exactOptional(textSchema),
-});
-
-export const guessSchema = v.strictObject({
-  question: textSchema,
-  situation: v.exactOptional(textSchema),
-  options: v.array(v.union([textSchema, optionSchema], "an answer must be a string or have a label")),
-  answer: numberSchema,
-}) satisfies v.GenericSchema<unknown, ClaimGuess>;
+/** A key that stored editions may have, and that has no effect. */
+export const ignoredSchema = v.optional(v.unknown());
 
 export const figureSchema = v.variant("kind", [
   v.strictObject({

@@ -156,13 +156,15 @@ const findBaseConflict = (
 
 /** Builds a claim defined by the edition, using an experiment from the lab or from a base claim. */
 function buildCustomClaim(plan: EditionPlan, index: number, base: ReadonlyMap<string, Claim>): Claim {
-  const entry = plan.ownClaims![index]!;
+  // A claim that runs doesn't use `guess`, `found`, or `why`, but stored editions have them.
+  const { guess: _guess, found: _found, why: _why, ...entry } = plan.ownClaims![index]!;
+  const { found: _controlFound, why: _controlWhy, ...control } = entry.control;
   const location = plan.locationOf("ownClaims", index, "id");
   // Include the base claims' experiments, because scenarios live next to their chapters rather than in the lab.
   const baseExperiments = [...base.values()].map((claim) => claim.experiment);
   const byId = new Map([...baseExperiments, ...experiments].map((experiment) => [experiment.id, experiment]));
   const experiment = lookUp(byId, "experiment", entry.experiment, plan.locationOf("ownClaims", index, "experiment"));
-  const { control, knobs = [], sources = [] } = entry;
+  const { knobs = [], sources = [] } = entry;
   const parameter = knobs.find((name) => "min" in (experiment.parameters[name] ?? {}));
   const definition: Claim = {
     // A scene chooses its own default sliders.

@@ -7,7 +7,7 @@ import { rings } from "../parse/front-matter.ts";
 import type { Ring } from "../parse/front-matter.ts";
 import { partSchema } from "../assemble/parts.ts";
 import { keySchema, readYaml } from "../yaml-data.ts";
-import { figureSchema, guessSchema, sliderSchema } from "./claim-page-schema.ts";
+import { figureSchema, ignoredSchema, sliderSchema } from "./claim-page-schema.ts";
 import { sceneSchema } from "./scene-schema.ts";
 
 const pageSchema = v.pipe(
@@ -68,7 +68,7 @@ const ownClaimSchema = aliasedObject(
     parameters: valuesSchema,
     expect: expectSchema,
     label: v.exactOptional(textSchema),
-    found: v.exactOptional(textSchema),
+    found: ignoredSchema,
     why: v.exactOptional(textSchema),
     inFigure: v.exactOptional(textSchema),
     control: aliasedObject(
@@ -77,14 +77,14 @@ const ownClaimSchema = aliasedObject(
         says: textSchema,
         parameters: valuesSchema,
         expect: expectSchema,
-        found: v.exactOptional(textSchema),
+        found: ignoredSchema,
         why: v.exactOptional(textSchema),
         inFigure: v.exactOptional(textSchema),
       },
       { description: "says" },
     ),
     knobs: v.optional(v.array(textSchema)),
-    guess: v.exactOptional(guessSchema),
+    guess: ignoredSchema,
     figure: v.exactOptional(figureSchema),
     slider: v.exactOptional(sliderSchema),
     scene: v.exactOptional(sceneSchema),

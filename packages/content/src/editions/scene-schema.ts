@@ -1,7 +1,7 @@
 import { textSchema } from "@fieldbook/input";
 import type { ClaimScene, ScenePicture } from "@fieldbook/lab/internal";
 import * as v from "valibot";
-import { guessSchema, numberSchema, sliderSchema, valueSchema } from "./claim-page-schema.ts";
+import { ignoredSchema, numberSchema, sliderSchema, valueSchema } from "./claim-page-schema.ts";
 
 /** The schema of an edition's own scene. The lab's types document each field. */
 
@@ -91,11 +91,13 @@ export const sceneSchema = v.pipe(
     still: optionalNumber,
     seconds: optionalNumber,
     captions: captionsSchema,
-    // Scenes ignore `button` and `predict`, but older editions have them.
-    watch: v.strictObject({ ...step, button: optionalText, seed: optionalNumber }),
-    predict: v.exactOptional(v.strictObject({ guess: v.exactOptional(guessSchema), until: optionalNumber })),
+    watch: v.strictObject({ ...step, button: ignoredSchema, seed: optionalNumber }),
+    predict: ignoredSchema,
     why: v.strictObject(choice),
     fixes: v.array(v.strictObject({ ...choice, price: textSchema })),
   }),
-  v.transform((scene) => scene as unknown as ClaimScene),
+  v.transform(
+    ({ predict: _predict, watch: { button: _button, ...watch }, ...scene }) =>
+      ({ ...scene, watch }) as unknown as ClaimScene,
+  ),
 );

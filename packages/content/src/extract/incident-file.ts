@@ -26,11 +26,8 @@ export interface IncidentFile extends IncidentScripts {
   readonly hints: readonly IncidentHint[];
   /** Empty if the file doesn't say. */
   readonly whatHappened: string;
-  /**
-   * `alert` and `whatHappened` are each one line. These have their paragraphs, lists, and links. It's absent if a
-   * program built this object itself, or it came from a detached rehearsal that 0.9.0 started.
-   */
-  readonly richText?: RichSections;
+  /** `alert` and `whatHappened` are each one line. These have their paragraphs, lists, and links. */
+  readonly richText: RichSections;
 }
 
 type RichSections = Readonly<Record<"alert" | "whatHappened", readonly TextBlock[]>>;
@@ -119,7 +116,7 @@ function readTitle(nodes: readonly RootContent[], sections: readonly unknown[], 
  *
  * @throws ContentError
  */
-export function parseIncidentFile(markdown: string, path: string): IncidentFile & { readonly richText: RichSections } {
+export function parseIncidentFile(markdown: string, path: string): IncidentFile {
   const text = markdown.replaceAll(/\r\n?/gu, "\n");
   const file = readBody(text);
   const nodes = file.tree.children;

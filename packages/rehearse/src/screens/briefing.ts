@@ -20,7 +20,7 @@ export function formatBriefing(incident: AnyIncident, width = maxWidth): string 
     ["help (this text)", "hint", "status (recent requests)", "exit (for your grade)"],
   ];
   return [
-    incident.file?.richText === undefined
+    incident.file === undefined
       ? wrap(incident.alert, width, "PAGE  ")
       : formatRichText(incident.file.richText.alert, width, "PAGE  "),
     formatHosts(incident, width),

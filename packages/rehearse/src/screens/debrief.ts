@@ -138,7 +138,7 @@ function listEvents(attempt: Attempt): readonly IncidentEvent[] {
 }
 
 function findRichText({ incident: { file }, isRevealed }: Attempt): Pick<Debrief, "richAlert" | "richWhatHappened"> {
-  if (file?.richText === undefined) return {};
+  if (file === undefined) return {};
   const { alert, whatHappened } = file.richText;
   return { richAlert: alert, ...(isRevealed && whatHappened.length > 0 && { richWhatHappened: whatHappened }) };
 }

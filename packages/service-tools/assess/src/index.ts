@@ -45,7 +45,7 @@ export { losses } from "./readiness/item.ts";
 export type { Item, Loss } from "./readiness/item.ts";
 export { readItems } from "./readiness/item-list.ts";
 export type { Handbook } from "./readiness/item-list.ts";
-export { expiresSoon, checkServices } from "./readiness/check-services.ts";
+export { checkServices } from "./readiness/check-services.ts";
 export type { ServiceReport } from "./readiness/check-services.ts";
 export type { ItemResult, Result } from "./readiness/item-result.ts";
 export { msPerDay, parseTimestamp, startOfDay, formatDate, formatMinute } from "./input/timestamp.ts";
@@ -64,7 +64,6 @@ export {
   formatTextReport,
 } from "./readiness/write-report.ts";
 export type { Report } from "./readiness/write-report.ts";
-export { numberKinds } from "./objectives/number-kinds.ts";
 export type { ThousandsSeparator } from "./objectives/table-numbers.ts";
 export { collectHistoryWarnings } from "./objectives/history-warnings.ts";
 export { keepFiniteSamples, readMetricsHistory } from "./objectives/read-metrics.ts";
@@ -77,13 +76,10 @@ export { readObjectives } from "./objectives/read-objectives.ts";
 export { assertHasQueries, replay } from "./objectives/replay.ts";
 export type { Replay } from "./objectives/replay.ts";
 export { readTraffic } from "./what-if/read-traffic.ts";
-export type { Traffic } from "./what-if/traffic-from-metrics.ts";
 export { guessService, readServiceNames, ServiceNames } from "./input/service-names.ts";
 
-/** @deprecated A text helper that was never meant to be public. */
-export { capitalize } from "@fieldbook/kernel/internal";
-export * from "./released/delivery.ts";
-export * from "./released/names.ts";
+export { choosePeriod } from "./delivery/choose-records.ts";
+export { measure } from "./delivery/measure.ts";
 export { accountForSeries, listCounters } from "./objectives/history-warnings.ts";
 export { assertNotSummed, findPartialDrop } from "./objectives/summed-counters.ts";
 export { mayRunRenderer } from "./readiness/read-dir.ts";

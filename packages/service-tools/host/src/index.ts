@@ -24,5 +24,4 @@ export { topologies } from "./run/topology.ts";
 export { countOperations } from "./run/verdict.ts";
 export { services } from "./services/services.ts";
 export { workloads } from "./workloads/workloads.ts";
-export * from "./released/names.ts";
-export { runNode } from "./released/options.ts";
+export { runNode } from "./live/run-node.ts";

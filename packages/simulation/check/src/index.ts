@@ -84,4 +84,3 @@ export { transactionModels } from "./transactions/transaction-model.ts";
 export type { TransactionModelName } from "./transactions/transaction-model.ts";
 export { checkWritersOrder } from "./pram.ts";
 export type { PramVerdict } from "./pram.ts";
-export type * from "./released/names.ts";

@@ -61,9 +61,7 @@ export class Simulation {
       for (const action of actions.slice(applied.length)) run.act(action);
       return run;
     }
-    // The released player builds its table of servers from these series.
-    const perInstance = this.#drill.panels.some(({ kind }) => kind === "servers");
-    const options = this.#recordsTelemetry ? { ...telemetryOptions, perInstance } : {};
+    const options = this.#recordsTelemetry ? telemetryOptions : {};
     this.#run = startCheckedGraph(this.#drill.graph, this.#seed, { slice, ...options, actions });
     return this.#run;
   }

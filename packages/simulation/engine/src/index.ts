@@ -16,7 +16,7 @@ export type { MeasuredRun, Meter, SystemMetric } from "./system/system-metric.ts
 export type { NodeMeasures, SystemSetting } from "./system/system-parts.ts";
 export type { Disk, DiskResult, DiskData, DiskRecord } from "./nodes/disk.ts";
 export { drawFaults } from "./faults/draw-faults.ts";
-export type { FaultEpisodes, FaultEpisodes as EpisodeWeather } from "./faults/draw-faults.ts";
+export type { FaultEpisodes } from "./faults/draw-faults.ts";
 export { faultFormProblem } from "./faults/fault-schema.ts";
 export { faultKinds } from "./faults/fault.ts";
 export type { Fault, FaultFamily, FaultKind } from "./faults/fault.ts";
@@ -34,7 +34,6 @@ export { nodesProblem, PlanError, untilTheEnd } from "./plans/plan.ts";
 export { planScene } from "./plans/plan-scene.ts";
 export { call, command, copied, crash, cut, cutOneWay, fullDisk, pause, scene, slow, wipe } from "./plans/scene.ts";
 export type { PlannedCall, Scene } from "./plans/scene.ts";
-export type * from "./released/names.ts";
 export type { Plan, ConfigOverrides, SystemSettings } from "./plans/plan.ts";
 export { runSystem, searchSeeds } from "./system/run-system.ts";
 export type { SearchResult } from "./system/run-system.ts";

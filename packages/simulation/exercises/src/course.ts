@@ -1,6 +1,6 @@
-export type { AnyExercise, ExerciseText, Task } from "./exercise.ts";
+export type { AnyExercise, ExerciseText } from "./exercise.ts";
 export { exercises } from "./exercises.ts";
-export { listTestCases } from "./judge.ts";
 export type { Comparison, FailingRun, Verdict } from "./verdict.ts";
-export { findCode, CodeError } from "./with-code.ts";
-export * from "./released/course.ts";
+export { findCode } from "./with-code.ts";
+export { judge } from "./judge.ts";
+export type { JudgeOptions } from "./verdict.ts";

@@ -33,8 +33,7 @@ export { hasEntry, termAt } from "./figure-8/figure-8.ts";
 export { believe, isWorse } from "./not-dead/not-dead.ts";
 export { askAbout, lockRow, rowOf } from "./one-shift/one-shift.ts";
 export { giveUp } from "./retry-policy/retry-policy.ts";
-// Existing solutions may import the type by its released name, `ReadersContext`.
-export type { ExerciseContext, ExerciseContext as ReadersContext, Received } from "./exercise-context.ts";
+export type { ExerciseContext, Received } from "./exercise-context.ts";
 
 /** The handlers of each exercise. */
 export interface ExerciseCode {

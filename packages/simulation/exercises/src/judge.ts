@@ -33,7 +33,7 @@ const buildSmokeTests = ({ nodes }: System): readonly TestCase[] => {
  * Returns the test cases from the exercise, lesson, and protocol. The shortest come first, because the first failure is
  * the one that the reader sees.
  */
-export const listTestCases = ({ exercise, system, lesson }: Task): readonly TestCase[] =>
+const listTestCases = ({ exercise, system, lesson }: Task): readonly TestCase[] =>
   [
     ...(exercise.testCases ?? []),
     ...buildSmokeTests(system),

@@ -30,12 +30,6 @@ it("accepts a claim with a figure, and lists parameters in their declared order 
   expect(claim(rest)).toEqual({ ...valid, knobs: ["heads", "unsure"] });
 });
 
-it("still accepts the quiz text of earlier releases", () => {
-  const guess = { question: "How often?", options: ["Never", { label: "Half the time", reply: "Right." }] };
-  const quiz = { guess, found: "Heads in {violations} of {runs} tosses.", why: "It has two sides." };
-  expect(claim({ ...valid, ...quiz })).toEqual({ ...valid, ...quiz, guess: { ...guess, answer: 1 } });
-});
-
 const { label: _, ...unlabeled } = valid;
 
 describe("rejects", () => {

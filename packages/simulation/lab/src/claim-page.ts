@@ -5,38 +5,6 @@ import type { ParameterValue } from "./parameters.ts";
  * placeholders in braces. See `fill-text.ts`.
  */
 
-/** The shape of a prediction in a `ClaimGuess`. */
-export type CurveShape =
-  | "back at once"
-  | "back later"
-  | "stays down"
-  | "half way"
-  | "level"
-  | "rises"
-  | "falls"
-  | "peak"
-  | "valley"
-  | "saw";
-
-/** A named shape, or evenly spaced heights from 0 to 1. */
-export type Curve = CurveShape | readonly number[];
-
-export interface GuessOption {
-  readonly label: string;
-  readonly curve?: Curve;
-  readonly value?: number;
-  readonly reply?: string;
-}
-
-/** A multiple-choice question. Claims and editions from 0.3.0 and earlier have one, which is accepted and ignored. */
-export interface ClaimGuess {
-  readonly question: string;
-  readonly situation?: string;
-  readonly options: readonly (string | GuessOption)[];
-  /** The zero-based index of the correct option. */
-  readonly answer: number;
-}
-
 /** A time series panel. */
 export interface TimeFigure {
   readonly kind: "time";

@@ -2,7 +2,7 @@ import { resolveAliases } from "@fieldbook/kernel/internal";
 import type { Aliased } from "@fieldbook/kernel/internal";
 import { UserError } from "@fieldbook/kernel";
 import { validateClaimPage } from "./validate-claim-page.ts";
-import type { ClaimFigure, ClaimGuess, ClaimSlider } from "./claim-page.ts";
+import type { ClaimFigure, ClaimSlider } from "./claim-page.ts";
 import type { AnyExperiment } from "./experiment.ts";
 import { fitParameters } from "./parameters.ts";
 import type { AnyValues } from "./parameters.ts";
@@ -84,10 +84,6 @@ export interface ClaimSide {
   readonly expect: Expectation;
   /** This side's label on the toggle, such as "Limit retries to 10%". */
   readonly label?: string;
-  /** @deprecated Ignored. The chapter's prose describes the result. */
-  readonly found?: string;
-  /** @deprecated Ignored. The chapter's prose explains the result. */
-  readonly why?: string;
   /**
    * A short label for this side's line in the other side's figure, such as "with a retry budget". It must stay true
    * when the reader changes other parameters. Default: the side's label.
@@ -117,8 +113,6 @@ export interface Claim extends ClaimSide {
   };
   /** The parameters to list first, in order. */
   readonly knobs: readonly string[];
-  /** @deprecated Ignored. A claim shows its result without asking first. */
-  readonly guess?: ClaimGuess;
   /** The main figure. Default: the experiment's visualization. */
   readonly figure?: ClaimFigure;
   /** Shows why the result happens, in place of the figure. */
@@ -132,7 +126,7 @@ export interface Claim extends ClaimSide {
 }
 
 /** The input to `claim`, which fills in the defaults. */
-interface ClaimInput extends Omit<Claim, "knobs" | "guess" | "says" | "control"> {
+interface ClaimInput extends Omit<Claim, "knobs" | "says" | "control"> {
   /** The statement under test. Required. */
   readonly description?: string;
   /** The older name for `description`. */
@@ -140,8 +134,6 @@ interface ClaimInput extends Omit<Claim, "knobs" | "guess" | "says" | "control">
   readonly control: Aliased<Claim["control"], "says", "description">;
   /** Default: the experiment's parameters, in order. */
   readonly knobs?: readonly string[];
-  /** @deprecated Ignored. A claim shows its result without asking first. */
-  readonly guess?: Omit<ClaimGuess, "answer"> & Partial<Pick<ClaimGuess, "answer">>;
 }
 
 /** Thrown for an invalid claim when the book is assembled. The message includes the file, if it's known. */
@@ -185,7 +177,7 @@ export function claim(input: ClaimInput): Claim {
     throw new ClaimError(`Claim "${input.id}": ${problem}`);
   };
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(input.id)) reject("an ID must be lowercase, with hyphens between words.");
-  const { experiment, guess, knobs = Object.keys(experiment.parameters) } = input;
+  const { experiment, knobs = Object.keys(experiment.parameters) } = input;
   const aliases = { description: "says" };
   const control = resolveAliases(input.control, aliases) as Claim["control"];
   if ((input.description ?? input.says) === undefined) reject('it needs a "description": the statement under test.');
@@ -193,7 +185,6 @@ export function claim(input: ClaimInput): Claim {
     ...(resolveAliases(input, aliases) as Claim),
     control,
     knobs,
-    ...(guess && { guess: { ...guess, answer: guess.answer ?? findCorrectOption(guess.options) } }),
   };
   for (const side of [definition, control]) {
     try {
@@ -224,9 +215,6 @@ export function claim(input: ClaimInput): Claim {
   if (pageError !== undefined) reject(pageError);
   return definition;
 }
-
-const findCorrectOption = (options: ClaimGuess["options"]): number =>
-  options.findIndex((option) => typeof option !== "string" && option.reply?.startsWith("Right"));
 
 /** Rejects expectations that can't fail or can't pass. */
 function findExpectationError(expect: Expectation): string | undefined {

@@ -1,6 +1,5 @@
 import { UserError } from "@fieldbook/kernel";
 import type { ServiceGraph } from "@fieldbook/load";
-import type { AnimationData } from "./animation.ts";
 import type { AnyValues, ParameterSpecs, ValuesOf } from "./parameters.ts";
 import { fitParameters } from "./parameters.ts";
 import type { Recorder, Recording, SceneEvent } from "./scenes/recording.ts";
@@ -82,8 +81,6 @@ export interface Experiment<Specs extends ParameterSpecs = ParameterSpecs> {
   ): Visualization;
   /** Repeats the run and reports its events, for a scene. The result must be the same as `run`'s. */
   record?(values: ValuesOf<Specs>, seed: number, record: Recorder): RunResult;
-  /** @deprecated Pages no longer play it. Use `record`, and give the claim a scene. */
-  motion?(values: ValuesOf<Specs>, seed: number): AnimationData;
   /** Returns the service graph that it simulates, if it has one. */
   graph?(values: ValuesOf<Specs>): ServiceGraph;
 }
@@ -91,7 +88,7 @@ export interface Experiment<Specs extends ParameterSpecs = ParameterSpecs> {
 /** An experiment that accepts raw values from URLs and command lines. Only `defineExperiment` creates one. */
 export interface AnyExperiment extends Omit<
   Experiment,
-  "properties" | "validate" | "run" | "picture" | "record" | "motion" | "graph"
+  "properties" | "validate" | "run" | "picture" | "record" | "graph"
 > {
   readonly properties: Readonly<Record<string, PropertySpec>>;
   /** @throws ParameterError */
@@ -102,8 +99,6 @@ export interface AnyExperiment extends Omit<
   picture(values: AnyValues, seed: number, comparison?: ComparisonRun<AnyValues>, property?: string): Visualization;
   /** @throws ParameterError or ExperimentError for invalid values or an invalid seed. */
   record?(values: AnyValues, seed: number): Recording;
-  /** @throws ParameterError or ExperimentError for invalid values or an invalid seed. */
-  motion?(values: AnyValues, seed: number): AnimationData;
   /** @throws ParameterError or ExperimentError for invalid values. */
   graph?(values: AnyValues): ServiceGraph;
 }
@@ -133,7 +128,7 @@ export function defineExperiment<const Specs extends ParameterSpecs>(definition:
     if (problem !== undefined) throw new ExperimentError(problem);
     return values;
   };
-  const { record, motion, graph, ...rest } = definition;
+  const { record, graph, ...rest } = definition;
   return {
     properties: {},
     ...rest,
@@ -144,7 +139,6 @@ export function defineExperiment<const Specs extends ParameterSpecs>(definition:
         return { events: events.toSorted((a, b) => a.at - b.at), metrics, traceHash };
       },
     }),
-    ...(motion && { motion: (values: AnyValues, seed: number) => motion(check(values, seed), seed) }),
     ...(graph && { graph: (values: AnyValues) => graph(parseValues(values)) }),
     validate: (rawValues: AnyValues) => definition.validate?.(fitParameters(definition.parameters, rawValues)),
     run: (rawValues: AnyValues, seed: number, propertyIds?: readonly string[]) =>

@@ -58,7 +58,6 @@ export {
   orderedRegisterExperiment,
 } from "./experiments/local-registers.ts";
 export { controlSeries, pointsOf } from "./experiments/curve-figure.ts";
-export type { AnimationData, AnimationScene, AnimationServer, AnimatedRequest } from "./animation.ts";
 export { defineGraphExperiment } from "./experiments/graph-experiment.ts";
 export { threeDigits, timeText } from "./experiments/service-figure.ts";
 export { quorumRegisterExperiment } from "./experiments/quorum-register.ts";
@@ -169,7 +168,7 @@ export {
   twoPhaseCommitSystem,
   viewstampedReplicationSystem,
 } from "@fieldbook/systems";
-export { findLesson, findPurpose, systemGroups, systemPurposes } from "@fieldbook/systems";
+export { findLesson, findPurpose, systemGroups } from "@fieldbook/systems";
 export type { CallView, ItemView, Lesson, LessonBug, LessonStep, MessageView, NodeView } from "@fieldbook/systems";
 export { playScene, recordRun } from "./lessons/record-scene.ts";
 export type {
@@ -179,4 +178,3 @@ export type {
   RecordedMessage,
   SceneRecord,
 } from "./lessons/record-scene.ts";
-export type * from "./released/names.ts";

@@ -19,9 +19,9 @@ export { selectEvents } from "./scenes/recording.ts";
 export type * from "./scenes/recording.ts";
 export type * from "./scenes/scene.ts";
 export { buildScript } from "./scenes/script.ts";
-export type { ChoiceShot, SceneScript, Shot } from "./scenes/script.ts";
-export { getStepValues, mapStrings } from "./scenes/script.ts";
-export { completeSlider, listSceneSliders, validateSliders } from "./scenes/sliders.ts";
+export type { SceneScript, Shot } from "./scenes/script.ts";
+export { mapStrings } from "./scenes/script.ts";
+export { listSceneSliders, validateSliders } from "./scenes/sliders.ts";
 export type { Slider } from "./scenes/sliders.ts";
 
 export type { HandledEvent, Invocation, RoutedMessage } from "@fieldbook/engine";

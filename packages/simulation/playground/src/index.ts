@@ -10,29 +10,23 @@
 export { timeline } from "./experiment/fault.ts";
 export { listFaults } from "./experiment/faults.ts";
 export type { Fault, FaultKind } from "./experiment/fault.ts";
-export { computeTotalRate } from "./experiment/normal-day.ts";
-export type { Impact, FaultOutcome } from "./experiment/outcome.ts";
 export { ExperimentError, buildFaultVerdict, recordExperiment } from "./experiment/record-experiment.ts";
-export type { Recording, Verdict } from "./experiment/record-experiment.ts";
+export type { Recording } from "./experiment/record-experiment.ts";
 export { formatCount, formatNumber } from "./numbers.ts";
 export type * from "./search/report.ts";
-export { listCallSites, listUserSources } from "./topology.ts";
+export { listCallSites } from "./topology.ts";
 export type { CallSite } from "./topology.ts";
 export { fixChapters } from "./search/chapters.ts";
 export { runJob } from "./search/job.ts";
 export type { Job, JobResult } from "./search/job.ts";
 export { defaultMaxEvents, findWeakSpots, searchWeakSpots } from "./search/search.ts";
-export type { SearchOptions, SearchStep } from "./search/search.ts";
+export type { SearchOptions } from "./search/search.ts";
 export { formatServiceGraph } from "./write-service-graph.ts";
-export { inferRole } from "./document/defaults.ts";
 export { ChangeError, parseGraph } from "./document/graph-document.ts";
 export { listParts, setField } from "./document/parts.ts";
 export type { Field, Part } from "./document/parts.ts";
 export { computeAdjustableLoad, removePart, rename, setLoad } from "./document/restructure.ts";
 export { sketch } from "./document/sketch.ts";
-
-/** @deprecated A text helper that was never meant to be public. */
-export { formatPercent } from "@fieldbook/kernel/internal";
 export { isDatabase } from "./document/defaults.ts";
 export { describeGuesses, isLoadOrCapacity, lacksCapacities, listGuessedPaths } from "./document/guesses.ts";
 export { computeCallerTimeout } from "./experiment/normal-day.ts";

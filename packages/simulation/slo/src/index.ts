@@ -48,27 +48,15 @@ export { parseQuery } from "./promql/parse-query.ts";
 export { seriesText } from "./promql/time-series.ts";
 export type { Labels, TimeSeries } from "./promql/time-series.ts";
 export { minutesText, readDuration } from "./promql/tokens.ts";
-export { lintAlerts } from "./released/alert-lint.ts";
-export type { AlertFinding } from "./released/alert-lint.ts";
-export {
-  detectionMinutes,
-  evaluateAlerts,
-  prometheusRules,
-  promtoolTest,
-  resetMinutes,
-  standardAlerts,
-} from "./released/burn-alerts.ts";
-export type { AlertTimeline, BurnAlert } from "./released/burn-alerts.ts";
 export type { AlertingRule, Rule, RuleGroup } from "./rules/rule.ts";
 export { runRules } from "./rules/run-rules.ts";
 export type { AlertInstance, AlertRun, Firing } from "./rules/run-rules.ts";
 export { findGaps } from "./objectives/gaps.ts";
 export { findUnusedSeries } from "./objectives/history-limits.ts";
 export type { SkippedSeries } from "./objectives/history-limits.ts";
-export { isFullyCovered } from "./objectives/detection.ts";
 export { buildGrid } from "./objectives/measure.ts";
 export type { TimeSlices } from "./objectives/service-objective.ts";
-export { findDetection, overlaps } from "./objectives/detection.ts";
+export { findDetection, isFullyCovered, overlaps } from "./objectives/detection.ts";
 export { detectImpossibleCounts } from "./objectives/impossible-counts.ts";
 export { parseCompoundDuration } from "./promql/compound-duration.ts";
 export { mergeIncidentReports } from "./objectives/known-incidents.ts";

@@ -49,5 +49,3 @@ export { inWords } from "./lesson.ts";
 export type * from "./lesson.ts";
 export { findLesson, findPurpose, systemGroups } from "./lessons.ts";
 export type { SystemPurpose } from "./lessons.ts";
-export { systemPurposes } from "./released/names.ts";
-export type * from "./released/names.ts";

@@ -52,7 +52,7 @@ const membership = { group: "membership", chapter: "physics/membership-and-failu
 const merging = { group: "merging", chapter: "physics/crdts-and-working-offline" } as const;
 const ordering = { group: "ordering", chapter: "physics/time-and-order" } as const;
 
-export const purposes: readonly SystemPurpose[] = [
+const purposes: readonly SystemPurpose[] = [
   {
     lesson: raftLesson,
     ...consensus,

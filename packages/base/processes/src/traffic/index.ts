@@ -1,7 +1,7 @@
 /** Decodes a service's traffic for `probe`, `sim`, and `faults`, so that they agree on it. It can change in any release. */
 export { CommitDetector } from "./commits.ts";
 export { decodeCall, decodeMysql, readSqlState } from "./decode.ts";
-export type { DecodedCall, PreparedStatements } from "./decode.ts";
+export type { DecodedCall } from "./decode.ts";
 export { findIdempotencyKey, isErrorBody, isSafeMethod } from "./http.ts";
 export { MysqlSession } from "./mysql-session.ts";
 export { declineMysqlOptions, splitPackets } from "./mysql-wire.ts";

@@ -15,8 +15,8 @@ export interface RunRequest {
   readonly json: boolean;
 }
 
-/** The options that also apply to experiments. `patience` is the former name of `timeout`. */
-const experimentOptions: ReadonlySet<string> = new Set(["runs", "from", "timeout", "patience", "json"]);
+/** The options that also apply to experiments. */
+const experimentOptions: ReadonlySet<string> = new Set(["runs", "from", "timeout", "json"]);
 
 /** @throws UserError if an option only applies to systems. */
 export function assertNoSystemOptions(name: string, command: Command): void {

@@ -59,9 +59,7 @@ it("runs an experiment that a file exports, and says which options need a system
   expect(out).toMatch(/violated in \d of 10 runs\n {2}Seed 3: .*the success rate is \d+%\./);
   expect(out).toContain(`fieldbook run ${file} --seed 3`);
   expect((await runCampaign(file, "--nodes", "3")).err).toContain("--nodes doesn't apply");
-  for (const flag of ["--timeout", "--patience"]) {
-    expect(await runCampaign(file, "--runs", "10", flag, "60")).toMatchObject({ code, out });
-  }
+  expect(await runCampaign(file, "--runs", "10", "--timeout", "60")).toMatchObject({ code, out });
 });
 
 it("rejects an unknown search strategy instead of running the default one", async () => {

@@ -10,7 +10,7 @@ const example = fileURLToPath(new URL("../../../../../editions/beacon-wireless/r
 const runReady = (...args: readonly string[]) => runFieldbook("ready", ...args);
 
 describe("fieldbook ready", () => {
-  const baseArgs = ["--folder", example, "--day", "2026-12-22"];
+  const baseArgs = ["--folder", example, "--today", "2026-12-22"];
 
   it("lists what's missing, and exits 1 if anything failed or expired", async () => {
     const { code, out } = await runReady(...baseArgs);

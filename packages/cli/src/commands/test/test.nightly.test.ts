@@ -66,9 +66,9 @@ export const ping = defineWorkload({
   });
 });
 
-test.each(["--timeout", "--patience"])("accepts %s", async (flag) => {
-  expect(await runFieldbook(...echo, flag, "60")).toMatchObject({ code: 0 });
-  expect(await runFieldbook(...echo, flag, "soon")).toMatchObject({
+test("accepts --timeout", async () => {
+  expect(await runFieldbook(...echo, "--timeout", "60")).toMatchObject({ code: 0 });
+  expect(await runFieldbook(...echo, "--timeout", "soon")).toMatchObject({
     code: 254,
     err: expect.stringContaining("--timeout") as string,
   });

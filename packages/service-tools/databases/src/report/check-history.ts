@@ -1,10 +1,10 @@
 import { judgeText } from "@fieldbook/check";
-import type { Judgement } from "@fieldbook/check";
+import type { HistoryVerdict } from "@fieldbook/check";
 import { formatHistory } from "./report.ts";
 import type { CheckedHistory } from "./report.ts";
 
 /** Checks a history exactly as `fieldbook check` would check its file. */
-export const checkHistory = (history: CheckedHistory): Judgement =>
+export const checkHistory = (history: CheckedHistory): HistoryVerdict =>
   judgeText(formatHistory(history), { model: history.model, consistency: history.consistency });
 
 /**

@@ -22,6 +22,3 @@ export {
 } from "./report.ts";
 export type { Report, Result } from "./report.ts";
 export { scripts } from "./scripts.ts";
-
-/** @deprecated A text helper that was never meant to be public. */
-export { capitalize } from "@fieldbook/kernel/internal";

@@ -12,11 +12,6 @@ export interface FieldSchema {
   read(field: unknown): Value | undefined;
 }
 
-/** An earlier release's `FieldSchema`, which named the description `is`. Custom workloads may still pass it. */
-interface FieldForm extends Pick<FieldSchema, "read"> {
-  readonly is: string;
-}
-
 /** Converts JSON for the checkers. An object becomes a list of entries tagged "#map", as in recorded histories. */
 export function toValue(field: unknown): Value {
   if (field === null || typeof field !== "object") return (field ?? null) as Value;
@@ -50,12 +45,7 @@ const truncate = (text: string): string => (text.length > maxQuoteLength ? `${te
  * @example
  * readAnswer({ type: "read_ok", value: 3 }, "read_ok", "value"); // { outcome: "ok", output: 3 }
  */
-export function readAnswer(
-  reply: AnyBody,
-  type: string,
-  field?: string,
-  schema: FieldSchema | FieldForm = anything,
-): Completion {
+export function readAnswer(reply: AnyBody, type: string, field?: string, schema: FieldSchema = anything): Completion {
   const { msg_id: _id, in_reply_to: _request, ...fields } = reply;
   const reportMalformed = (reason: string): Completion => ({
     outcome: "open",
@@ -68,7 +58,7 @@ export function readAnswer(
   if (!Object.hasOwn(fields, field)) return reportMalformed(`but "${field}" is missing`);
   const output = schema.read(fields[field]);
   return output === undefined
-    ? reportMalformed(`but "${field}" must be ${"is" in schema ? schema.is : schema.description}`)
+    ? reportMalformed(`but "${field}" must be ${schema.description}`)
     : { outcome: "ok", output };
 }
 

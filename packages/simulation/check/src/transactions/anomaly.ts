@@ -32,16 +32,11 @@ export interface Anomaly {
   readonly value?: Value;
   /** The dependency cycle, if the anomaly is one. */
   readonly cycle?: readonly Dependency[];
-  /** The original name of `cycle`. */
-  readonly circle?: readonly Dependency[];
   /** For an anomaly found by searching commit orders, the level that the search ruled out. */
   readonly violates?: IsolationLevel;
   /** Anti-dependencies (`rw`). In every commit order, at least one of them is a read that `violates` forbids. */
   readonly staleReads?: readonly Dependency[];
 }
-
-/** Returns an anomaly's cycle. Callers that build their own anomalies may only set `circle`. */
-export const getCycle = (anomaly: Anomaly): Anomaly["cycle"] => anomaly.circle ?? anomaly.cycle;
 
 /** Counts anomalies and stores the smallest example of each kind. */
 export class AnomalyCollection {

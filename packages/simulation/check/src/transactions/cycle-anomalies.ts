@@ -137,7 +137,6 @@ function buildAnomaly(links: readonly Link[], { keys }: StepTable): Anomaly {
     order: getCycleOrder(cycle),
     transactions: cycle.map(({ from }) => from),
     cycle,
-    circle: cycle,
   };
 }
 

@@ -2,7 +2,6 @@ import { capitalize } from "@fieldbook/kernel/internal";
 import type { History, Value } from "../history.ts";
 import { describeLogOperation } from "../records/log/log-steps.ts";
 import { sameValue, showValue } from "../value.ts";
-import { getCycle } from "./anomaly.ts";
 import type { Anomaly, Dependency } from "./anomaly.ts";
 import { findDilemma } from "./dilemma.ts";
 import { parseStepKind } from "./step.ts";
@@ -61,7 +60,7 @@ class AnomalyExplainer {
   }
 
   write(): string {
-    const cycle = getCycle(this.#anomaly);
+    const { cycle } = this.#anomaly;
     if (this.#anomaly.staleReads !== undefined) return this.#explainStaleReads(this.#anomaly.staleReads);
     if (cycle !== undefined) return cycle.length === 2 ? this.#explainPair(cycle) : this.#explainCycle(cycle);
     return this.#explainRead();

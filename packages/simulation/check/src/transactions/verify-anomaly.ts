@@ -1,6 +1,5 @@
 import type { History, Value } from "../history.ts";
 import { sameValue } from "../value.ts";
-import { getCycle } from "./anomaly.ts";
 import type { Anomaly, Dependency } from "./anomaly.ts";
 import { hasValidOrder } from "./every-order.ts";
 import { hasValidVersionOrder } from "./every-version-order.ts";
@@ -21,7 +20,7 @@ interface Access {
  * @returns A description of the flaw, or undefined if the anomaly is real.
  */
 export function flawInAnomaly(history: History, anomaly: Anomaly): string | undefined {
-  const cycle = getCycle(anomaly);
+  const { cycle } = anomaly;
   if (cycle !== undefined) return findCycleFlaw(history, cycle, anomaly.transactions);
   return anomaly.violates !== undefined || /^G-|^G2/.test(anomaly.name)
     ? findOrderingFlaw(history, anomaly)

@@ -1,4 +1,3 @@
-import { getCycle } from "../transactions/anomaly.ts";
 import type { Anomaly } from "../transactions/anomaly.ts";
 import type { TransactionsVerdict } from "../transactions/check-transactions.ts";
 import { titleOf } from "../transactions/isolation-level.ts";
@@ -41,7 +40,7 @@ const commonCycleNames: Readonly<Record<string, string>> = {
 };
 
 function describeAnomaly(anomaly: Anomaly): string {
-  const kinds = (getCycle(anomaly) ?? []).map(({ kind }) => kind).sort();
+  const kinds = (anomaly.cycle ?? []).map(({ kind }) => kind).sort();
   const commonName =
     (anomaly.order === "data" ? commonNames[anomaly.name] : undefined) ??
     (anomaly.violates === undefined ? commonCycleNames[kinds.join(" ")] : undefined);

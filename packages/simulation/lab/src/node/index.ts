@@ -1,26 +1,18 @@
-export { CampaignError } from "./campaign-error.ts";
-export type { Findings } from "./campaign-findings.ts";
 export { mergeShards, validateOrigin, toCampaignShard, readShard } from "./campaign-shard.ts";
-export type { CampaignOrigin, CampaignShard, NamedShard } from "./campaign-shard.ts";
+export type { CampaignOrigin } from "./campaign-shard.ts";
 export { maxHungRuns } from "./skip-hung-runs.ts";
 export { CampaignPool } from "./campaign-pool.ts";
-export type { CampaignRequest, SystemCampaignRequest } from "./campaign-pool.ts";
 export { codeOf, computeModuleDigest } from "./code-digest.ts";
 export { engineIdentity, experimentIdentities } from "./engine-identity.ts";
 export { listProvedClaims, EvidenceError, openEvidence, readEvidence, writeEvidence } from "./evidence-file.ts";
 export type { StoredEvidence } from "./evidence-file.ts";
-/** @deprecated Use `StoredEvidence`. */
-export type { StoredEvidence as KeptEvidence } from "./evidence-file.ts";
 export { findModules, loadExperiment, systemExperimentModule } from "./experiment-module.ts";
-export type { ExperimentModule } from "./experiment-module.ts";
-export { importFile, LoadError } from "./import-file.ts";
+export { importFile } from "./import-file.ts";
 export { isFile, loadSystem } from "./load-system.ts";
 export { isFromUserCode, placeOf } from "./error-location.ts";
 export { parseModule } from "./parse-module.ts";
 export { proveClaim } from "./prove.ts";
-export type { ProofOptions } from "./prove.ts";
 export { refuseWhatOutlivesRuns } from "./isolate-runs.ts";
 export { loadCustomExperiment } from "./custom-experiment.ts";
 export { loadWatched } from "./watched-system.ts";
 export { tuneCompiler } from "./tune-compiler.ts";
-export * from "./released/names.ts";

@@ -1,4 +1,4 @@
-import type { ClaimGuess, ClaimSlider } from "../claim-page.ts";
+import type { ClaimSlider } from "../claim-page.ts";
 import type { AnyValues } from "../parameters.ts";
 import type { AddressesPicture } from "./pictures/addresses.ts";
 import type { BatchPicture } from "./pictures/batch.ts";
@@ -154,10 +154,8 @@ export interface ClaimScene<Picture extends ScenePicture = ScenePicture> extends
    * The line under the picture, by mark name, plus `start` and `end`. `**Double asterisks**` make text bold.
    */
   readonly captions: Readonly<Record<string, string>>;
-  /** The system while it's healthy, for comparison. Older editions have a `button`, which is ignored. */
-  readonly watch: SceneStep<Picture> & { readonly button?: string; readonly seed?: number };
-  /** @deprecated Scenes no longer ask a question. */
-  readonly predict?: { readonly guess?: ClaimGuess; readonly until?: number };
+  /** The system while it's healthy, for comparison. */
+  readonly watch: SceneStep<Picture> & { readonly seed?: number };
   /** The run that goes wrong, which the scene opens with. */
   readonly why: SceneStep<Picture> & { readonly label: string; readonly result?: string };
   /** One or two. */

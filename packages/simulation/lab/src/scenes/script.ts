@@ -34,7 +34,7 @@ export interface SceneScript {
   readonly description: string;
   readonly clock: SceneClock;
   readonly frequency?: string | undefined;
-  readonly watch: Shot & { readonly button?: string };
+  readonly watch: Shot;
   readonly why: ChoiceShot;
   readonly fixes: readonly ChoiceShot[];
 }

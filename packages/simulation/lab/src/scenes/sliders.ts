@@ -27,7 +27,7 @@ export function validateSliders(specs: ParameterSpecs, sliders: readonly SceneSl
 }
 
 /** Fills in a valid slider's defaults from its parameter. */
-export function completeSlider(specs: ParameterSpecs, slider: SceneSlider): Slider {
+function completeSlider(specs: ParameterSpecs, slider: SceneSlider): Slider {
   const spec = specs[slider.parameter];
   if (spec === undefined || !("min" in spec)) throw new RangeError(`"${slider.parameter}" isn't a numeric parameter.`);
   const label = spec.label.charAt(0).toUpperCase() + spec.label.slice(1);

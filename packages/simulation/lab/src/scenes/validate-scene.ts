@@ -5,7 +5,7 @@ import { getStepValues, mapStrings } from "./script.ts";
 import type { SceneClaim } from "./script.ts";
 
 /** Character limits. All steps share one space, so the longest text pushes every step's picture down. */
-const maxLengths = { title: 80, text: 220, label: 26, result: 26, price: 130, button: 40, caption: 130 } as const;
+const maxLengths = { title: 80, text: 220, label: 26, result: 26, price: 130, caption: 130 } as const;
 
 /** Checks a scene without running it. Returns an error message, or undefined. */
 export function validateScene(claim: SceneClaim, scene: ClaimScene): string | undefined {

@@ -144,19 +144,11 @@ interface ObjectOptions<Shape> {
   readonly fields: FieldsOf<Shape>;
   /** The key that a bare value is shorthand for. */
   readonly shorthand?: keyof Shape & string;
-  /** @deprecated Use `shorthand`. */
-  readonly short?: keyof Shape & string;
   /** Validates combinations of keys that are each valid on their own. */
   readonly check?: (value: Shape, path: string, context: ParseContext) => void;
 }
 
-export function object<Shape>({
-  name,
-  fields,
-  short,
-  shorthand = short,
-  check,
-}: ObjectOptions<Shape>): ObjectReader<Shape> {
+export function object<Shape>({ name, fields, shorthand, check }: ObjectOptions<Shape>): ObjectReader<Shape> {
   const anyFields = fields as AnyFields;
   return {
     name,

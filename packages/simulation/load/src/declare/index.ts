@@ -15,5 +15,4 @@ export { checkWaves, incidentKinds, rollout } from "./read-environment.ts";
 export { ParseContext } from "./parse-context.ts";
 export type { Reader } from "./parse-context.ts";
 export { parseYaml } from "./yaml-tree.ts";
-export type { MapEntry, MapNode, YamlNode } from "./yaml-tree.ts";
-export * from "../released/declare.ts";
+export type { MapNode, YamlNode } from "./yaml-tree.ts";

@@ -4,12 +4,6 @@
  */
 export type PrometheusRelease = "2.0" | "2.51" | "3.0";
 
-/** Older names for the releases, which are still accepted. */
-export type RangeStart = "closed" | "open";
-
-export const toRelease = (release: PrometheusRelease | RangeStart): PrometheusRelease =>
-  release === "closed" ? "2.0" : release === "open" ? "3.0" : release;
-
 /** Prometheus extrapolates all the way to the edge of a range if it's within this many sample intervals. */
 const threshold = 1.1;
 

@@ -1,9 +1,13 @@
 import { keyedRandom } from "@fieldbook/kernel";
-import type { BurnAlert } from "../released/burn-alerts.ts";
-import { standardAlerts } from "../released/burn-alerts.ts";
+import { counterObjective } from "./counter-objective.ts";
 import { createCounters } from "./counters.fixture.ts";
-import type { Objective } from "./objective.ts";
+import type { PrometheusRelease } from "./increase.ts";
+import { measure } from "./measure.ts";
+import { computeFiring } from "./pages.ts";
+import { counterSeries, toTimeSeries } from "./records.ts";
 import type { CounterSamples } from "./records.ts";
+import type { BudgetAlert, ServiceObjective } from "./service-objective.ts";
+import { workbookAlerts } from "./service-objective.ts";
 import simulatedRun from "./testdata/simulated-run.json" with { type: "json" };
 
 /**
@@ -12,9 +16,16 @@ import simulatedRun from "./testdata/simulated-run.json" with { type: "json" };
  * change, rerun the test once per version, with that promtool first in PATH.
  */
 
-export const objective: Objective = { name: "shop", target: 0.999, days: 30 };
-const alerts = standardAlerts(objective);
-export const pages = alerts.slice(0, 2);
+export const counterNames = { total: "requests_total", bad: "failures_total" };
+// Each condition gets a separate alert, so that one can't hide another's mistake.
+const alerts = workbookAlerts("shop", 0.999, 30).flatMap((alert) =>
+  alert.conditions.map((condition, index) => ({
+    ...alert,
+    name: `${alert.name}${index === 0 ? "Quick" : "Slow"}`,
+    conditions: [condition],
+  })),
+);
+const pages = alerts.slice(0, 2);
 const withForDuration = alerts.map((alert) => ({ ...alert, forMinutes: 3 }));
 
 const random = keyedRandom(5);
@@ -31,7 +42,23 @@ export interface Case {
   readonly name: string;
   readonly samples: CounterSamples;
   /** Default: the two paging alerts, which can fire within a day of samples. */
-  readonly policy?: readonly BurnAlert[];
+  readonly policy?: readonly BudgetAlert[];
+}
+
+export const toObjective = ({ policy = pages }: Case): ServiceObjective =>
+  counterObjective({ name: "shop", target: 0.999, days: 30 }, counterNames, policy);
+
+/** Returns whether each of a case's alerts is firing in each minute. */
+export function evaluateCase(
+  testCase: Case,
+  release: PrometheusRelease,
+): readonly { readonly name: string; readonly firing: readonly boolean[] }[] {
+  const { samples } = testCase;
+  const objective = toObjective(testCase);
+  // This series makes `measure` evaluate every minute, even before a counter's first sample and after its last.
+  const minutes = toTimeSeries("minutes", [...samples.total.keys()]);
+  const [measured] = measure(objective, [...counterSeries(samples, counterNames), minutes], release);
+  return objective.alerts.map((alert) => ({ name: alert.name, firing: computeFiring(measured!, alert) }));
 }
 
 const late = createCounters(300, 100, (minute) => (minute <= 100 ? 0 : minute < 130 ? 0.029 : 0.003));

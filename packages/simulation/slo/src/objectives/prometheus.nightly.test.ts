@@ -4,23 +4,28 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describeMissingTool, getToolVersion } from "@fieldbook/test-servers";
 import { describe, expect, it } from "vitest";
-import { evaluateAlerts, prometheusRules, promtoolTest } from "../released/burn-alerts.ts";
 import { createCounters } from "./counters.fixture.ts";
 import type { PrometheusRelease } from "./increase.ts";
+import { objectiveRules } from "./objective-rules.ts";
 import type { Case } from "./prometheus-cases.fixture.ts";
-import { cases, objective, pages } from "./prometheus-cases.fixture.ts";
+import { cases, counterNames, evaluateCase, toObjective } from "./prometheus-cases.fixture.ts";
+import { counterSeries } from "./records.ts";
+import { ruleCheck } from "./rule-check.ts";
 
 const missing = describeMissingTool(["promtool"]);
 const [, major = 0, minor = 0] = (/(\d+)\.(\d+)/.exec(getToolVersion("promtool") ?? "") ?? []).map(Number);
 const installed: PrometheusRelease = major >= 3 ? "3.0" : minor >= 51 ? "2.51" : "2.0";
-const names = { total: "requests_total", bad: "failures_total" };
 
 /** Runs promtool on the generated rules, with the backtest's results as the expectation. Returns the exit code. */
-function runPromtool({ samples, policy = pages }: Case, transform = (text: string): string => text): number | null {
+function runPromtool(testCase: Case, transform = (text: string): string => text): number | null {
   const dir = mkdtempSync(join(tmpdir(), "fieldbook-slo-"));
-  writeFileSync(join(dir, "rules.yaml"), prometheusRules(objective, policy, names));
-  const timelines = evaluateAlerts(objective, policy, samples, installed);
-  writeFileSync(join(dir, "test.yaml"), transform(promtoolTest(objective, "rules.yaml", names, samples, timelines)));
+  writeFileSync(join(dir, "rules.yaml"), objectiveRules([toObjective(testCase)]));
+  const expected = evaluateCase(testCase, installed).map(({ name, firing }) => ({
+    labels: { alertname: name },
+    firing,
+  }));
+  const test = ruleCheck("rules.yaml", counterSeries(testCase.samples, counterNames), expected);
+  writeFileSync(join(dir, "test.yaml"), transform(test));
   const checked = spawnSync("promtool", ["check", "rules", join(dir, "rules.yaml")]);
   const tested = spawnSync("promtool", ["test", "rules", join(dir, "test.yaml")], { cwd: dir });
   rmSync(dir, { recursive: true });

@@ -1,20 +1,19 @@
 import { describe, expect, it } from "vitest";
-import { evaluateAlerts } from "../released/burn-alerts.ts";
 import type { PrometheusRelease } from "./increase.ts";
 import type { Case } from "./prometheus-cases.fixture.ts";
-import { cases, objective, pages } from "./prometheus-cases.fixture.ts";
+import { cases, evaluateCase } from "./prometheus-cases.fixture.ts";
 
 /** Formats the minutes in which each alert fires: "PageQuick: 12–34, 56–78". */
-function formatFiring({ name, samples, policy = pages }: Case, release: PrometheusRelease): string {
-  const lines = evaluateAlerts(objective, policy, samples, release).map(({ alert, firing }) => {
+function formatFiring(testCase: Case, release: PrometheusRelease): string {
+  const lines = evaluateCase(testCase, release).map(({ name, firing }) => {
     const spans = firing.flatMap((isFiring, minute) => {
       if (!isFiring || firing[minute - 1] === true) return [];
       const end = firing.indexOf(false, minute);
       return [`${minute}–${end < 0 ? firing.length - 1 : end - 1}`];
     });
-    return `  ${alert.name}: ${spans.join(", ") || "never"}\n`;
+    return `  ${name.replace("shop_", "")}: ${spans.join(", ") || "never"}\n`;
   });
-  return `${name}\n${lines.join("")}`;
+  return `${testCase.name}\n${lines.join("")}`;
 }
 
 describe("alerts fire in the minutes that promtool confirmed", () => {

@@ -1,4 +1,5 @@
-import { ObjectiveError, prometheusRules, standardAlerts } from "@fieldbook/load";
+import { counterObjective, ObjectiveError, objectiveRules, workbookAlerts } from "@fieldbook/slo";
+import type { BudgetAlert } from "@fieldbook/slo";
 
 /** The reader's description of a service. */
 export interface ServiceInput {
@@ -32,6 +33,14 @@ function withLabels(selector: string, labels: string): string {
   return `${metric}{${[existing, labels.trim()].filter((part) => part !== "").join(",")}}`;
 }
 
+/** Makes a separate alert of each condition, so that the name says how fast the budget is burning: `shop_PageQuick`. */
+const splitByPace = (alert: BudgetAlert): readonly BudgetAlert[] =>
+  alert.conditions.map((condition, index) => ({
+    ...alert,
+    name: `${alert.name}${index === 0 ? "Quick" : "Slow"}`,
+    conditions: [condition],
+  }));
+
 /**
  * Generates a rules file with a service's error budget alerts.
  *
@@ -47,5 +56,6 @@ export function buildServiceRules({ name, promised, requests, failed }: ServiceI
   if (!/^[a-zA-Z_]/u.test(objective.name)) throw new ObjectiveError("The service name must start with a letter.");
   if (failed.trim() === "") throw new ObjectiveError('Enter the labels of failed requests, such as code=~"5..".');
   const counters = { total: withLabels(requests, ""), bad: withLabels(requests, failed) };
-  return prometheusRules(objective, standardAlerts(objective), counters);
+  const alerts = workbookAlerts(objective.name, target, objective.days).flatMap(splitByPace);
+  return objectiveRules([counterObjective(objective, counters, alerts)]);
 }

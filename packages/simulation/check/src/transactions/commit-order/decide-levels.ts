@@ -93,5 +93,5 @@ function describe({ transactions, reads }: Refutation, observations: Observation
   }
   const path = read.path.map(({ kind, from, to, key }) => ({ kind: kind as "wr" | "ww", from, to, key: keys[key]! }));
   const cycle = [...path, toAntiDependency(read)];
-  return { transactions: cycle.map(({ from }) => from), cycle, circle: cycle };
+  return { transactions: cycle.map(({ from }) => from), cycle };
 }
