@@ -31,7 +31,7 @@ export interface UnmetCriterion {
   readonly place: SourceLocation;
   /** The problem, as a complete sentence. */
   readonly problem: string;
-  readonly mend: string;
+  readonly hint: string;
 }
 
 type Problem = Omit<UnmetCriterion, "criterion">;
@@ -54,12 +54,12 @@ function findReviewProblems(chapter: Chapter, { today }: CriteriaContext): reado
     const overdue = overdueDays === 0 ? "" : ` The first review was due by ${due}.`;
     const hint =
       "A person must read the chapter and sign a review, either on the page or with review: in a ledger entry.";
-    return [{ place: { path, line: 1 }, problem: `No person has reviewed the chapter yet.${overdue}`, mend: hint }];
+    return [{ place: { path, line: 1 }, problem: `No person has reviewed the chapter yet.${overdue}`, hint }];
   }
   const { day, by, place: location } = review;
   if (day > today) {
     const problem = `The review is dated ${day}, but today is ${today}.`;
-    return [{ place: location, problem, mend: "Enter the date the chapter was reviewed." }];
+    return [{ place: location, problem, hint: "Enter the date the chapter was reviewed." }];
   }
   const due = addDays(day, chapter.reviewEveryDays);
   if (due >= today) return [];
@@ -68,7 +68,7 @@ function findReviewProblems(chapter: Chapter, { today }: CriteriaContext): reado
     {
       place: location,
       problem,
-      mend: "Review the chapter again, or move it to another ring with an entry in the ledger.",
+      hint: "Review the chapter again, or move it to another ring with an entry in the ledger.",
     },
   ];
 }
@@ -82,14 +82,14 @@ const findUnproved = (chapter: Chapter, { proofs, refuted }: CriteriaContext): r
       return {
         place: locateClaim(chapter, claim),
         problem: `The claim "${claim}" isn't verified with the current engine.`,
-        mend: `Run: npx --no-install fieldbook verify ${claim} --write`,
+        hint: `Run: npx --no-install fieldbook verify ${claim} --write`,
       };
     });
 
 function findRetired({ path, retiredClaimCount = 0 }: Chapter): readonly Problem[] {
   if (retiredClaimCount === 0) return [];
   const problem = `${retiredClaimCount} of the chapter's claims can no longer run.`;
-  return [{ place: { path, line: 1 }, problem, mend: "To see why, run fieldbook edition check on the edition." }];
+  return [{ place: { path, line: 1 }, problem, hint: "To see why, run fieldbook edition check on the edition." }];
 }
 
 /** Describes how evidence contradicts its claim. */
@@ -100,7 +100,7 @@ export function refutation({ claim, sides }: Evidence): Omit<Problem, "place"> {
     : `The claim "${claim}" is false`;
   return {
     problem: `${subject}: expected "${failedSide.expect.kind}", found ${failedSide.says}.`,
-    mend: "Fix its sentence and expectation, or remove it; an edition can also move the chapter to another ring.",
+    hint: "Fix its sentence and expectation, or remove it; an edition can also move the chapter to another ring.",
   };
 }
 
@@ -113,7 +113,7 @@ const findIncorrectNumbers = (chapter: Chapter, { claims, proofs }: CriteriaCont
     const problem = numberProblem({ ...number, path, line }, claim, proof);
     if (problem === undefined) return [];
     const hint = "Use the number from the evidence, and update the sentence.";
-    return [{ place: { path, line }, problem: `Incorrect number: ${problem}.`, mend: hint }];
+    return [{ place: { path, line }, problem: `Incorrect number: ${problem}.`, hint }];
   });
 
 function findMissingControl(chapter: Chapter, { proofs }: CriteriaContext): readonly Problem[] {
@@ -123,7 +123,7 @@ function findMissingControl(chapter: Chapter, { proofs }: CriteriaContext): read
     {
       place: toLocation(chapter, 1),
       problem: "None of the chapter's claims has a control that fails as expected.",
-      mend: hint,
+      hint,
     },
   ];
 }
@@ -134,7 +134,7 @@ const findTooFewSources =
     const { length } = chapter.sources;
     if (length >= min) return [];
     const problem = `The chapter cites ${length} ${length === 1 ? "source" : "sources"}, but needs at least ${min}.`;
-    return [{ place: toLocation(chapter, 1), problem, mend: `Cite your sources: :cite[…]{key="…"}` }];
+    return [{ place: toLocation(chapter, 1), problem, hint: `Cite your sources: :cite[…]{key="…"}` }];
   };
 
 const findStaleSources = (
@@ -145,7 +145,7 @@ const findStaleSources = (
     const problem = findSourceProblem(source, today);
     if (problem === undefined) return [];
     const hint = "Open it, check that it supports the citation, and set `checked`.";
-    return [{ place: locateSource(source.key), problem, mend: hint }];
+    return [{ place: locateSource(source.key), problem, hint }];
   });
 
 function findSourceProblem({ key, checked, canChange }: Source, today: string): string | undefined {
@@ -164,14 +164,14 @@ const findMissingBox =
           {
             place: toLocation(chapter, 1),
             problem: `The chapter has no ${lens} box.`,
-            mend: `Add :::lens{for=${lens}} … :::`,
+            hint: `Add :::lens{for=${lens}} … :::`,
           },
         ];
 
 function findMissingLimits(chapter: Chapter): readonly Problem[] {
   if (chapter.blocks.some((block) => block.kind === "heading" && block.id === slugify(limitsHeading))) return [];
   const hint = `Add a section "## ${limitsHeading}".`;
-  return [{ place: toLocation(chapter, 1), problem: "The chapter has no Limits section.", mend: hint }];
+  return [{ place: toLocation(chapter, 1), problem: "The chapter has no Limits section.", hint }];
 }
 
 const findDisputed = (chapter: Chapter, { disputed }: CriteriaContext): readonly Problem[] =>
@@ -180,7 +180,7 @@ const findDisputed = (chapter: Chapter, { disputed }: CriteriaContext): readonly
     .map((claim) => ({
       place: locateClaim(chapter, claim),
       problem: `The claim "${claim}" is disputed by an open counterexample.`,
-      mend: "Fix the claim, or resolve the thread with a reason.",
+      hint: "Fix the claim, or resolve the thread with a reason.",
     }));
 
 /** All criteria by ID. */

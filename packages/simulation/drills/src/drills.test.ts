@@ -152,7 +152,7 @@ describe("a drill file", () => {
       readDrill(text, "shop.drill.yaml");
     } catch (error) {
       if (error instanceof DeclarationError)
-        return error.problems.map(({ line, says: message, mend }) => `${line}: ${message} ${mend}`);
+        return error.problems.map(({ line, says: message, hint }) => `${line}: ${message} ${hint}`);
       throw error;
     }
     return [];

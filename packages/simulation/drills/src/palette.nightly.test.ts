@@ -264,7 +264,7 @@ describe("checking a palette drill", () => {
         return read(yaml.replace(original, () => replacement)).name;
       } catch (error) {
         if (!(error instanceof DeclarationError)) throw error;
-        return error.problems.map((problem) => `${problem.line}: ${problem.says} ${problem.mend}`).join("\n");
+        return error.problems.map((problem) => `${problem.line}: ${problem.says} ${problem.hint}`).join("\n");
       }
     };
     expect(readMessages()).toContain(expected);

@@ -23,7 +23,7 @@ export function findUnusedClaims(
             criterion: "text",
             place: { path: `book/${file}`, line },
             problem: `No chapter shows the claim "${id}".`,
-            mend: `Show it in ${chapter.path} with ::claim{id="${id}"}, or remove it.`,
+            hint: `Show it in ${chapter.path} with ::claim{id="${id}"}, or remove it.`,
             chapter: chapter.id,
             ring: chapter.ring,
             fails: false,

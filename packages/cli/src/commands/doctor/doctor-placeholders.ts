@@ -23,7 +23,7 @@ export function checkPlaceholders(
       criterion: "text",
       place: { path, line },
       problem,
-      mend: hint,
+      hint,
       chapter: chapter.id,
       ring: chapter.ring,
       fails: fails(chapter),

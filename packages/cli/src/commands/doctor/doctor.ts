@@ -168,7 +168,7 @@ const checkLedger = ({ ledger, parts }: Book, today: string): readonly ChapterPr
       criterion: "ledger",
       place: { path, line },
       problem: `The decision about "${practice}" is dated ${date}, but today is ${today}.`,
-      mend: "Enter the date the decision was made.",
+      hint: "Enter the date the decision was made.",
       chapter: practice,
       ring: ringOf.get(practice) ?? "withdrawn",
       fails: ringOf.get(practice) === "ready for production",
@@ -181,7 +181,7 @@ const checkTerms = (book: Book): readonly ChapterProblem[] =>
     criterion: "terms",
     place: location,
     problem: `"${term.term}" is used here before it's explained.`,
-    mend: `Link its first use to the glossary: :term[${term.term}]{key="${term.key}"}`,
+    hint: `Link its first use to the glossary: :term[${term.term}]{key="${term.key}"}`,
     chapter: chapter.id,
     ring: chapter.ring,
     fails: false,
@@ -197,7 +197,7 @@ function checkGlossary({ parts, glossary }: Book): readonly ChapterProblem[] {
       criterion: "terms",
       place: { path: "book/glossary.yaml", line: lines.findIndex((line) => line.startsWith(`${key}:`)) + 1 },
       problem: `No chapter links to the term "${term}".`,
-      mend: `Use it, :term[${term}]{key="${key}"}, or remove it.`,
+      hint: `Use it, :term[${term}]{key="${key}"}, or remove it.`,
       chapter: "",
       ring: "glossary",
       fails: false,
@@ -295,7 +295,7 @@ function formatReport(
   { today, targetRing, checkedDisputes }: ReportOptions,
 ): string {
   const lines = findings.map(
-    ({ fails, place: location, ring, problem, mend: hint }) =>
+    ({ fails, place: location, ring, problem, hint }) =>
       `${fails ? "✕" : "–"} ${location.path}:${location.line}: ${problem} (${ring})\n    ${hint}\n`,
   );
   const disputes = checkedDisputes

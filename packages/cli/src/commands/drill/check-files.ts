@@ -104,8 +104,7 @@ function readStored(file: string): Partial<StoredOutcomes> {
 const toJson = ({ file, drill, results, problems, same, sweeps }: DrillResult, seeds: number): unknown => ({
   file,
   fair: isFair({ problems, same }, seeds),
-  // `mend` is the released key for the hint.
-  problems: problems.map(({ says, hint }) => ({ says, mend: hint })),
+  problems,
   seeds: { same, all: seeds },
   sweeps,
   tried: results.map(({ plan, impact, ends }) => ({ does: describePlan(drill, plan), lost: impact, ends })),

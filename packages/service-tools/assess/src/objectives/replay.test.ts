@@ -134,7 +134,7 @@ describe("a backtest", () => {
     );
     const { results, unknownReason } = evaluateText(latency, bucket("1.0"), total);
     expect(results).toEqual([]);
-    expect(unknownReason).toMatchObject({ isBlind: true, mend: expect.stringContaining('le=~"1(') as string });
+    expect(unknownReason).toMatchObject({ isBlind: true, hint: expect.stringContaining('le=~"1(') as string });
     expect(unknownReason?.says).toContain('lat_bucket{le="1"}, which no series matches; the history has le="1.0"');
     expect(evaluateText(latency, bucket("1"), total).results[0]!.result.budget.attained).toBeCloseTo(0.5, 9);
   });

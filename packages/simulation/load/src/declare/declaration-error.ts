@@ -16,7 +16,7 @@ export interface DeclarationProblem extends Position {
   /** One sentence on what was found and what was expected. */
   readonly says: string;
   /** One sentence on how to fix it. */
-  readonly mend: string;
+  readonly hint: string;
 }
 
 /** An invalid declaration. `problems` lists every error in file order. */
@@ -37,7 +37,7 @@ const formatProblems = (problems: readonly DeclarationProblem[]): string => {
 };
 
 /** Formats a problem as "shop.yaml:12:9: services.shop.instances: …", which editors turn into a link. */
-function formatProblem({ file, line, column, setAt, path, says, mend }: DeclarationProblem): string {
+function formatProblem({ file, line, column, setAt, path, says, hint }: DeclarationProblem): string {
   const location = setAt === undefined ? `${file}:${line}:${column}: ` : "In --set or --without: ";
-  return `${location}${path === "" ? "" : `${path}: `}${says} ${mend}`;
+  return `${location}${path === "" ? "" : `${path}: `}${says} ${hint}`;
 }

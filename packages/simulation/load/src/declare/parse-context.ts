@@ -46,7 +46,7 @@ export class ParseContext {
         // Values from TypeScript have no line, so compare their paths instead.
         (line > 0 || problem.path === path),
     );
-    if (!isDuplicate) this.problems.push({ file: this.#file, ...at, path, says: message, mend: hint });
+    if (!isDuplicate) this.problems.push({ file: this.#file, ...at, path, says: message, hint });
     return undefined;
   }
 

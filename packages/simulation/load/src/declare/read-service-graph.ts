@@ -23,11 +23,11 @@ import { parseYaml } from "./yaml-tree.ts";
 export function readServiceGraph(text: string, fileName: string, edits: readonly DeclarationEdit[] = []): ServiceGraph {
   const parsed = parseYaml(text);
   if (!("tree" in parsed)) {
-    throw new DeclarationError(parsed.map(({ at, says, mend }) => ({ file: fileName, ...at, path: "", says, mend })));
+    throw new DeclarationError(parsed.map(({ at, says, hint }) => ({ file: fileName, ...at, path: "", says, hint })));
   }
   const tree = edits.reduce(applyEdit, parsed.tree);
   const context = new ParseContext(fileName, collectDeclaredNames(tree));
-  for (const { at, says, mend } of parsed.diagnostics) context.reject(at, "", says, mend);
+  for (const { at, says, hint } of parsed.diagnostics) context.reject(at, "", says, hint);
   const read = readGraphTree(tree, context);
   if (read === undefined) throw new DeclarationError(context.sortedProblems());
   return read;

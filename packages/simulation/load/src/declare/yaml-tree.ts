@@ -40,7 +40,7 @@ export type YamlNode = ScalarNode | EmptyNode | ListNode | MapNode;
 export interface YamlProblem {
   readonly at: Position;
   readonly says: string;
-  readonly mend: string;
+  readonly hint: string;
 }
 
 /** Limits far beyond any handwritten graph, to stop accidental or malicious input. */
@@ -62,7 +62,7 @@ export function parseYaml(text: string): ParsedYaml | readonly YamlProblem[] {
   const start: Position = { line: 1, column: 1 };
   if (text.length > limits.characters) {
     const says = `The file has ${text.length} characters; the limit is ${limits.characters}.`;
-    return [{ at: start, says, mend: "Check that it's a service graph and not a data file." }];
+    return [{ at: start, says, hint: "Check that it's a service graph and not a data file." }];
   }
   const lines = new LineCounter();
   const options = { lineCounter: lines, prettyErrors: false, uniqueKeys: false, schema: "failsafe" } as const;
@@ -72,7 +72,7 @@ export function parseYaml(text: string): ParsedYaml | readonly YamlProblem[] {
   } catch (error) {
     // The parser is recursive, so deeply nested brackets overflow the stack.
     if (!(error instanceof RangeError)) throw error;
-    return [{ at: start, says: "The file is nested too deeply.", mend: "Use fewer levels." }];
+    return [{ at: start, says: "The file is nested too deeply.", hint: "Use fewer levels." }];
   }
   const toPosition = (offset: number): Position => {
     const { line, col } = lines.linePos(offset);
@@ -86,7 +86,7 @@ export function parseYaml(text: string): ParsedYaml | readonly YamlProblem[] {
   return builder.problems.length > 0 ? builder.problems : { tree, diagnostics: builder.diagnostics };
 }
 
-const syntaxErrors: Readonly<Record<string, readonly [says: string, mend: string]>> = {
+const syntaxErrors: Readonly<Record<string, readonly [says: string, hint: string]>> = {
   TAB_AS_INDENT: ["YAML doesn't allow tabs here.", "Indent with two spaces per level."],
   BAD_INDENT: [
     "The indentation doesn't match the lines around it.",
@@ -100,9 +100,9 @@ const syntaxErrors: Readonly<Record<string, readonly [says: string, mend: string
 
 function explainSyntax(code: string, message: string, at: Position): YamlProblem {
   const entry = syntaxErrors[code];
-  if (entry !== undefined) return { at, says: entry[0], mend: entry[1] };
+  if (entry !== undefined) return { at, says: entry[0], hint: entry[1] };
   const reason = message.replace(/[.:]?\s*$/, "");
-  return { at, says: `Invalid YAML: ${reason}.`, mend: "Fix the line, or quote the text." };
+  return { at, says: `Invalid YAML: ${reason}.`, hint: "Fix the line, or quote the text." };
 }
 
 class TreeBuilder {
@@ -129,7 +129,7 @@ class TreeBuilder {
 
   #reject(at: Position, says: string, hint: string): EmptyNode {
     // An anchor with millions of copies would repeat the same error millions of times.
-    if (!this.problems.some((problem) => problem.says === says)) this.problems.push({ at, says, mend: hint });
+    if (!this.problems.some((problem) => problem.says === says)) this.problems.push({ at, says, hint });
     return { kind: "nothing", at };
   }
 
@@ -179,7 +179,7 @@ class TreeBuilder {
       const first = entries.get(entry.key);
       if (first !== undefined) {
         const says = `The key ${entry.key} is used twice; it's already on line ${first.keyAt.line}.`;
-        this.diagnostics.push({ at: entry.keyAt, says, mend: "Remove one of them." });
+        this.diagnostics.push({ at: entry.keyAt, says, hint: "Remove one of them." });
       }
       entries.set(entry.key, first ?? entry);
     }

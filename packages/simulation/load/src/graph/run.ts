@@ -131,7 +131,7 @@ export class Run {
       {
         path: `services.${busiest.name}.queue.bound`,
         says: `After ${at} s, ${limit} requests are in progress, and ${busiest.use.waiting} of them are queued at ${busiest.name}.`,
-        mend: "Limit its queue, lower the load, or shorten `duration`.",
+        hint: "Limit its queue, lower the load, or shorten `duration`.",
       },
     ]);
   }

@@ -18,7 +18,7 @@ export function assertValid(text: string): string {
     return text;
   } catch (error) {
     if (!(error instanceof DeclarationError)) throw error;
-    const { says, mend: hint } = error.problems[0]!;
+    const { says, hint } = error.problems[0]!;
     throw new ChangeError(`${says} ${hint}`);
   }
 }

@@ -35,7 +35,7 @@ function readGraph(document: Document): ServiceGraph {
     return readServiceGraph(document.toString(), "graph.yaml");
   } catch (error) {
     if (!(error instanceof DeclarationError)) throw error;
-    const { path, says, mend: hint } = error.problems[0]!;
+    const { path, says, hint } = error.problems[0]!;
     throw new ImportError(`It doesn't fit in a service graph${path === "" ? "" : ` at ${path}`}. ${says} ${hint}`, {
       cause: error,
     });

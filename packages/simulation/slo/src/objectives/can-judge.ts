@@ -35,7 +35,7 @@ function detectSelfDivision(expression: Expression): MissingEvents | undefined {
   if (matcher === undefined) return undefined;
   return {
     says: `The query has no sum(), so Prometheus divides each series by itself and ignores events with a different ${matcher.label}.`,
-    mend: "Wrap both sides of the division in sum(…).",
+    hint: "Wrap both sides of the division in sum(…).",
     isBlind: false,
     isExported: true,
   };

@@ -10,7 +10,7 @@ import { collectAbsenceSelectors, findUnmet } from "./unmet-selectors.ts";
 export interface MissingEvents {
   /** The mismatch between the query and the history. */
   readonly says: string;
-  readonly mend: string;
+  readonly hint: string;
   /**
    * Whether the series exist with a different label spelling, so that alerts on the query miss them in production too.
    */
@@ -22,7 +22,7 @@ export interface MissingEvents {
 /** Creates the reason for an unknown verdict on a query whose metrics are in the history. */
 export const createUnknownVerdict = (message: string, hint = ""): MissingEvents => ({
   says: message,
-  mend: hint,
+  hint,
   isBlind: false,
   isExported: true,
 });
@@ -73,14 +73,14 @@ function explainMissingMetric({ selector, role }: UnmetSelector, series: readonl
   const zeroHint = ` If it has never been incremented, add a line such as "${metric} 0 1796083200", with a timestamp inside the history.`;
   return {
     says: `The query needs ${formatSelector(selector)}; the history has ${formatSample(series.map(({ labels }) => seriesText(labels)))}.`,
-    mend: `Export this metric too.${role === "needed" ? "" : zeroHint}`,
+    hint: `Export this metric too.${role === "needed" ? "" : zeroHint}`,
     isBlind: false,
   };
 }
 
 const describeMissingLabel = (label: string, metric: string): Reason => ({
   says: `The history has no label "${label}" for ${metric}, which the query uses to identify bad events.`,
-  mend: `Export the metric without sum(), or with sum by (${label}).`,
+  hint: `Export the metric without sum(), or with sum by (${label}).`,
   isBlind: false,
 });
 
@@ -89,7 +89,7 @@ function describeAlternateSpelling(selector: Selector, { label, value }: Matcher
   const pattern = long === `${short}.0` ? `${short}(\\\\.0)?` : `${short}|${long}`;
   return {
     says: `The query needs ${formatSelector(selector)}, which no series matches; the history has ${label}="${equivalent}". Alerts on it see none of these events.`,
-    mend: `Use ${label}=~"${pattern}". Prometheus 3 writes whole numbers with ".0", and older releases don't.`,
+    hint: `Use ${label}=~"${pattern}". Prometheus 3 writes whole numbers with ".0", and older releases don't.`,
     isBlind: true,
   };
 }
@@ -120,7 +120,7 @@ function explain(
 ): Reason | undefined {
   const { selector, role } = unmet;
   if (isContradictory(selector))
-    return { says: `No series can match ${formatSelector(selector)}.`, mend: "Fix the query.", isBlind: false };
+    return { says: `No series can match ${formatSelector(selector)}.`, hint: "Fix the query.", isBlind: false };
   const metric = getMetricName(selector);
   const metricSeries = series.filter(({ labels }) => labels["__name__"] === metric);
   if (metric === undefined || metricSeries.length === 0) return explainMissingMetric(unmet, series);
@@ -147,7 +147,7 @@ function explain(
   );
   return {
     says: `The query needs ${formatSelector(selector)}, which no series matches; the history has ${formatSample(available)}.`,
-    mend: `Fix the query, or export these series too.${suspect === undefined || role !== "failures" ? "" : ` If "${suspect}" isn't a failure, add --not-failure "${suspect}".`}`,
+    hint: `Fix the query, or export these series too.${suspect === undefined || role !== "failures" ? "" : ` If "${suspect}" isn't a failure, add --not-failure "${suspect}".`}`,
     isBlind: false,
   };
 }

@@ -13,7 +13,7 @@ export interface BacktestProblem {
     | "too-little-traffic"
     | "incident-missed";
   readonly says: string;
-  readonly mend: string;
+  readonly hint: string;
 }
 
 /** An alert is too noisy if a single failure can fire it more than this fraction of the time. */
@@ -53,7 +53,7 @@ export function problemsOf(result: BacktestResult): readonly BacktestProblem[] {
   const overspent: BacktestProblem = {
     kind: "budget-overspent",
     says: describeOverspending(result, worst),
-    mend: "Improve the service, or lower the target to a level that users accept.",
+    hint: "Improve the service, or lower the target to a level that users accept.",
   };
   const missed = incidents.filter(({ outcome }) => outcome === "missed");
   return [
@@ -62,7 +62,7 @@ export function problemsOf(result: BacktestResult): readonly BacktestProblem[] {
     ...missed.map(({ incident: { name }, ticketAfter }): BacktestProblem => ({
       kind: "incident-missed",
       says: `No page was sent for the incident "${name}"${ticketAfter === undefined ? "" : ", only a ticket"}.`,
-      mend: "Either its errors aren't in these metrics, or there were too few for this target. If they're there, add an alert for them. A higher target would also catch them, but would page more often.",
+      hint: "Either its errors aren't in these metrics, or there were too few for this target. If they're there, add an alert for them. A higher target would also catch them, but would page more often.",
     })),
   ];
 }
@@ -80,21 +80,21 @@ function findAlertProblems(
     problems.push({
       kind: canFire ? "condition-never-holds" : "never-fires",
       says: `${alert.name} ${canFire ? "has a condition that never holds" : "can never fire"}: ${formatWindows(condition)} requires more than ${percentText(condition.above)} bad events.`,
-      mend: `Use a burn rate below ${factor}, or a higher target.`,
+      hint: `Use a burn rate below ${factor}, or a higher target.`,
     });
   }
   if (blindMinutes > 0) {
     problems.push({
       kind: "blind-after-quiet-time",
       says: `${alert.name} couldn't fire for ${minutesText(blindMinutes)}: its query divides by zero when there's no traffic, which makes the whole window NaN.`,
-      mend: "Filter out those samples: use (errors / total >= 0) inside the subquery.",
+      hint: "Filter out those samples: use (errors / total >= 0) inside the subquery.",
     });
   }
   if (alert.severity === "page" && singleFailureRate > maxSingleFailureFraction) {
     problems.push({
       kind: "too-little-traffic",
       says: `Too little traffic: ${percentText(singleFailureRate)} of the time, a single failure is enough to fire ${alert.name}.`,
-      mend: `This alert needs at least ${minEventsPerHour} events per hour. With fewer, use longer windows, combine services, or add synthetic requests.`,
+      hint: `This alert needs at least ${minEventsPerHour} events per hour. With fewer, use longer windows, combine services, or add synthetic requests.`,
     });
   }
   return problems;

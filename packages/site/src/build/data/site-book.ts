@@ -180,7 +180,7 @@ function loadLookups({ parts }: Book): Lookups {
  * @throws ContentError
  */
 function assertNotRefuted(chapters: readonly Chapter[], evidence: Evidence): void {
-  const { problem, mend: hint } = refutation(evidence);
+  const { problem, hint } = refutation(evidence);
   for (const { path, blocks } of chapters) {
     const block = blocks.find((candidate) => candidate.kind === "claim" && candidate.claim === evidence.claim);
     if (block !== undefined) throw new ContentError({ path, line: block.line }, problem, hint);

@@ -87,7 +87,7 @@ function renderNotices({ editor: { model, problems }, notice, applied }: Session
   const items = problems
     .slice(0, maxShownProblems)
     .map(
-      ({ line, says, mend: hint }) =>
+      ({ line, says, hint }) =>
         markup`<p><button type="button" class="pg-link" data-action="go-to-line" data-line="${line}">Line ${line}</button>: ${says} ${hint}</p>`,
     );
   show("problems", [

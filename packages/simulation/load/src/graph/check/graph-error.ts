@@ -5,7 +5,7 @@ export interface GraphProblem {
   /** A path such as "services.shop.steps[1].call.to". */
   readonly path: string;
   readonly says: string;
-  readonly mend: string;
+  readonly hint: string;
 }
 
 /** An invalid service graph. `problems` lists every error. */
@@ -14,7 +14,7 @@ export class GraphError extends UserError {
   readonly problems: readonly GraphProblem[];
 
   constructor(problems: readonly GraphProblem[]) {
-    super(problems.map(({ path, says, mend }) => `${path}: ${says} ${mend}`).join("\n"));
+    super(problems.map(({ path, says, hint }) => `${path}: ${says} ${hint}`).join("\n"));
     this.problems = problems;
   }
 }

@@ -67,7 +67,7 @@ export class MessageQueue {
     if (this.#backlog.size >= maxBacklog) {
       const says = `The backlog for ${this.#site.to.name} reached the limit of ${maxBacklog} messages.`;
       throw new GraphError([
-        { path: `${this.#site.path}.async`, says, mend: "Add consumers, set `bound`, or shorten `duration`." },
+        { path: `${this.#site.path}.async`, says, hint: "Add consumers, set `bound`, or shorten `duration`." },
       ]);
     }
     // The request's deadline doesn't apply, because its sender isn't waiting.
