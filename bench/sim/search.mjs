@@ -1,5 +1,6 @@
 // Measures the CPU time of a complete default search, including its database server.
 // Usage, from the service's directory: node search.mjs CASE [--warm] [--clone DIR] [--against CPU_SECONDS] [--budget SECONDS]
+import { createRequire } from "node:module";
 import { loadavg, tmpdir } from "node:os";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -13,7 +14,7 @@ const { values, positionals } = parseArgs({
 });
 const clone = values.clone ?? resolve(import.meta.dirname, "../..");
 const { postgres, redis, simulate } = await import(
-  pathToFileURL(resolve(clone, "packages/service-tools/sim/src/index.ts")).href
+  pathToFileURL(createRequire(resolve(clone, "package.json")).resolve("@fieldbook/sim")).href
 );
 const { cases } = await import("./search-cases.mjs");
 const [name] = positionals;

@@ -1,5 +1,6 @@
 // Usage: graph-runs.ts CHECKOUT FILE RUNS. Simulates a graph with that checkout's engine, and prints events per second.
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import type * as Load from "@fieldbook/load";
 import type * as Declare from "@fieldbook/load/declare";
@@ -7,10 +8,9 @@ import { tuneCompiler } from "@fieldbook/lab/tune-compiler";
 
 const [checkout = "", file = "", runs = ""] = process.argv.slice(2);
 tuneCompiler();
-const { simulateGraph } = (await import(join(checkout, "packages/simulation/load/src/index.ts"))) as typeof Load;
-const { readServiceGraph } = (await import(
-  join(checkout, "packages/simulation/load/src/declare/index.ts")
-)) as typeof Declare;
+const require = createRequire(join(checkout, "package.json"));
+const { simulateGraph } = require("@fieldbook/load") as typeof Load;
+const { readServiceGraph } = require("@fieldbook/load/declare") as typeof Declare;
 // 0.1.0 only knows an incident's `description` as `says`, which every later version accepts too.
 const graph = readServiceGraph(readFileSync(file, "utf8").replaceAll("description:", "says:"), file);
 
