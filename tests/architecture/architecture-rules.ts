@@ -93,6 +93,12 @@ function checkMarkers({ text }: SourceFile): string[] {
   return marker === null ? [] : [`"${marker[0]}" marks unfinished work or a suppressed check`];
 }
 
+function checkOldNames({ path, text }: SourceFile): string[] {
+  if (/(^|\/)released\//.test(path)) return ["a released/ directory: convert stored data in its reader instead"];
+  const hasTag = /\.(ts|mjs)$/.test(path) && /@d[e]precated\b/.test(text);
+  return hasTag ? ["a name is tagged as deprecated: update its callers, and delete it"] : [];
+}
+
 function checkSkippedTests({ path, text }: SourceFile): string[] {
   if (!isTest(path)) return [];
   const match = /\b(?:it|test|describe)\.(?:skip|only|todo)\(/.exec(text);
@@ -126,6 +132,7 @@ const fileRules: Readonly<Record<string, FileRule>> = {
   "a package stays in its own files": checkPackageBoundary,
   "simulation code is deterministic": checkDeterminism,
   "nothing is left unfinished": checkMarkers,
+  "no old names are kept": checkOldNames,
   "no test is skipped": checkSkippedTests,
   "no machine-specific paths": checkLocalPaths,
   "text is plain": checkPlainText,

@@ -123,6 +123,8 @@ describe("a violation is detected", () => {
       "packages/simulation/load/src/a.test.ts",
       `it.${joinParts("sk", "ip")}("counts", () => {});\n`,
     ],
+    ["no old names are kept", "packages/content/src/released/a.ts", "export const a = 1;\n"],
+    ["no old names are kept", "packages/content/src/a.ts", `/** ${joinParts("@depre", "cated")} Use b. */\n`],
     ["no machine-specific paths", "docs/a.md", `It's in ${joinParts("/ho", "me/someone")}.\n`],
     ["text is plain", "book/a.md", "A zero-width\u200bspace.\n"],
     ["text is plain", "packages/simulation/load/src/a.ts", "const a = 1;\u0000\n"],

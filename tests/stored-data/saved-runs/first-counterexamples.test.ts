@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { readCounterexample, replayCounterexample } from "@fieldbook/engine";
+import { findSystem } from "@fieldbook/systems";
 import { expect, it } from "vitest";
-import { findSystem } from "./systems.ts";
 
-/** Counterexamples written by release 742ae87. Users still have files like these. */
-const dir = new URL("released/", import.meta.url);
+/** Counterexamples written by the first release. Users still have files like these. */
+const dir = new URL("testdata/0.1.0/", import.meta.url);
 const files = readdirSync(dir).filter((name) => name.endsWith(".json"));
 
 const reworded = new Map([

@@ -77,6 +77,6 @@ export { searchWithFeedback } from "./search/feedback.ts";
 export type { FeedbackResult } from "./search/feedback.ts";
 export { createViolation } from "./properties/violation.ts";
 export type { Violation, ViolationValues } from "./properties/violation.ts";
-export type { FormerWording } from "./released/former-wording.ts";
+export type { FormerWording } from "./properties/former-wording.ts";
 export { defineProperty } from "./system/system-input.ts";
 export type { PropertyInput, SystemInput } from "./system/system-input.ts";

@@ -26,7 +26,7 @@ export interface Alarm {
   /** The problem's name in the key, if only the responses are wrong. */
   readonly topic?: string;
   readonly needsReview?: boolean;
-  /** Only `released/former-keys.ts` reads and writes these. */
+  /** Only `report/former-keys.ts` reads and writes these. */
   readonly formerKeys?: readonly KeyParts[];
   readonly fix?: string;
   /** The declarations that would settle it. */

@@ -6,7 +6,7 @@ import { differ, listRows, listTables, readChange, subtract, tableOf } from "../
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { smtpHost } from "../outside/smtp.ts";
-import { addFaultKeys } from "../released/former-keys.ts";
+import { addFaultKeys } from "../report/former-keys.ts";
 import { formatBestEffort } from "../requests/declarations.ts";
 import { isDenied, isServerError } from "../responses.ts";
 import type { Response } from "../types.ts";

@@ -7,7 +7,7 @@ import { differ, listLeaves, listTables, readChange } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Normalizer, View } from "../data/normalizer.ts";
 import { time } from "../data/times.ts";
-import { addSameRouteKey } from "../released/former-keys.ts";
+import { addSameRouteKey } from "../report/former-keys.ts";
 import { listUniquePaths } from "../requests/declarations.ts";
 import { isAcknowledged, isDenied, isServerError, isSuccess, readSharedValue } from "../responses.ts";
 import type { Step } from "../types.ts";

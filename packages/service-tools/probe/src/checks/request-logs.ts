@@ -2,7 +2,7 @@
 import { differ, listChangedColumns, listRows, listTables, overlook } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
-import { inheritKeys } from "../released/former-keys.ts";
+import { inheritKeys } from "../report/former-keys.ts";
 import { isFailure, isRace, toReview } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 import { findOldRow } from "./counts.ts";

@@ -5,7 +5,7 @@ import type { Call } from "../calls.ts";
 import { differ, listTables, subtract } from "../data/effects.ts";
 import type { Change, Effect } from "../data/effects.ts";
 import type { Normalizer } from "../data/normalizer.ts";
-import { inheritAllKeys } from "../released/former-keys.ts";
+import { inheritAllKeys } from "../report/former-keys.ts";
 import type { Response } from "../types.ts";
 import { contrast, nameTables } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";

@@ -2,7 +2,7 @@
 import { listWrongColumns } from "../data/columns.ts";
 import { listTables } from "../data/effects.ts";
 import type { View } from "../data/normalizer.ts";
-import { inheritKeys } from "../released/former-keys.ts";
+import { inheritKeys } from "../report/former-keys.ts";
 import { isFailure } from "./alarm.ts";
 import type { Alarm } from "./alarm.ts";
 import type { Leeway } from "./counts.ts";
@@ -30,7 +30,7 @@ export function weigh(
 ): Alarm[] {
   const exact = check("data", "none");
   const certain = exact.length === 0 ? [] : check("data", "counts");
-  const former = exact.length === 0 ? [] : [...exact, ...check("released", "none")];
+  const former = exact.length === 0 ? [] : [...exact, ...check("former-keys", "none")];
   if (certain.some(isFailure)) return inheritKeys(certain, former);
   const expiring = check("with-expiring", "counts");
   if (expiring.some(isExpiringData)) return inheritKeys(expiring, former);

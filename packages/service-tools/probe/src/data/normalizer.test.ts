@@ -14,7 +14,7 @@ it("only masks a time that varies between clean runs", () => {
   const plan = (until: number, at: number) => add(["plans", { at: day(at), until: day(until) }]);
   normalizer.learn(plan(1, 1), plan(1, 2));
   expect(read(normalizer, plan(2, 3))).toEqual([{ at: "*", until: day(2) }]);
-  expect(read(normalizer, plan(2, 3), "released")).toEqual([{ at: "*", until: "*" }]);
+  expect(read(normalizer, plan(2, 3), "former-keys")).toEqual([{ at: "*", until: "*" }]);
   normalizer.learnFromRestart(plan(1, 1), plan(4, 1));
   expect(read(normalizer, plan(2, 3))).toEqual([{ at: "*", until: "*" }]);
 });

@@ -15,10 +15,10 @@ export interface DataHints {
 }
 
 /**
- * `data` decides verdicts. `with-expiring` adds the Redis keys that may be a cache. `released` is what 0.4.0 compared,
+ * `data` decides verdicts. `with-expiring` adds the Redis keys that may be a cache. `former-keys` is what 0.4.0 compared,
  * with every time and UUID masked, and only serves to match the keys that users accepted then.
  */
-export type View = "data" | "with-expiring" | "released";
+export type View = "data" | "with-expiring" | "former-keys";
 
 export const uuid = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi;
 
@@ -138,11 +138,11 @@ export class Normalizer {
   #mask(path: string, leaf: unknown, view: View, nowMs: number | undefined): unknown {
     const varies = this.maskedPaths.has(path);
     if (leaf !== null && varies && !this.#isStable.get(JSON.stringify([path, leaf]))) {
-      const days = view !== "released" && this.#hasStableDays.get(path) ? countDaysAhead(leaf, nowMs) : 0;
+      const days = view !== "former-keys" && this.#hasStableDays.get(path) ? countDaysAhead(leaf, nowMs) : 0;
       return days === 0 ? "*" : `now + ${days} d`;
     }
     if (typeof leaf !== "string") return leaf;
-    const isSteady = view !== "released" && !varies && !this.#differsByStart.has(path);
+    const isSteady = view !== "former-keys" && !varies && !this.#differsByStart.has(path);
     const text = isSteady && this.#stable.times.has(path) ? leaf : leaf.replaceAll(time, "*");
     return (isSteady && this.#stable.uuids.has(path) ? text : text.replaceAll(uuid, "*")).replaceAll(
       /[\w-]+/g,

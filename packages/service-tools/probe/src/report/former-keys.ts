@@ -5,7 +5,7 @@ import type { Alarm, KeyParts } from "../checks/alarm.ts";
 import type { FaultFacts } from "../checks/fault-facts.ts";
 import { differ } from "../data/effects.ts";
 import type { Change } from "../data/effects.ts";
-import { isResponse, parseKey } from "../report/keys.ts";
+import { isResponse, parseKey } from "./keys.ts";
 import type { Check, Finding, Step } from "../types.ts";
 
 const listParts = ({ check, detail, formerKeys = [] }: Alarm): KeyParts[] => [[check, detail], ...formerKeys];

@@ -4,7 +4,7 @@ import { toPrintable } from "@fieldbook/kernel/printable";
 import { decideVerdict } from "@fieldbook/kernel/verdict";
 import type { CheckResult, ToolVerdict } from "@fieldbook/kernel/verdict";
 import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
-import { isAcceptedByFormerKey } from "../released/former-keys.ts";
+import { isAcceptedByFormerKey } from "./former-keys.ts";
 import type { Cause, Check, Finding, Result, State } from "../types.ts";
 import { foldCovered, groupByCause } from "./causes.ts";
 import { covers } from "./keys.ts";

@@ -3,7 +3,7 @@ import { NoVerdict } from "../backend.ts";
 import type { Attempt } from "../backend.ts";
 import { crash, isFailure } from "../checks/alarm.ts";
 import type { Alarm } from "../checks/alarm.ts";
-import { listFormerKeys } from "../released/former-keys.ts";
+import { listFormerKeys } from "../report/former-keys.ts";
 import { explainRace, hashSite, redact } from "../replay/explain.ts";
 import { record } from "../replay/record.ts";
 import type { Recording } from "../replay/record.ts";

@@ -12,7 +12,7 @@ import type { FaultRun } from "../checks/runs.ts";
 import { reclassifyIfNoRivalNeeded } from "../checks/slow-call.ts";
 import { listTables, overlook } from "../data/effects.ts";
 import type { Effect } from "../data/effects.ts";
-import { inheritAllKeys, inheritKeys } from "../released/former-keys.ts";
+import { inheritAllKeys, inheritKeys } from "../report/former-keys.ts";
 import { isSuccess } from "../responses.ts";
 import { sendCopies } from "./case.ts";
 import type { Subject } from "./case.ts";

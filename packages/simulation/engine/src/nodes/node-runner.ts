@@ -17,7 +17,7 @@ import type { RunInput } from "../simulation/run-input.ts";
 import { SimulationError } from "../simulation/simulation-error.ts";
 import { TraceKind } from "../simulation/trace-kind.ts";
 import { Watch } from "../simulation/watch.ts";
-import { handlerErrorWording } from "../released/former-wording.ts";
+import { handlerErrorWording } from "../shrink/former-wordings.ts";
 import { hashViolation } from "../properties/hash-violation.ts";
 import { toFinding } from "../properties/violation.ts";
 import type { Violation } from "../properties/violation.ts";

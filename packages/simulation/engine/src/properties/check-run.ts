@@ -8,7 +8,8 @@ import { getFaultWindow } from "../plans/plan.ts";
 import { findLatencyViolation, promptProperty } from "./timeliness.ts";
 import type { Run } from "../simulation/run.ts";
 import type { SystemDefinition } from "../system/system.ts";
-import { handlerErrorWording, toFormerWording } from "../released/former-wording.ts";
+import { handlerErrorWording } from "../shrink/former-wordings.ts";
+import { toFormerWording } from "./former-wording.ts";
 import { createViolation, toFinding } from "./violation.ts";
 
 /** A run's first protocol deviation. */

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { deviationWording, handlerErrorWording, toFormerWording } from "./former-wording.ts";
+import { deviationWording, handlerErrorWording } from "../shrink/former-wordings.ts";
+import { toFormerWording } from "./former-wording.ts";
 
 const fill = (template: string): string => template.replaceAll(/\{(\w+)\}/g, "<$1 $& (.*)>");
 

@@ -1,10 +1,10 @@
 import { hashPlain, hashText } from "@fieldbook/kernel";
-import { toFormerWording } from "../released/former-wording.ts";
-import type { FormerWording } from "../released/former-wording.ts";
+import { toFormerWording } from "./former-wording.ts";
+import type { FormerWording } from "./former-wording.ts";
 import { fillTemplate } from "./violation.ts";
 import type { Violation } from "./violation.ts";
 
-/** Hashes a violation's code and values. One that was released as a plain sentence keeps that sentence's hash. */
+/** Hashes a violation's code and values. One that has a former wording keeps that sentence's hash. */
 export function hashViolation(found: string | Violation, wording: FormerWording = []): number {
   if (typeof found === "string") return hashText(toFormerWording(found, wording));
   const { code, values } = found;

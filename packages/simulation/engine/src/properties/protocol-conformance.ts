@@ -1,5 +1,5 @@
 import type { Property } from "../system/system.ts";
-import { deviationWording } from "../released/former-wording.ts";
+import { deviationWording } from "../shrink/former-wordings.ts";
 
 export const protocolProperty = "as-the-protocol-says";
 

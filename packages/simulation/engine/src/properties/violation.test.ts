@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { calmNetwork } from "../network/network.ts";
 import { defineNode } from "../nodes/node.ts";
-import type { FormerWording } from "../released/former-wording.ts";
+import type { FormerWording } from "./former-wording.ts";
 import { simulate } from "../simulation/simulate.ts";
 import { createViolation } from "./violation.ts";
 import type { Violation } from "./violation.ts";

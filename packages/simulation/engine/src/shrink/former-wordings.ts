@@ -1,9 +1,72 @@
-/** The text that released violations were hashed with. Don't change it. A new violation needs no entry. */
-import type { FormerWording, Property } from "@fieldbook/engine";
+/**
+ * The text that built-in violations are hashed with, where it differs from the text that's shown.
+ *
+ * A saved run holds a trace hash, and that covers its violation. The reader can't convert a hash, so every run hashes
+ * this text instead, whichever release saved it. Don't change an entry. A new violation has a code, and needs none.
+ */
+import type { FormerWording } from "../properties/former-wording.ts";
+import type { Property } from "../system/system.ts";
 
 /** Adds the original text of a node's `view` and `describe`, which protocol deviations quote. */
 export const withFormerLabels = (property: Property<unknown>, labels: FormerWording): Property<unknown> =>
   "watch" in property ? { ...property, formerWording: [...(property.formerWording ?? []), ...labels] } : property;
+
+export const deviationWording: FormerWording = [
+  [
+    "{node} sends {dest} “{a}” with {path} = {x} instead of {y}.",
+    "{node} tells {dest} “{a}” with {path} = {x}; by the protocol it is {y}.",
+  ],
+  ["{node} sends {dest} “{a}” instead of “{b}”.", "{node} tells {dest} “{a}”; the protocol says “{b}”."],
+  ["{node} sends {dest} “{a}” when it shouldn't.", "{node} tells {dest} “{a}”; the protocol does not."],
+  ["{node} fails to send {dest} “{a}”.", "{node} does not tell {dest} “{a}”; the protocol does."],
+  ["{node} becomes “{a}” instead of “{b}”.", "{node} becomes “{a}”; the protocol says “{b}”."],
+  ["{node} has {path} = {x} instead of {y}.", "{node} has {path} = {x}; by the protocol it is {y}."],
+  [
+    "{node} doesn't set the “{timer}” timer to {delay}.",
+    "{node} does not wait {delay} for “{timer}” as the protocol says.",
+  ],
+  ["{node} doesn't {effect} as the protocol requires.", "{node} does not {effect} as the protocol says."],
+  [
+    "{node} lost `{field}` in a crash, but it must be durable.",
+    "{node} has forgotten `{field}` in a crash; the protocol keeps it.",
+  ],
+];
+
+/** The errors that the engine throws from inside a handler. */
+export const handlerErrorWording: FormerWording = [
+  [
+    '{at}: timer "{name}" has no handler in `timers` (defined: {known})',
+    '{at}: it started the timer "{name}", which it does not define; its `timers` are {known}',
+  ],
+  [
+    '{at}: continuation "{name}" has no handler in `disk`',
+    '{at}: it asked its disk with "{name}", which its `disk` does not define',
+  ],
+  [
+    '{at}: continuation "{name}" has no handler in `replies`',
+    '{at}: it called with "{name}", which its replies do not define',
+  ],
+  [
+    '{at}: command "{name}" has no handler in `operator` (defined: {known})',
+    '{at}: it knows no operator\'s command "{name}"; it knows {known}',
+  ],
+  [
+    '{at}: message type "{name}" has no handler in `on` (defined: {known})',
+    '{at}: it was sent "{name}", which its `on` does not define; it defines {known}',
+  ],
+  [
+    "{at}: an error reply needs a Maelstrom `code`, such as 11 (temporarily unavailable) or 22 (precondition failed)",
+    '{at}: an error needs a `code` as Maelstrom has them: 11 for "not now", 22 for "the state is another"',
+  ],
+  [
+    '{at}: can\'t write record {index} of "{file}", because its length is {length}',
+    '{at}: record {index} of "{file}" does not follow its {length}',
+  ],
+  [
+    '{node} sent "{type}" to "{dest}", which doesn\'t exist.',
+    '{node} sent "{type}" to "{dest}", which does not exist.',
+  ],
+];
 
 export const updatePropagationWording: FormerWording = [
   ["{a} went from {b} to {c}.", "{a} had {b} and has {c}."],
@@ -261,4 +324,14 @@ export const quiescenceWording: FormerWording = [
     "{a} has acknowledged everything that {b} has, but {c} has resent it {d} times since.",
     "{a} has acknowledged all that {b} has, and {c} has told it the same {d} times since.",
   ],
+];
+
+export const paymentWording: FormerWording = [
+  [
+    "torn-write",
+    "The service lost power between two writes. Clients have paid {paid}, and {balance} is on the account.",
+  ],
+  ["wrong-balance", "Clients have paid {paid}, and {balance} is on the account."],
+  ["receipt-changed", "{client} gets receipt {receipt} for a payment that had receipt {original}."],
+  ["receipt-reused", "{client} gets receipt {receipt}, which another payment has."],
 ];

@@ -10,7 +10,7 @@ import type { PrioritySchedule } from "./priority-schedule.ts";
 import type { Observed, Watcher } from "./observed.ts";
 import type { ExternalNodes } from "../nodes/external-nodes.ts";
 import type { Workload } from "../clients/workload.ts";
-import type { FormerWording } from "../released/former-wording.ts";
+import type { FormerWording } from "../properties/former-wording.ts";
 
 /** A scripted operation and its earliest start time. */
 export interface ScriptedCall {

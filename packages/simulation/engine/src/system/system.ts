@@ -10,7 +10,7 @@ import type { Scene } from "../plans/scene.ts";
 import type { TimedOperation } from "../simulation/run.ts";
 import type { NodeMeasures, SystemSetting, Promptness } from "./system-parts.ts";
 import type { OperationDraws, Workload, WorkloadSize } from "../clients/workload.ts";
-import type { FormerWording } from "../released/former-wording.ts";
+import type { FormerWording } from "../properties/former-wording.ts";
 import type { ViolationValues } from "../properties/violation.ts";
 
 /** A finished run, as passed to a property. */

@@ -1,9 +1,9 @@
 /** One payment server, and clients that retry when they get no response. */
 import { createViolation, defineNode, defineSystem } from "@fieldbook/engine";
 import type { Body, Property, Workload } from "@fieldbook/engine";
+import { paymentWording } from "@fieldbook/engine/former-wordings";
 import { milliseconds } from "@fieldbook/kernel";
 import type { Lesson } from "@fieldbook/lab";
-import { paymentWording } from "../released/former-wording.ts";
 
 type Pay = Body & { readonly type: "pay"; readonly amount: number };
 type Paid = Body & { readonly type: "pay_ok"; readonly receipt: number };

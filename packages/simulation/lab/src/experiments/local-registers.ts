@@ -3,7 +3,7 @@ import type { System } from "@fieldbook/engine";
 import { keyedRandom, milliseconds } from "@fieldbook/kernel";
 import { causalRegisterSystem, gossipRegisterSystem, orderedRegisterSystem } from "@fieldbook/systems";
 import { flag } from "../parameters.ts";
-import { withAnsweredMetric } from "../released/answered.ts";
+import { withAnsweredMetric } from "./answered.ts";
 import { defineSystemExperiment } from "../systems/define-system-experiment.ts";
 import type { PreparedRun } from "../systems/define-system-experiment.ts";
 import { knobs } from "./register-parameters.ts";

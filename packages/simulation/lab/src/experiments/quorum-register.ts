@@ -5,7 +5,7 @@ import type { Microseconds } from "@fieldbook/kernel";
 import { quorumRegisterSystem } from "@fieldbook/systems";
 import type { AnyExperiment } from "../experiment.ts";
 import { flag } from "../parameters.ts";
-import { withAnsweredMetric } from "../released/answered.ts";
+import { withAnsweredMetric } from "./answered.ts";
 import { createMutantParameter, parseMutant } from "../systems/mutant-parameter.ts";
 import { defineSystemExperiment } from "../systems/define-system-experiment.ts";
 import { createFaultsParameter, buildPlan, strengthParameter } from "../systems/system-experiment.ts";

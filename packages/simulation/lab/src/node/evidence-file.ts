@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineIdentity, Evidence } from "../evidence.ts";
-import { splitLegacyEvidence } from "../released/self-contained-evidence.ts";
+import { splitLegacyEvidence } from "./self-contained-evidence.ts";
 
 /** Evidence with optional cached figure data, so that the build doesn't have to run the claim. */
 export interface StoredEvidence extends Evidence {

@@ -10,13 +10,13 @@
  */
 import { asTheProtocolSays, createViolation, defineNode } from "@fieldbook/engine";
 import type { Body, Context, Property, SystemMetric } from "@fieldbook/engine";
+import { deliveryOrderWording } from "@fieldbook/engine/former-wordings";
 import { exponential, milliseconds, seconds } from "@fieldbook/kernel";
 import { createBroadcastClients, createBroadcastProperties } from "../shared/broadcast.ts";
 import type { BroadcastReply, BroadcastRequest } from "../shared/broadcast.ts";
 import { createDivergenceMetric, createLogDigest, createUndeliveredMetric } from "../shared/metrics.ts";
 import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLoss, allButOne } from "../shared/tolerated-faults.ts";
-import { deliveryOrderWording } from "../released/former-wording.ts";
 
 export interface CausalBroadcastConfig {
   /** The interval between a member's vector comparisons, in µs. */

@@ -11,6 +11,7 @@
 import type { Value } from "@fieldbook/check";
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Context, Message, Property, Workload, WorkloadSize } from "@fieldbook/engine";
+import { snapshotLabels, transfersWording, withFormerLabels } from "@fieldbook/engine/former-wordings";
 import { exponential, milliseconds, seconds } from "@fieldbook/kernel";
 import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLoss } from "../shared/tolerated-faults.ts";
@@ -33,7 +34,6 @@ import {
   sendReliably,
   resend,
 } from "../lamport-mutual-exclusion/reliable-links.ts";
-import { snapshotLabels, transfersWording, withFormerLabels } from "../released/former-wording.ts";
 
 type State = SnapshotState;
 type Ctx = Context<Requests, BankReply>;

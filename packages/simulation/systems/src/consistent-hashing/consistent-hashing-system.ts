@@ -9,6 +9,7 @@ import type {
   Workload,
   WorkloadSize,
 } from "@fieldbook/engine";
+import { keySpreadWording, ringChangesWording } from "@fieldbook/engine/former-wordings";
 import { milliseconds, seconds } from "@fieldbook/kernel";
 import type { Microseconds } from "@fieldbook/kernel";
 import { hasReachedWriteLimit } from "../shared/late-writes.ts";
@@ -25,7 +26,6 @@ import type {
 } from "./consistent-hashing.ts";
 import { listCurrentMembers } from "./membership.ts";
 import { walkRing } from "./ring.ts";
-import { keySpreadWording, ringChangesWording } from "../released/former-wording.ts";
 
 /** The maximum writes per client. After that, the client mostly reads. */
 const writesPerClient = 6;

@@ -9,6 +9,7 @@
  */
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Body, Context, Property } from "@fieldbook/engine";
+import { antiEntropyRateWording } from "@fieldbook/engine/former-wordings";
 import { exponential, milliseconds, seconds } from "@fieldbook/kernel";
 import type { Microseconds } from "@fieldbook/kernel";
 import { createBroadcastClients, createBroadcastProperties } from "../shared/broadcast.ts";
@@ -16,7 +17,6 @@ import type { BroadcastReply, BroadcastRequest } from "../shared/broadcast.ts";
 import { createDivergenceMetric, createLogDigest, createUndeliveredMetric } from "../shared/metrics.ts";
 import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLoss, allButOne } from "../shared/tolerated-faults.ts";
-import { antiEntropyRateWording } from "../released/former-wording.ts";
 
 export interface GossipBroadcastConfig {
   /** The interval between sends of hot rumors, in µs. */

@@ -1,15 +1,15 @@
 /** Properties of hybrid timestamps, checked against a global event log that the protocol can't see. */
 import { createViolation } from "@fieldbook/engine";
 import type { Body, Observed, Property, Violation } from "@fieldbook/engine";
-import type { Microseconds } from "@fieldbook/kernel";
-import { isBefore, formatTime } from "./hybrid-logical-clock.ts";
-import type { Event, HybridLogicalClocksState, Timestamp } from "./hybrid-logical-clock.ts";
 import {
   causalOrderWording,
   clockBoundsWording,
   clockCounterWording,
   largestClockWording,
-} from "../released/former-wording.ts";
+} from "@fieldbook/engine/former-wordings";
+import type { Microseconds } from "@fieldbook/kernel";
+import { isBefore, formatTime } from "./hybrid-logical-clock.ts";
+import type { Event, HybridLogicalClocksState, Timestamp } from "./hybrid-logical-clock.ts";
 
 /** An entry in the event log. */
 interface LoggedEvent {

@@ -12,18 +12,18 @@
  */
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Body, Context, Message, Observed, Property, Workload, WorkloadSize } from "@fieldbook/engine";
+import {
+  grantOrderWording,
+  mutualExclusionLabels,
+  mutualExclusionWording,
+  withFormerLabels,
+} from "@fieldbook/engine/former-wordings";
 import { exponential, milliseconds, seconds } from "@fieldbook/kernel";
 import { createDuplicatesMetric, createNodeTimeMetric } from "../shared/metrics.ts";
 import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLoss } from "../shared/tolerated-faults.ts";
 import { accept, areIdle, recordAck, openLinks, sendReliably, resend } from "./reliable-links.ts";
 import type { LinkMessage, Links } from "./reliable-links.ts";
-import {
-  grantOrderWording,
-  mutualExclusionLabels,
-  mutualExclusionWording,
-  withFormerLabels,
-} from "../released/former-wording.ts";
 
 export interface MutualExclusionConfig {
   /** The time spent in the critical section, in µs. */

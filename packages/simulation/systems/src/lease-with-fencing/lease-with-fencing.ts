@@ -16,12 +16,12 @@ import { checkLinearizable, illegal } from "@fieldbook/check";
 import type { SequentialModel } from "@fieldbook/check";
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Body, Context, Message, Property, Workload, WorkloadSize } from "@fieldbook/engine";
+import { leaseExpiryWording, oneHolderWording, tokenOrderWording } from "@fieldbook/engine/former-wordings";
 import { inMs, milliseconds } from "@fieldbook/kernel";
 import type { Microseconds } from "@fieldbook/kernel";
 import { createDuplicatesMetric, createNodeTimeMetric } from "../shared/metrics.ts";
 import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLossReordered } from "../shared/tolerated-faults.ts";
-import { leaseExpiryWording, oneHolderWording, tokenOrderWording } from "../released/former-wording.ts";
 
 export interface LeaseConfig {
   /** The lease duration, on the lock service's monotonic clock. */

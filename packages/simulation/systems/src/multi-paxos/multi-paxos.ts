@@ -9,6 +9,7 @@
 import { keyValueMap } from "@fieldbook/check";
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Message } from "@fieldbook/engine";
+import { multiPaxosLabels, withFormerLabels } from "@fieldbook/engine/former-wordings";
 import { exponential, milliseconds, seconds } from "@fieldbook/kernel";
 import { keyValueClients } from "../shared/key-value-clients.ts";
 import type { KeyValueRequest } from "../shared/key-value-clients.ts";
@@ -27,7 +28,6 @@ import type {
   SlotCommand,
   State,
 } from "./multi-paxos-state.ts";
-import { multiPaxosLabels, withFormerLabels } from "../released/former-wording.ts";
 
 export const multiPaxos = defineNode<State, Requests, Replies, MultiPaxosConfig>({
   name: "multi-paxos",

@@ -1,12 +1,12 @@
 /** The log's guarantees to producers and consumers. */
 import { createViolation } from "@fieldbook/engine";
 import type { Property, Violation } from "@fieldbook/engine";
+import { committedRecordsWording, offsetCommitsWording } from "@fieldbook/engine/former-wordings";
 import type { ApplicationState } from "./application.ts";
 import type { ControllerState } from "./controller.ts";
 import { getController, findReplica } from "./log-state.ts";
 import type { LogState } from "./log-state.ts";
 import type { Entry } from "./log-types.ts";
-import { committedRecordsWording, offsetCommitsWording } from "../released/former-wording.ts";
 
 const describe = ({ value, producer, producerEpoch, sequence }: Entry): string =>
   `${value} (number ${sequence} of ${producer} in epoch ${producerEpoch})`;

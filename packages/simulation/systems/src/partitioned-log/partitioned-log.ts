@@ -8,6 +8,7 @@
  */
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Observed, Workload, WorkloadSize } from "@fieldbook/engine";
+import { partitionedLogLabels, withFormerLabels } from "@fieldbook/engine/former-wordings";
 import { exponential, milliseconds, seconds } from "@fieldbook/kernel";
 import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLoss } from "../shared/tolerated-faults.ts";
@@ -56,7 +57,6 @@ import {
   formatLogs,
 } from "./replica.ts";
 import type { BrokerState } from "./replica.ts";
-import { partitionedLogLabels, withFormerLabels } from "../released/former-wording.ts";
 
 export const partitionedLog = defineNode<LogState, Requests, Replies, LogConfig>({
   name: "partitioned-log",

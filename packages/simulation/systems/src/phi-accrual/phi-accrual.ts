@@ -11,13 +11,13 @@
  */
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Body, Context, Property, Workload, WorkloadSize } from "@fieldbook/engine";
+import { reportedSuspectsWording, silenceWording } from "@fieldbook/engine/former-wordings";
 import { exponential, inMs, milliseconds, seconds } from "@fieldbook/kernel";
 import type { Microseconds } from "@fieldbook/kernel";
 import { createDetectorMetrics } from "../shared/metrics.ts";
 import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLoss } from "../shared/tolerated-faults.ts";
 import { computeSuspicionLevel } from "./suspicion-level.ts";
-import { reportedSuspectsWording, silenceWording } from "../released/former-wording.ts";
 
 export interface PhiConfig {
   /** The interval between a node's heartbeats, and between its checks of the others, in µs. */

@@ -13,6 +13,7 @@
 import { keyValueMap } from "@fieldbook/check";
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Body, Context, Message, Property } from "@fieldbook/engine";
+import { backupFirstWording } from "@fieldbook/engine/former-wordings";
 import { milliseconds } from "@fieldbook/kernel";
 import type { Microseconds } from "@fieldbook/kernel";
 import { keyValueClients } from "../shared/key-value-clients.ts";
@@ -20,7 +21,6 @@ import type { KeyValueReply, KeyValueRequest } from "../shared/key-value-clients
 import { linearizable } from "../shared/linearizable.ts";
 import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLossReordered } from "../shared/tolerated-faults.ts";
-import { backupFirstWording } from "../released/former-wording.ts";
 
 export interface PrimaryBackupConfig {
   /** The interval between a server's pings, and between retransmissions. */

@@ -9,6 +9,7 @@
 import { register } from "@fieldbook/check";
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Body, Context, Message, Property } from "@fieldbook/engine";
+import { storedValueWording } from "@fieldbook/engine/former-wordings";
 import { milliseconds } from "@fieldbook/kernel";
 import { registerClients } from "../registers/register-clients.ts";
 import type { RegisterReply, RegisterRequest } from "../registers/register-clients.ts";
@@ -17,7 +18,6 @@ import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLoss } from "../shared/tolerated-faults.ts";
 import { isNewer, noVersion } from "../registers/version.ts";
 import type { Version } from "../registers/version.ts";
-import { storedValueWording } from "../released/former-wording.ts";
 
 export interface QuorumConfig {
   /** The read quorum size, including this node. */

@@ -1,15 +1,15 @@
 /** The safety properties in figure 3 of the paper. */
 import { createViolation } from "@fieldbook/engine";
 import type { Observed, Property } from "@fieldbook/engine";
-import type { Entry, Snapshot } from "./raft-log.ts";
-import { getEntryAt, lastIndex, lastTerm, termAt } from "./raft-log.ts";
-import type { RaftState } from "./raft-state.ts";
-import { describeEntry } from "./raft-text.ts";
 import {
   electionSafetyWording,
   leaderAppendOnlyWording,
   leaderCompletenessWording,
-} from "../released/former-wording.ts";
+} from "@fieldbook/engine/former-wordings";
+import type { Entry, Snapshot } from "./raft-log.ts";
+import { getEntryAt, lastIndex, lastTerm, termAt } from "./raft-log.ts";
+import type { RaftState } from "./raft-state.ts";
+import { describeEntry } from "./raft-text.ts";
 
 type Server = Observed<RaftState>;
 

@@ -12,6 +12,7 @@
 import { keyValueMap } from "@fieldbook/check";
 import { asTheProtocolSays, defineNode } from "@fieldbook/engine";
 import type { Message } from "@fieldbook/engine";
+import { raftLabels, withFormerLabels } from "@fieldbook/engine/former-wordings";
 import { exponential, milliseconds, seconds } from "@fieldbook/kernel";
 import { keyValueClients } from "../shared/key-value-clients.ts";
 import type { KeyValueRequest } from "../shared/key-value-clients.ts";
@@ -42,7 +43,6 @@ import {
   read,
 } from "./replication.ts";
 import { compact, reject, restore } from "./state-machine.ts";
-import { raftLabels, withFormerLabels } from "../released/former-wording.ts";
 
 export const raft = defineNode<RaftState, RaftRequest, RaftReply, RaftConfig>({
   name: "raft",

@@ -1,6 +1,7 @@
 /** The saga's guarantees to clients and services, and metrics for the impact on travelers. */
 import { asTheProtocolSays, createViolation } from "@fieldbook/engine";
 import type { Observed, Property, SystemMetric, TimedOperation, Workload, WorkloadSize } from "@fieldbook/engine";
+import { sagaLabels, withFormerLabels, sagaWording } from "@fieldbook/engine/former-wordings";
 import { milliseconds, seconds } from "@fieldbook/kernel";
 import { createOpenWorkTimeMetric } from "../shared/metrics.ts";
 import type { CorrectSystem } from "../shared/known-bug.ts";
@@ -16,7 +17,6 @@ import type {
   SagaRequest,
   SagaState,
 } from "./saga.ts";
-import { sagaLabels, withFormerLabels, sagaWording } from "../released/former-wording.ts";
 
 type State = SagaState;
 type Nodes = readonly Observed<State>[];

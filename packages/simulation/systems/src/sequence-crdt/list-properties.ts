@@ -1,8 +1,8 @@
 import type { Body, Observed, FinishedRun, Property } from "@fieldbook/engine";
+import { leftNeighborWording, listOrderWording } from "@fieldbook/engine/former-wordings";
 import { groupBy } from "@fieldbook/kernel";
 import type { Element, Identifier } from "./replicated-list.ts";
 import type { SequenceState } from "./sequence-state.ts";
-import { leftNeighborWording, listOrderWording } from "../released/former-wording.ts";
 
 type Node = Observed<SequenceState>;
 

@@ -1,5 +1,5 @@
 import type { Body, Property } from "@fieldbook/engine";
-import { quiescenceWording } from "../released/former-wording.ts";
+import { quiescenceWording } from "@fieldbook/engine/former-wordings";
 
 /** How many times a replica may resend acknowledged data before we conclude that it never stops. */
 const maxResends = 20;

@@ -1,8 +1,8 @@
 /** Atomicity invariants: a transaction has the same outcome on every key, and its client sees that outcome. */
 import { createViolation } from "@fieldbook/engine";
 import type { Property } from "@fieldbook/engine";
+import { atMostOnceWording, atomicCommitWording } from "@fieldbook/engine/former-wordings";
 import type { Row, SnapshotState, TransactMessage } from "./snapshot-state.ts";
-import { atMostOnceWording, atomicCommitWording } from "../released/former-wording.ts";
 
 /** Tracks the rows of a shard that changed since the last check. */
 class RowTracker {

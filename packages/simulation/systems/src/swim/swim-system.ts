@@ -1,6 +1,13 @@
 /** SWIM's properties, which hold no matter what the network does. */
 import { asTheProtocolSays, createViolation } from "@fieldbook/engine";
 import type { Body, Observed, Property, Workload, WorkloadSize } from "@fieldbook/engine";
+import {
+  crashDetectionWording,
+  probeCoverageWording,
+  reportedMembersWording,
+  suspicionTimeoutWording,
+  suspicionsEndWording,
+} from "@fieldbook/engine/former-wordings";
 import { exponential, inMs, milliseconds, seconds } from "@fieldbook/kernel";
 import type { Microseconds } from "@fieldbook/kernel";
 import { createDetectorMetrics } from "../shared/metrics.ts";
@@ -9,13 +16,6 @@ import { allExceptDiskLoss } from "../shared/tolerated-faults.ts";
 import type { Belief, Update } from "./membership.ts";
 import { swim } from "./swim.ts";
 import type { Replies, Requests, SwimConfig, SwimReply, SwimRequest, SwimState } from "./swim.ts";
-import {
-  crashDetectionWording,
-  probeCoverageWording,
-  reportedMembersWording,
-  suspicionTimeoutWording,
-  suspicionsEndWording,
-} from "../released/former-wording.ts";
 
 const defaultConfig: SwimConfig = {
   period: milliseconds(80),

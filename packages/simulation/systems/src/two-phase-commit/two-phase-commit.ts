@@ -11,6 +11,7 @@
  */
 import { asTheProtocolSays, createViolation, defineNode } from "@fieldbook/engine";
 import type { Body, Context, MeasuredRun, Message, Property, SystemMetric, TimedOperation } from "@fieldbook/engine";
+import { atomicityWording, solvencyWording, unanimousVoteWording } from "@fieldbook/engine/former-wordings";
 import { milliseconds, seconds } from "@fieldbook/kernel";
 import type { Microseconds } from "@fieldbook/kernel";
 import { createOpenWorkTimeMetric } from "../shared/metrics.ts";
@@ -18,7 +19,6 @@ import type { CorrectSystem } from "../shared/known-bug.ts";
 import { allExceptDiskLoss } from "../shared/tolerated-faults.ts";
 import { createTransferClients } from "./transfer-clients.ts";
 import type { CommitDecision, TransferReply, TransferRequest } from "./transfer-clients.ts";
-import { atomicityWording, solvencyWording, unanimousVoteWording } from "../released/former-wording.ts";
 
 export interface TwoPhaseCommitConfig {
   /** Each account's opening balance. */
