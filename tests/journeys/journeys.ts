@@ -124,6 +124,7 @@ async function submitCode(page: Page, code: string): Promise<string> {
   await page.click(".ex-editor");
   await page.press(keys.control, "a");
   // Typing it would trigger completion and bracket closing.
+  // oxlint-disable-next-line typescript/no-deprecated -- nothing else inserts text into an editor in every browser
   await page.evaluate((text) => void document.execCommand("insertText", false, text), code);
   await page.press(keys.control, keys.enter);
   return page.read(".ex-result h4");

@@ -22,6 +22,7 @@ export class NoVerdictError extends Error {
 }
 
 /** Also recognizes errors from Jest's sandbox, which has its own `Error` class. */
+// oxlint-disable-next-line typescript/no-deprecated -- Node 20 and 22 have no Error.isError
 const isError = (value: unknown): value is Error => value instanceof Error || types.isNativeError(value);
 
 export function messageOf(error: unknown): string {

@@ -50,6 +50,7 @@ async function importWithEngineHooks(file: string, query: string): Promise<Recor
   const load = async (): Promise<Record<string, unknown>> =>
     (await import(/* @vite-ignore */ pathToFileURL(file).href + query)) as Record<string, unknown>;
   if (!runsTypeScript) {
+    // oxlint-disable-next-line typescript/no-deprecated -- Node 20 has no registerHooks
     if (!hooksRegistered) nodeModule.register("./typescript-hooks.ts", import.meta.url, { data: engineImports });
     hooksRegistered = true;
     return load();

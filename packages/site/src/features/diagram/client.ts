@@ -38,8 +38,10 @@ let count = 0;
  */
 async function renderSvg(mermaid: Mermaid, text: string): Promise<string> {
   const sheet = new CSSStyleSheet();
+  // oxlint-disable-next-line typescript/no-deprecated -- only its overload for obsolete tags is
   const create = document.createElement.bind(document);
   document.adoptedStyleSheets = [sheet];
+  // oxlint-disable-next-line typescript/no-deprecated -- only its overload for obsolete tags is
   document.createElement = (name: string, options?: ElementCreationOptions) => {
     if (name !== "style") return create(name, options);
     const element = document.createElementNS("http://www.w3.org/2000/svg", "metadata") as unknown as HTMLElement;
