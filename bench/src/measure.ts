@@ -1,3 +1,5 @@
+import { percentile } from "@fieldbook/kernel/internal";
+
 /** Summary statistics over the repetitions of one measurement. */
 export interface Summary {
   readonly median: number;
@@ -27,9 +29,7 @@ export function summarize(values: readonly number[]): Summary {
   const min = sorted[0];
   const max = sorted.at(-1);
   if (min === undefined || max === undefined) throw new RangeError("A summary needs at least one value.");
-  const middle = sorted.length >> 1;
-  const median = sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
-  return { median, min, max };
+  return { median: percentile(sorted, 50)!, min, max };
 }
 
 /** A repeatable measurement. `repetition` counts from 0 and can be used as a seed. */

@@ -1,4 +1,5 @@
 // Compares the installed package with a clone, an earlier release, and MkDocs Material.
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";
@@ -44,7 +45,7 @@ function measureCpu(script: string): number {
   return times.reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0);
 }
 
-const median = (samples: readonly number[]): number => samples.toSorted((a, b) => a - b)[samples.length >> 1]!;
+const median = (samples: readonly number[]): number => percentileOfUnsorted(samples, 50)!;
 
 /** Returns the seconds until a page contains a text. */
 type WaitFor = (path: string, text: string) => Promise<number>;

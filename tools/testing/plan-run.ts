@@ -1,3 +1,4 @@
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { relative, resolve } from "node:path";
 import { parseCLI } from "vitest/node";
 import { repoPath } from "../shared/paths.mjs";
@@ -43,10 +44,8 @@ function selectFiles(files: readonly string[], paths: readonly string[]): readon
   return files.filter((file) => filters.some((filter) => file.toLowerCase().includes(filter)));
 }
 
-const quote = (arg: string): string => (/^[\w./:=@,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", `'\\''`)}'`);
-
 function formatCommand(script: string, { testsPackage, vitestArgs }: RunPlan): string {
-  return `${script} -- ${[...(testsPackage ? ["--package"] : []), ...vitestArgs].map(quote).join(" ")}`;
+  return `${script} -- ${[...(testsPackage ? ["--package"] : []), ...vitestArgs].map(quoteForShell).join(" ")}`;
 }
 
 /** Whether a plan has paths that only select the other command's tests, so that it would run nothing. */

@@ -1,9 +1,10 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { Incident, ServiceGraph } from "@fieldbook/load";
 import { get } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Clock } from "./clock.ts";
 import type { Request } from "./metrics.ts";
-import { quantile, round } from "./metrics.ts";
+import { round } from "./metrics.ts";
 
 /** Sends one attempt on its own connection, and hangs up on a timeout. */
 const attempt = (port: number, key: number, timeoutMs: number): Promise<boolean> =>
@@ -52,5 +53,8 @@ export async function sendLoad(
     due -= Math.log(1 - Math.random()) / (arrivals.rate * factor);
   }
   await clock.until(end);
-  return { requests: requests.filter(([, endedAt]) => endedAt < end), clientDelay: round(quantile(delays, 0.99)) };
+  return {
+    requests: requests.filter(([, endedAt]) => endedAt < end),
+    clientDelay: round(percentileOfUnsorted(delays, 99) ?? NaN),
+  };
 }

@@ -1,7 +1,8 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { ServiceGraph } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
 import type { Metrics } from "./metrics.ts";
-import { measureSeries, quantile } from "./metrics.ts";
+import { measureSeries } from "./metrics.ts";
 import { scenarios, specialCases } from "./scenarios.ts";
 import type { RealRun } from "./stored-runs.ts";
 
@@ -33,7 +34,7 @@ export const compare = (runs: readonly RealRun[], seeds: number): Comparison[] =
       .filter((metric) => metric in real[0]!)
       .map((metric) => {
         const read = (run: Metrics): number => run[metric] ?? Infinity;
-        const at = (fraction: number): number => quantile(simulated.map(read), fraction);
+        const at = (fraction: number): number => percentileOfUnsorted(simulated.map(read), 100 * fraction) ?? NaN;
         return { scenario, metric, real: real.map(read), low: at(0.05), median: at(0.5), high: at(0.95) };
       });
   });
@@ -52,7 +53,7 @@ export function summarize(comparisons: readonly Comparison[], metric: keyof Metr
     inRange: rows.filter(({ low, value, high }) => low <= value && value <= high).length,
     sameOutcome: rows.filter(({ value, median }) => Number.isFinite(value) === Number.isFinite(median)).length,
     measured: errors.length,
-    medianError: quantile(errors, 0.5),
-    worstError: quantile(errors, 1),
+    medianError: percentileOfUnsorted(errors, 50) ?? NaN,
+    worstError: percentileOfUnsorted(errors, 100) ?? NaN,
   };
 }

@@ -1,3 +1,4 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { ServiceGraph } from "@fieldbook/load";
 
 /** The numbers that are compared for one run. Times are in the graph's seconds. */
@@ -18,9 +19,6 @@ export type Request = readonly [start: number, end: number, isOk: boolean];
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 export const round = (value: number): number => Number(value.toFixed(3));
-
-export const quantile = (values: readonly number[], fraction: number): number =>
-  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * fraction))] ?? NaN;
 
 /** Computes the metrics from the successes and failures in each second. */
 export function measureSeries(
@@ -43,5 +41,5 @@ export function measureRequests(graph: ServiceGraph, requests: readonly Request[
   const bad = [...good];
   for (const [, end, isOk] of requests) (isOk ? good : bad)[Math.floor(end)]! += 1;
   const latencies = requests.filter(([, , isOk]) => isOk).map(([start, end]) => end - start);
-  return measureSeries(graph, good, bad, quantile(latencies, 0.99));
+  return measureSeries(graph, good, bad, percentileOfUnsorted(latencies, 99) ?? NaN);
 }

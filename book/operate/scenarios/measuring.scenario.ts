@@ -1,5 +1,6 @@
 import { keyedRandom, naturalLogarithm } from "@fieldbook/kernel";
 import type { KeyedRandom } from "@fieldbook/kernel";
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { AnyExperiment } from "@fieldbook/lab";
 import { flag, integer } from "@fieldbook/lab";
 import { withBound } from "../../modeling/with-bound.ts";
@@ -35,8 +36,7 @@ function simulateLatencies(spikeMinutes: number, seed: number): readonly (readon
 }
 
 /** The p99. */
-const p99 = (latencies: readonly number[]): number =>
-  latencies.toSorted((a, b) => a - b)[Math.ceil(latencies.length * 0.99) - 1] ?? 0;
+const p99 = (latencies: readonly number[]): number => percentileOfUnsorted(latencies, 99) ?? 0;
 
 const dashboard = smallModel({
   id: "mean-of-percentiles",

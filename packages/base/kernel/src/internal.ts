@@ -1,5 +1,6 @@
 /** Helpers that Fieldbook's packages share. They can change in any release. */
 export { microsecondsPerUnit, parseDuration } from "./duration.ts";
-export { capitalize, escapeHtml, formatPercent, pluralize } from "./text.ts";
+export { capitalize, escapeHtml, escapeRegExp, formatPercent, pluralize, quoteForShell } from "./text.ts";
+export { percentile, percentileOfUnsorted } from "./percentile.ts";
 export { resolveAliases } from "./aliases.ts";
 export type { Aliased } from "./aliases.ts";

@@ -12,3 +12,10 @@ const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", 
 
 /** Escapes text for HTML or XML content, or for a double-quoted attribute. */
 export const escapeHtml = (text: string): string => text.replaceAll(/[&<>"]/g, (char) => entities[char]!);
+
+/** Escapes text for a pattern, outside a character class. Node 20 and the oldest supported browsers lack `RegExp.escape`. */
+export const escapeRegExp = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
+
+/** Quotes text as one word for a POSIX shell. A plain word or path stays as it is, because people read these commands. */
+export const quoteForShell = (text: string): string =>
+  /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;

@@ -1,5 +1,6 @@
 import { runSystem } from "@fieldbook/engine";
 import type { System, SystemRun } from "@fieldbook/engine";
+import { percentile } from "@fieldbook/kernel/internal";
 import { controlOf, huntMutant, shrinkHunted } from "@fieldbook/lab";
 import { isFile, loadWatched, refuseWhatOutlivesRuns } from "@fieldbook/lab/node";
 import { systems } from "@fieldbook/systems";
@@ -125,7 +126,7 @@ function formatTable(rows: readonly Row[]): string {
       ]
     : [];
   const events = caught.map((row) => row.events!).toSorted((a, b) => a - b);
-  const median = events[Math.floor((events.length - 1) / 2)];
+  const median = percentile(events, 50);
   const summary =
     `${caught.length} of ${rows.length} found` +
     (median === undefined ? "" : `; median counterexample: ${median} events`);

@@ -1,3 +1,4 @@
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import type { Nodes } from "mdast";
 import { visit } from "unist-util-visit";
 import type { Book } from "../assemble/assemble-book.ts";
@@ -40,7 +41,7 @@ function collectDefinedTerms(nodes: readonly Nodes[]): ReadonlySet<string> {
 }
 
 const buildWordPattern = (term: string): RegExp =>
-  new RegExp(`(?<![\\p{L}-])${term.replaceAll(/[.*+?^${}()|[\]\\]/g, "\\$&")}s?(?![\\p{L}-])`, "iu");
+  new RegExp(`(?<![\\p{L}-])${escapeRegExp(term)}s?(?![\\p{L}-])`, "iu");
 
 /** Finds terms whose first use in the book doesn't link to the glossary, in reading order. */
 export function undefinedTerms({ parts, glossary }: Pick<Book, "parts" | "glossary">): readonly UndefinedTerm[] {

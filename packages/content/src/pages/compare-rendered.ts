@@ -1,6 +1,5 @@
 /** Compares a page's source with its HTML, and warns about text that was dropped and markup that was left over. */
-import escapeRegExp from "escape-string-regexp";
-import { pluralize } from "@fieldbook/kernel/internal";
+import { escapeRegExp, pluralize } from "@fieldbook/kernel/internal";
 import type { Nodes as HtmlNodes } from "hast";
 import type { Root } from "mdast";
 import remarkRehype from "remark-rehype";

@@ -1,5 +1,5 @@
 /** The settings that keep files out of an MkDocs or Jekyll site, and how each one matches a path. */
-import escapeRegExp from "escape-string-regexp";
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import ignore from "ignore";
 import { posix } from "node:path";
 import { ContentError } from "../content-error.ts";

@@ -1,5 +1,5 @@
 /** Finds the marks that can start hidden text, and where that text ends. */
-import escapeRegExp from "escape-string-regexp";
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import type { Span } from "../anchors/sentences.ts";
 import { findAttributeTarget, isHidingList } from "./attribute-lists.ts";
 import { commentSyntaxes, definitionComment, mermaidComment, percentComment } from "./comment-syntax.ts";

@@ -1,4 +1,5 @@
 /** Lays out an edition's page that can be played as an incident, so that a player sees the command before any spoiler. */
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { Element, ElementContent } from "hast";
 import type { Block, Chapter } from "../chapter.ts";
 import { containsFault } from "../extract/incident-file.ts";
@@ -42,7 +43,7 @@ function groupBlocks(blocks: readonly Block[]): readonly Group[] {
 }
 
 function renderCommand(file: string): Element {
-  const path = /^[\w./-]+$/u.test(file) ? file : `'${file.replaceAll("'", `'\\''`)}'`;
+  const path = quoteForShell(file);
   return element("div", { className: ["incident-command"], dataSearchIgnore: "" }, [
     element("p", {}, [
       text("To "),

@@ -1,4 +1,5 @@
 /** Finds the names in a query that splitting into words, stemming, or dropping stop words would lose. */
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import { stemmer } from "stemmer";
 import { foldText, toTerms } from "./terms.ts";
 
@@ -18,7 +19,7 @@ const namePattern = /(?:(?<![^\s"`(])(?:--|[.@$#]))?\w+(?:(?:[-./&@]|::?)\w+)*(?
 const isPlainWord = (name: string): boolean => /^(?:[a-z\d]+|[a-z]+-[a-z]+|[a-z]{3,}\/[a-z]{2,}|e\.g|i\.e)$/.test(name);
 
 function toPattern(name: string, flags: string): RegExp {
-  const source = name.replaceAll(/[.+$]/g, "\\$&").replaceAll(/[-_]/g, "[-_]");
+  const source = escapeRegExp(name).replaceAll(/[-_]/g, "[-_]");
   return new RegExp(`(?<![A-Za-z\\d])${source}s?(?![A-Za-z\\d])`, flags);
 }
 

@@ -1,4 +1,5 @@
 /** Compares a query's word order with a section's. This reads the text, so use it on sections that have the words. */
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import type { SearchEntry } from "./sections.ts";
 import { normalizeWord, splitWords, unspacedLetter } from "./terms.ts";
 
@@ -32,10 +33,7 @@ export function hasQuote(entry: SearchEntry, quote: string): boolean {
  * does, so "Fastly is down" isn't in "Check where Fastly is. Down the page…"
  */
 export function createPhraseTest(query: string): (entry: SearchEntry) => boolean {
-  const source = query
-    .trim()
-    .replace(/s?[.?!]*$/i, "")
-    .replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&")
+  const source = escapeRegExp(query.trim().replace(/s?[.?!]*$/i, ""))
     .replaceAll(/[\s-]+/g, "[ -]+")
     .replaceAll(/['’]/g, "['’]");
   const pattern = new RegExp(String.raw`(?<!\w)${source}s?(?!\w)`, "i");

@@ -1,6 +1,6 @@
 // app can't be rebooted, because the client and the grade run there. This restarts its enabled services instead.
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { setTimeout as sleep } from "node:timers/promises";
-import { quote } from "../sandbox/quote.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 
 /** The time that a service gets for its first run, such as applying a config. */
@@ -16,7 +16,7 @@ export async function listAppServices(sandbox: Sandbox): Promise<readonly string
 
 /** Runs a script for each unit in turn. Like a real service, any of them is allowed to fail. */
 async function forEach(sandbox: Sandbox, units: readonly string[], script: string): Promise<void> {
-  const loop = `for unit in ${units.map(quote).join(" ")}; do\n${script}\ndone`;
+  const loop = `for unit in ${units.map(quoteForShell).join(" ")}; do\n${script}\ndone`;
   await sandbox.run(loop, (units.length + 1) * unitSeconds);
 }
 
@@ -43,7 +43,7 @@ export async function startServices(sandbox: Sandbox, units: readonly string[]):
  * the service checks fail.
  */
 export async function isDeniedByPooler(sandbox: Sandbox, command: "SHOW VERSION" | "RECONNECT"): Promise<boolean> {
-  const psql = `LC_ALL=C psql -Xw -h app -p 6432 -U postgres pgbouncer -c ${quote(command)}`;
+  const psql = `LC_ALL=C psql -Xw -h app -p 6432 -U postgres pgbouncer -c ${quoteForShell(command)}`;
   const { ok, output } = await sandbox.run(psql, unitSeconds);
   return !ok && !output.includes("Connection refused");
 }

@@ -1,9 +1,10 @@
 // Runs a file's blocks. Their text only goes through pipes, so the player can't find it in a file or a process list.
 import type { IncidentScript, ScriptKind } from "@fieldbook/content/incident-file";
 import { FileError } from "@fieldbook/kernel";
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { toPrintable } from "@fieldbook/kernel/printable";
 import { readFileSync } from "node:fs";
-import { quote, writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { postgresPaths } from "../postgres-stack/shop.ts";
 import { addProbes } from "./watch-check.ts";
@@ -64,7 +65,7 @@ const padCode = ({ code, line }: Block): string => "\n".repeat(line) + code;
 /** Bash counts an `eval`'s lines from its own, so a new shell reads both of these as its first line. */
 function buildFaultScript(block: Block): string {
   const prelude = `${block.settings}\n${readScript("run-fault")}`;
-  return `printf 'eval %q; eval %q < /dev/null\\n' ${quote(prelude)} ${quote(padCode(block))} | bash --norc`;
+  return `printf 'eval %q; eval %q < /dev/null\\n' ${quoteForShell(prelude)} ${quoteForShell(padCode(block))} | bash --norc`;
 }
 
 /** Builds the script for a setup or a check. It gets a new directory for its psql, which every host can see. */
@@ -78,7 +79,7 @@ async function prepareTracedScript(sandbox: Runner, block: Block): Promise<strin
     pwd`);
   return `${block.settings}
     ${block.kind === "check" ? "_probe=_report_ignored" : ""}
-    BLOCK_BIN=${quote(binDir)} _code=${quote(padCode(block))}
+    BLOCK_BIN=${quoteForShell(binDir)} _code=${quoteForShell(padCode(block))}
     ${readScript("run-script")}
     . ${scriptPath} 118< <(printf %s "$_code")`;
 }

@@ -1,6 +1,6 @@
 import type { Check, Choices, Incident } from "../incident.ts";
 import { fireTimer } from "../sandbox/hosts.ts";
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import { checkNothingLost, checkService, readOrders } from "../postgres-stack/checks.ts";
 import {
   checkMonthEnd,

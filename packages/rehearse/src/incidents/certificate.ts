@@ -5,7 +5,7 @@ import { Client } from "../client.ts";
 import { whenPrinted } from "../incident.ts";
 import type { Check, Choices, Incident } from "../incident.ts";
 import { rebootHost } from "../sandbox/hosts.ts";
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { teaching } from "../teaching/certificate.ts";
 

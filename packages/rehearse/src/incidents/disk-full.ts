@@ -1,7 +1,7 @@
 import { whenPrinted } from "../incident.ts";
 import type { Check, Choices, Incident } from "../incident.ts";
 import { addJob, fireTimer } from "../sandbox/hosts.ts";
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import {
   checkDurable,
   checkNothingLost,

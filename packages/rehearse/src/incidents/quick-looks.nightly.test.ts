@@ -1,12 +1,12 @@
 // A runbook's plain command is in a sentence, so its rehearsal never runs it.
 import { bookDir } from "@fieldbook/book/dir";
 import { getAnswerFile } from "@fieldbook/content/answer-file";
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Rehearsal } from "../rehearsal.ts";
 import { listMissingPackages } from "../sandbox/programs.ts";
-import { quote } from "../sandbox/quote.ts";
 import { findSeed } from "../testing/control.ts";
 import { incidents } from "./index.ts";
 
@@ -15,7 +15,7 @@ const cases = [
   {
     name: "blocked-table",
     complication: "waiting",
-    adapt: (query: string) => `psql -Atc ${quote(query)}`,
+    adapt: (query: string) => `psql -Atc ${quoteForShell(query)}`,
     shows: /\{\d+\}\|active\|ALTER TABLE/u,
   },
   {

@@ -1,3 +1,4 @@
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { waitFor } from "@fieldbook/processes";
 import { createHash } from "node:crypto";
 import { checkService } from "../check-service.ts";
@@ -5,7 +6,7 @@ import { Client } from "../client.ts";
 import { whenPrinted } from "../incident.ts";
 import type { Check, Incident } from "../incident.ts";
 import { addJob, fireTimer, onHost, rebootHost } from "../sandbox/hosts.ts";
-import { quote, writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { teaching } from "../teaching/redis-full.ts";
 
@@ -20,7 +21,7 @@ interface Store {
 
 const ramMegabytes = 64;
 const redis = "redis-cli -h cache -e";
-const runLua = (script: string): string => `${redis} EVAL ${quote(script)} 0`;
+const runLua = (script: string): string => `${redis} EVAL ${quoteForShell(script)} 0`;
 
 const config = `bind 127.0.0.1 cache\nprotected-mode no\ndir /var/lib/redis\nsave ""\nappendonly yes\nappendfsync always
 maxmemory 16mb\nmaxmemory-policy noeviction\nclient-output-buffer-limit pubsub 0 0 0

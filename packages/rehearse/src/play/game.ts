@@ -9,7 +9,7 @@ import type { AnyIncident, IncidentEvent } from "../incident.ts";
 import { getComplication, Rehearsal, settingsFile } from "../rehearsal.ts";
 import type { RehearsalOptions } from "../rehearsal.ts";
 import { readWorkedSolution, solutionFile } from "../runbook/read-runbook.ts";
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import type { CommandResult } from "../sandbox/shell.ts";
 import { formatBriefing } from "../screens/briefing.ts";

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createInterface } from "node:readline";
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { readScript } from "./read-script.ts";

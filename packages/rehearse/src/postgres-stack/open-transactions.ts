@@ -1,6 +1,6 @@
 // Sessions that stay open on db1, including a bystander whose work has to survive the incident.
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { Check, IncidentEvent } from "../incident.ts";
-import { quote } from "../sandbox/quote.ts";
 import { formatShopSettings } from "./shop.ts";
 import type { Shop } from "./shop.ts";
 
@@ -12,7 +12,7 @@ const selectSession = (name: string): string =>
 /** Runs SQL in a transaction, and leaves the session idle. `name` is its `application_name`. */
 export async function openTransaction(shop: Shop, name: string, role: string, sql: string): Promise<void> {
   await shop.must(`mkfifo /run/${name}.fifo
-    PGAPPNAME=${name} psql -Xqh db1 -U ${role} -c ${quote(`BEGIN; ${sql}`)} -f - <> /run/${name}.fifo &> /run/${name}.log &`);
+    PGAPPNAME=${name} psql -Xqh db1 -U ${role} -c ${quoteForShell(`BEGIN; ${sql}`)} -f - <> /run/${name}.fifo &> /run/${name}.log &`);
   await shop.waitForRow("db1", `SELECT 1 FROM (${selectSession(name)} AND state = 'idle in transaction') session`);
 }
 

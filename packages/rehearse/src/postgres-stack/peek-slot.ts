@@ -1,4 +1,4 @@
-import { quote } from "../sandbox/quote.ts";
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { Shop } from "./shop.ts";
 
 /** The errors that mean a slot is missing, has lost its WAL, or was created with the wrong type, plugin, or database. */
@@ -20,6 +20,6 @@ export async function peekSlot({ sandbox }: Shop, primary: string, columns: stri
   const peek = `SELECT ${columns}
     FROM pg_logical_slot_peek_binary_changes('debezium', NULL, NULL, 'proto_version', '1', 'publication_names', 'outbox'),
       encode(data, 'escape') event WHERE get_byte(data, 0) = ascii('I')`;
-  const { ok, output } = await sandbox.run(`psql -XAth ${primary} -U postgres shop -c ${quote(peek)}`);
+  const { ok, output } = await sandbox.run(`psql -XAth ${primary} -U postgres shop -c ${quoteForShell(peek)}`);
   return ok ? { rows: output.split("\n").filter((row) => row !== "") } : { unusable: unusableSlot.exec(output)?.[1] };
 }

@@ -1,9 +1,9 @@
 // The system that the PostgreSQL incidents break: a primary, its standbys, a pooler, and a client that places orders.
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { waitFor, WaitTimeoutError } from "@fieldbook/processes";
 import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { Client } from "../client.ts";
-import { quote } from "../sandbox/quote.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { Baseline } from "./rules/baseline.ts";
@@ -46,7 +46,7 @@ const placeOrder = `exec psql -XAtq -v VERBOSITY=verbose -h app -p 6432 -U app s
 const formatQuery = (host: string, sql: string): string =>
   // A standby rejects serializable queries, and PgBouncer rejects startup options.
   `${host === pooler ? "PGPORT=6432" : `PGOPTIONS='-c default_transaction_isolation=read\\ committed'`} PGCONNECT_TIMEOUT=10 \\
-    psql -XAtq -v ON_ERROR_STOP=1 -U postgres -d shop -h ${host} <<< ${quote(sql)}`;
+    psql -XAtq -v ON_ERROR_STOP=1 -U postgres -d shop -h ${host} <<< ${quoteForShell(sql)}`;
 
 const splitRows = (output: string): readonly string[] => (output === "" ? [] : output.split("\n"));
 
@@ -79,7 +79,7 @@ export class Shop {
   /** Starts the shop with 1,000 orders from customers 0 to 49. New orders are from customers 0 to 4. */
   static async open(sandbox: Sandbox, options: ShopOptions): Promise<Shop> {
     await sandbox.must(`${formatShopSettings(options)}
-      HOSTS='${options.hosts.join(" ")}' DESCRIBE_ORDER=${quote(describeOrder)}
+      HOSTS='${options.hosts.join(" ")}' DESCRIBE_ORDER=${quoteForShell(describeOrder)}
       ${readFileSync(new URL("shop.sh", import.meta.url), "utf8")}`);
     const shop = new Shop(sandbox, options, await Client.start(sandbox, placeOrder));
     shop.#earlierOrders = await shop.sql("db1", `SELECT ${describeOrder} FROM orders o WHERE ref LIKE 'old%'`);

@@ -1,5 +1,5 @@
 // The updates, deletes, and long reads of a healthy database, which a runbook mustn't mistake for the incident.
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import type { Shop } from "./shop.ts";
 
 const schema = `ALTER TABLE orders ADD status text NOT NULL DEFAULT 'placed', ADD updated_at timestamptz DEFAULT now();

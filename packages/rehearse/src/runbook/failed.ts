@@ -1,8 +1,8 @@
 // Notices when `set -e` would have stopped a step.
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { readFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 import type { Rehearsal } from "../rehearsal.ts";
-import { quoteIfNeeded } from "../sandbox/quote.ts";
 import type { CommandResult } from "../sandbox/shell.ts";
 import { truncate } from "../timeline/format-timeline.ts";
 import type { Step } from "./read-runbook.ts";
@@ -40,7 +40,7 @@ function explainFailure({ code, line }: Step, { failures = [], output }: Command
 export async function runWatched(operator: Operator, step: Step): Promise<WatchedResult> {
   const { code, title, line } = step;
   const parsed = await operator.type(
-    `_step_line=${line}; "$BASH" -O extglob -n <<< ${quoteIfNeeded(code)} 2>&1 || true`,
+    `_step_line=${line}; "$BASH" -O extglob -n <<< ${quoteForShell(code)} 2>&1 || true`,
   );
   const result = await operator.typeAndRecord(code, title === "" ? `Line ${line}` : title);
   const isWatched =

@@ -1,6 +1,6 @@
 // Decides whether a block's lines without a `$ ` prompt run, or are skipped as sample output.
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { Rehearsal } from "../rehearsal.ts";
-import { quote } from "../sandbox/quote.ts";
 import type { Step } from "./read-runbook.ts";
 
 type Operator = Pick<Rehearsal, "type">;
@@ -24,7 +24,8 @@ async function findCommand(operator: Operator, lines: readonly string[]): Promis
   // Bash prints a line such as "is:0:file" for a program, or only "is:0:" for a name that it doesn't know. A
   // variable can hold several words, and only the first is the command.
   const lookups = candidates.map(
-    ({ name, isVariable, label }) => `echo "${label}$(set -- ${isVariable ? name : quote(name)}; type -t -- "\${1-}")"`,
+    ({ name, isVariable, label }) =>
+      `echo "${label}$(set -- ${isVariable ? name : quoteForShell(name)}; type -t -- "\${1-}")"`,
   );
   const { output } = await operator.type(lookups.join("\n"));
   const found = candidates.find(({ command, isVariable, label }) => {

@@ -1,8 +1,9 @@
 // Commands that incidents run on app to set up and break the other hosts.
-import { quote, writeFile } from "./quote.ts";
+import { quoteForShell } from "@fieldbook/kernel/internal";
+import { writeFile } from "./write-file.ts";
 
 /** Returns a command that runs a script on a host, with `set -e`. */
-export const onHost = (host: string, script: string): string => `ssh -n ${host} ${quote(`set -e\n${script}`)}`;
+export const onHost = (host: string, script: string): string => `ssh -n ${host} ${quoteForShell(`set -e\n${script}`)}`;
 
 /**
  * Returns a command that crashes a host and keeps it from starting. The provider still lists it as running, until
@@ -25,8 +26,8 @@ export const rebootHosts = (hosts: readonly string[]): string =>
 /** Returns a command that installs a job and starts its timer. The job only runs when an incident or a person starts it. */
 export const addJob = (name: string, description: string, script: string): string =>
   `${writeFile(`/etc/${name}.sh`, `${script}\n`)}
-  printf '%s\\n' ${quote(`Description=${description}`)} > /etc/systemd/system/${name}.timer
-  printf '%s\\n' ${quote(`Description=${description}`)} Type=oneshot 'ExecStart=bash /etc/${name}.sh' > /etc/systemd/system/${name}.service
+  printf '%s\\n' ${quoteForShell(`Description=${description}`)} > /etc/systemd/system/${name}.timer
+  printf '%s\\n' ${quoteForShell(`Description=${description}`)} Type=oneshot 'ExecStart=bash /etc/${name}.sh' > /etc/systemd/system/${name}.service
   systemctl enable --now ${name}.timer`;
 
 /** Returns a command that runs a job if its timer is active, or would be after a reboot. The job is allowed to fail. */

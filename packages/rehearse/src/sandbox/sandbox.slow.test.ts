@@ -1,3 +1,4 @@
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -17,7 +18,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { addJob, fireTimer, loseHost, onHost, rebootHost, returnHost } from "./hosts.ts";
 import { listMissingPackages } from "./programs.ts";
-import { quote, writeFile } from "./quote.ts";
+import { writeFile } from "./write-file.ts";
 import { Sandbox } from "./sandbox.ts";
 import { Shell } from "./shell.ts";
 
@@ -62,7 +63,7 @@ describe.skipIf(!canRun)("isolation (needs Linux, iproute2, and procps)", () => 
 
     const sandbox = await startSandbox();
     const damage = `rm -r ${home}/pg_wal; echo changed > ${home}/.pgpass; pkill -fx 'sleep 31415'; echo done`;
-    const { output } = await sandbox.run(`ssh -n ${host} ${quote(`${reach}\n${damage}`)}`);
+    const { output } = await sandbox.run(`ssh -n ${host} ${quoteForShell(`${reach}\n${damage}`)}`);
     expect(output).toMatch(/done$/u);
     expect(output.match(findings)).toBeNull();
     expect(readFileSync(join(home, ".pgpass"), "utf8")).toBe("decoy-secret\n");
@@ -206,7 +207,7 @@ describe.skipIf(!canRun)("the stand-ins (needs Linux, iproute2, and procps)", ()
   });
 
   it("show a warning on a terminal too", async () => {
-    const command = quote('echo "[$(ssh -A one hostname 2>&1)]"');
+    const command = quoteForShell('echo "[$(ssh -A one hostname 2>&1)]"');
     expect(await sandbox.must(`script -qc ${command} /tmp/typescript 119>&-`)).toMatch(/ignores -A\s+\[one\]$/u);
   });
 

@@ -1,7 +1,7 @@
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { spawnSync } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { quote } from "./quote.ts";
 
 export interface CommandResult {
   /** Whether the last command exited with 0. */
@@ -109,7 +109,7 @@ export class Shell {
       // The marker is on its own line, because an error such as an unset ${NAME:?} discards the rest of a line.
       // Descriptor 119 is for the stand-ins' warnings, which a command's own redirections must not capture.
       this.#process.stdin!.write(
-        `eval ${quote(commands)} < /dev/null 119>&19 19>&-\nprintf '\\n%s %d\\n' ${this.#marker} $? >&19\n`,
+        `eval ${quoteForShell(commands)} < /dev/null 119>&19 19>&-\nprintf '\\n%s %d\\n' ${this.#marker} $? >&19\n`,
       );
       this.#onChange();
     });

@@ -2,7 +2,7 @@
 import type { TextBlock } from "@fieldbook/content/incident-file";
 import { formatElapsed } from "@fieldbook/content/runbook-steps";
 import type { Timeline } from "@fieldbook/content/runbook-steps";
-import { pluralize } from "@fieldbook/kernel/internal";
+import { pluralize, quoteForShell } from "@fieldbook/kernel/internal";
 import { combineVerdicts } from "../grade.ts";
 import type { GradedCheck, Verdict } from "../grade.ts";
 import type { AnyIncident, IncidentEvent } from "../incident.ts";
@@ -11,7 +11,6 @@ import { getComplication, getVariation } from "../rehearsal.ts";
 import { formatDocsCommand } from "../runbook/read-runbook.ts";
 import { combineRuns } from "../runbook/run-runbook.ts";
 import type { RunbookRun } from "../runbook/run-runbook.ts";
-import { quoteIfNeeded } from "../sandbox/quote.ts";
 import { describeCause } from "./cause.ts";
 import { formatPass, listChangesToReview } from "./changes.ts";
 import { explainFailures } from "./failures.ts";
@@ -114,7 +113,7 @@ const findVerdict = ({ outcome, verdict, checks }: Attempt): Verdict =>
 function formatReplayCommand({ incident, seed, hasTraffic }: Attempt): string {
   // A path that starts with a dash would be read as a flag.
   const path = incident.file?.path.replace(/^-/u, "./-");
-  const target = path === undefined ? `${incident.name} --seed ${seed}` : quoteIfNeeded(path);
+  const target = path === undefined ? `${incident.name} --seed ${seed}` : quoteForShell(path);
   return `${getUserShell().command} ${target}${hasTraffic === true ? " --traffic" : ""}`;
 }
 

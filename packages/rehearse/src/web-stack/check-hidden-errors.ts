@@ -1,6 +1,6 @@
 // Catches a fix that serves every customer, but only by hiding an error.
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { Check } from "../incident.ts";
-import { quote } from "../sandbox/quote.ts";
 import { expectNone } from "../postgres-stack/expect-none.ts";
 import { runQuery } from "../postgres-stack/shop.ts";
 import { normalDay } from "./numbers.ts";
@@ -51,7 +51,7 @@ const targets = [
 async function listMadeUpPrices({ sandbox }: Store): Promise<readonly string[] | undefined> {
   for (const { host, port, checkRunning } of targets) {
     for (const order of invalidOrders) {
-      const body = quote(JSON.stringify({ ...order, ref: `${order.ref}-${host}` }));
+      const body = quoteForShell(JSON.stringify({ ...order, ref: `${order.ref}-${host}` }));
       // These statuses don't show that the app priced the order, so it's sent again.
       const { ok } = await sandbox.run(
         `while curl -s --connect-timeout 2 -o /run/test-order -w '%{http_code}' -d ${body} http://${host}:${port}/checkout |

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { indexProblemsByName } from "../grade.fixture.ts";
 import { checkout } from "../incidents/checkout.ts";
 import { listMissingPackages } from "../sandbox/programs.ts";
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import { Sandbox } from "../sandbox/sandbox.ts";
 import { checkDamage } from "./check-damage.ts";
 import { readProgram } from "./files.ts";

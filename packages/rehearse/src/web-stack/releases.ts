@@ -1,5 +1,5 @@
 // The app's releases. shop.py is v41, and the others are edits to it.
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import { readProgram } from "./files.ts";
 
 export type Edit = readonly [from: string, to: string];

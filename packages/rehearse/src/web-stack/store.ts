@@ -1,6 +1,6 @@
 // The system that the checkout incident breaks: nginx, app servers, PostgreSQL, a payment provider, and customers.
 import assert from "node:assert";
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import type { Layout, Sandbox } from "../sandbox/sandbox.ts";
 import { Baseline } from "../postgres-stack/rules/baseline.ts";
 import type { TableUse } from "../postgres-stack/rules/table-use.ts";

@@ -1,4 +1,5 @@
 // Judges a stretch of traffic by its customers' first attempts, because retries would hide a server that still fails.
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { Check } from "../incident.ts";
 import { hasFailed } from "../timeline/requests.ts";
 import { normalDay } from "./numbers.ts";
@@ -72,8 +73,8 @@ const isBug = ({ error, startedAt, endedAt }: Attempt): boolean =>
   error?.startsWith("HTTP 500") === true && endedAt - startedAt < normalDay.paymentSeconds;
 
 function findMedianWait(attempts: readonly Attempt[]): number {
-  const waits = attempts.map(({ startedAt, endedAt }) => endedAt - startedAt).toSorted((a, b) => a - b);
-  return waits[Math.floor(waits.length / 2)]!;
+  const waits = attempts.map(({ startedAt, endedAt }) => endedAt - startedAt);
+  return percentileOfUnsorted(waits, 50)!;
 }
 
 /** A queue can hide a lack of capacity for longer than a trial lasts, but the wait keeps growing. */

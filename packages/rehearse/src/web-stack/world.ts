@@ -2,7 +2,7 @@ import { waitFor, WaitTimeoutError } from "@fieldbook/processes";
 import type { ChildProcess } from "node:child_process";
 import { EventEmitter } from "node:events";
 import { createInterface } from "node:readline";
-import { writeFile } from "../sandbox/quote.ts";
+import { writeFile } from "../sandbox/write-file.ts";
 import { RehearsalError } from "../sandbox/sandbox.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { readClock } from "../timeline/requests.ts";

@@ -1,3 +1,5 @@
+import { escapeRegExp } from "@fieldbook/kernel/internal";
+
 /**
  * What a failed delivery means for retries:
  *
@@ -51,7 +53,7 @@ export const withoutReply = (problem: string): string => problem.split(replyLabe
 function maskReply(reply: string, secrets: readonly string[]): string {
   let masked = reply.replaceAll(/(?:"[^"]*"|[^\s<>()[\]]+)(?:@|%40)[^\s<>()[\]]+/g, "***");
   for (const secret of secrets.filter((text) => text !== "")) {
-    masked = masked.replaceAll(new RegExp(`(?<![a-z\\d])${RegExp.escape(secret)}(?![a-z\\d])`, "gi"), "***");
+    masked = masked.replaceAll(new RegExp(`(?<![a-z\\d])${escapeRegExp(secret)}(?![a-z\\d])`, "gi"), "***");
   }
   return masked
     .replaceAll(/[\w+=-]{40,}/g, "***")

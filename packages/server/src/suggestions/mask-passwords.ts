@@ -1,6 +1,5 @@
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import { unescape } from "node:querystring";
-
-const escapeRegExp = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`);
 
 /** Returns a URL's password, or the token that it has in place of an HTTP user. It needn't be a valid URL. */
 function readSecret(url: string): string {

@@ -60,7 +60,3 @@ export const countFailed = (requests: readonly RequestRecord[]): number => reque
 /** Returns the time from the end of each attempt to the start of the next. */
 export const computeBackoffs = (calls: readonly CallRecord[]): number[] =>
   calls.slice(1).map((call, index) => Math.max(0, call.start - (calls[index]!.end ?? call.start)));
-
-/** Returns the value at a fraction of the way through the sorted values, or 0 if there are none. */
-export const quantile = (values: readonly number[], fraction: number): number =>
-  values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * fraction))] ?? 0;

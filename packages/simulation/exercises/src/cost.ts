@@ -1,4 +1,5 @@
 import type { System } from "@fieldbook/engine";
+import { percentile } from "@fieldbook/kernel/internal";
 import type { Comparison } from "./verdict.ts";
 
 /** A protocol's cost to its operator and clients. Times are in ms. */
@@ -33,12 +34,10 @@ function measureCost(system: System, faults: keyof typeof runCounts): Cost {
     }
   }
   latencies.sort((a, b) => a - b);
-  const percentile = (fraction: number): number =>
-    (latencies[Math.floor(fraction * (latencies.length - 1))] ?? 0) / 1_000;
   return {
     messages: messages / Math.max(1, latencies.length),
-    p50: percentile(0.5),
-    p99: percentile(0.99),
+    p50: (percentile(latencies, 50) ?? 0) / 1_000,
+    p99: (percentile(latencies, 99) ?? 0) / 1_000,
     noResponse: noResponse / Math.max(1, latencies.length + noResponse),
   };
 }

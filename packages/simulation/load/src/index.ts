@@ -24,7 +24,7 @@ export type { RetryBudgetOptions } from "./retry-budget.ts";
 export { noRetries } from "./retry-policy.ts";
 export type { RetryDelay, RetryPolicy } from "./retry-policy.ts";
 export type { ClientModel, ServiceModel, ServiceOrder, StationModel } from "./service-model.ts";
-export { percentile } from "./service-run.ts";
+export { percentile } from "@fieldbook/kernel/internal";
 export type { ServiceRun, ServiceSeries, ServiceTotals } from "./service-run.ts";
 export { simulateService } from "./simulate-service.ts";
 export { problemsOfAction } from "./graph/check/check-action.ts";

@@ -49,13 +49,3 @@ export interface ServiceRun {
   /** The number of events handled. */
   readonly events: number;
 }
-
-/**
- * Returns the nearest-rank percentile, or `undefined` if there are no values.
- *
- * @param ascending The values, sorted ascending.
- * @param percent Above 0 and up to 100.
- */
-export function percentile(ascending: Float64Array, percent: number): number | undefined {
-  return ascending[Math.max(0, Math.ceil((percent / 100) * ascending.length) - 1)];
-}

@@ -1,3 +1,5 @@
+import { escapeRegExp } from "@fieldbook/kernel/internal";
+
 /** The book uses curly apostrophes, but people type straight ones. */
 export const normalizeApostrophes = (text: string): string => text.replaceAll(/[‘’ʼ]/g, "'");
 
@@ -7,8 +9,6 @@ const normalize = (text: string): string =>
     .replaceAll(/\s+/g, " ")
     .trim()
     .toLowerCase();
-
-const escapeRegExp = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`);
 
 /** Whether `term` appears as a whole word or phrase. */
 export const containsWord = (text: string, term: string): boolean =>

@@ -1,7 +1,7 @@
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import { fileURLToPath } from "node:url";
 import type { Environment } from "../../command-line.ts";
 import { readTextFile } from "../../files.ts";
-import { quoteForShell } from "../../shell-quote.ts";
 import type { Terminal } from "../../terminal.ts";
 import { findSource } from "./find-source.ts";
 import { describeStaleness, loadDocs } from "./load-docs.ts";

@@ -1,8 +1,8 @@
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { Command } from "commander";
 import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { writeFile } from "../../files.ts";
-import { quoteForShell } from "../../shell-quote.ts";
 import type { Terminal } from "../../terminal.ts";
 import { UserError } from "../../terminal.ts";
 import { findPackageSource, parsePackageOption } from "./package-source.ts";

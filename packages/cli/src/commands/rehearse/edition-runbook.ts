@@ -1,7 +1,7 @@
 /** Chooses the steps for `--runbook` without a file. A verdict on the stock steps mustn't be taken for an edition's. */
 import type { AnswerPage, Block, EditionBook } from "@fieldbook/content";
 import { parseRunbookSteps } from "@fieldbook/content/runbook-steps";
-import { quote } from "@fieldbook/rehearse";
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { Incident } from "@fieldbook/rehearse";
 import { dirname, join, relative } from "node:path";
 import type { Environment } from "../../command-line.ts";
@@ -40,7 +40,7 @@ const hasLostOverride = ({ body }: AnswerPage): boolean =>
 
 /** Returns a command that tests the page as an edition's readers see it, wherever its text comes from. */
 const formatPipedCommand = (incident: IncidentRunbook, source: string): string =>
-  `fieldbook docs --from ${quote(source)} ${quote(incident.runbook)} | ${formatRehearse(incident)} --runbook /dev/stdin`;
+  `fieldbook docs --from ${quoteForShell(source)} ${quoteForShell(incident.runbook)} | ${formatRehearse(incident)} --runbook /dev/stdin`;
 
 /** Returns the path of the file in `answers/` that holds a whole page, if there is one. */
 function findAnswerFile({ body }: AnswerPage, { edition }: EditionBook): string | undefined {

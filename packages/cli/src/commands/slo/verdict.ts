@@ -1,3 +1,4 @@
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { CheckResult, ToolVerdict } from "@fieldbook/kernel/verdict";
 import { decideVerdict } from "@fieldbook/kernel/verdict";
 import type { Replay, RuleReplay } from "@fieldbook/assess";
@@ -34,9 +35,6 @@ function listChecks(replays: readonly Replay[], rules: RuleReplay | undefined, s
     ...(rules?.unknown ?? []).map(({ name }): Check => ({ kind: "incident", name, result: "unknown" })),
   ];
 }
-
-const quoteForShell = (name: string): string =>
-  /^[\w:.@/-]+$/.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;
 
 function summarize(verdict: ToolVerdict, checks: readonly Check[]): string {
   const listNames = (result: CheckResult, kind?: Check["kind"]): readonly string[] => [

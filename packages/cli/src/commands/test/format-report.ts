@@ -1,5 +1,6 @@
 import { countOperations } from "@fieldbook/host";
 import type { Report } from "@fieldbook/host";
+import { percentile } from "@fieldbook/kernel/internal";
 
 const headlines = { passed: "✓ Passed", failed: "✗ Failed", unknown: "? Unknown" } as const;
 
@@ -7,14 +8,15 @@ const headlines = { passed: "✓ Passed", failed: "✗ Failed", unknown: "? Unkn
 const jsonVerdicts = { passed: "right", failed: "wrong", unknown: "unknown" } as const;
 
 /**
- * Returns a quantile in milliseconds, rounded to one decimal.
+ * Returns a percentile in milliseconds, rounded to one decimal.
  *
  * @param times Sorted, in microseconds.
  */
-const quantile = (times: readonly number[], q: number): number =>
-  Math.round((times[Math.floor(q * (times.length - 1))] ?? 0) / 100) / 10;
+const toPercentileMs = (times: readonly number[], percent: number): number =>
+  Math.round((percentile(times, percent) ?? 0) / 100) / 10;
 
-const formatMs = (times: readonly number[], q: number): string => `${quantile(times, q).toFixed(1)} ms`;
+const formatMs = (times: readonly number[], percent: number): string =>
+  `${toPercentileMs(times, percent).toFixed(1)} ms`;
 
 const formatCounterexample = ({ counterexample }: Report): readonly string[] =>
   counterexample === undefined ? [] : [...counterexample.timeline, counterexample.notes.join(" ")].filter(Boolean);
@@ -47,12 +49,12 @@ function formatStatistics({ run: { result, betweenNodes }, stableLatencies }: Re
       .filter(({ f, outcome }) => f === name && outcome === "ok")
       .map(({ calledAt, returnedAt }) => returnedAt - calledAt)
       .toSorted((a, b) => a - b);
-    return [name, `${ok}/${all} ok${ok === 0 ? "" : `   p50 ${formatMs(times, 0.5)}   p99 ${formatMs(times, 0.99)}`}`];
+    return [name, `${ok}/${all} ok${ok === 0 ? "" : `   p50 ${formatMs(times, 50)}   p99 ${formatMs(times, 99)}`}`];
   });
   if (stableLatencies.length > 0) {
     rows.push([
       "spread",
-      `p50 ${formatMs(stableLatencies, 0.5)}   max ${formatMs(stableLatencies, 1)} to reach every node`,
+      `p50 ${formatMs(stableLatencies, 50)}   max ${formatMs(stableLatencies, 100)} to reach every node`,
     ]);
   }
   const perRequest = (betweenNodes / Math.max(1, history.length)).toFixed(1);
@@ -70,7 +72,8 @@ export function formatJson(report: Report): string {
     clock: run.clock,
     trace: run.trace,
     operations: Object.fromEntries(countOperations(run.result?.run.history ?? [])),
-    spread: latencies.length === 0 ? undefined : { half: quantile(latencies, 0.5), all: quantile(latencies, 1) },
+    spread:
+      latencies.length === 0 ? undefined : { half: toPercentileMs(latencies, 50), all: toPercentileMs(latencies, 100) },
     story: formatCounterexample(report).map((line) => line.trim()),
     log,
     warnings,

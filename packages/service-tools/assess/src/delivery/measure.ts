@@ -1,3 +1,4 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { Timestamp } from "../input/timestamp.ts";
 import { msPerDay } from "../input/timestamp.ts";
 import type { Attribution, Rule } from "./failures.ts";
@@ -80,14 +81,14 @@ export interface Measured {
   readonly parts: readonly Metrics[];
 }
 
-const median = (values: readonly number[]): number | undefined =>
-  values.length === 0 ? undefined : values.toSorted((a, b) => a - b)[values.length >> 1];
-
 function measureFrequency(times: readonly Timestamp[], { from, until }: Period): Frequency {
   const days = (until - from) / msPerDay;
   const toWeeklyRate = (count: number): number => (count * 7) / days;
   const { low, high } = poissonInterval(times.length);
-  const medianGap = median(times.slice(1).map((at, index) => at - times[index]!));
+  const medianGap = percentileOfUnsorted(
+    times.slice(1).map((at, index) => at - times[index]!),
+    50,
+  );
   return {
     count: times.length,
     days,

@@ -1,4 +1,5 @@
 import { UserError } from "@fieldbook/kernel";
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { TimeSeries } from "@fieldbook/slo";
 import { seriesText } from "@fieldbook/slo";
 import type { RawSeries } from "./series-builder.ts";
@@ -44,7 +45,7 @@ export function requireKind(declared: NumberKind | undefined, series: readonly R
 /** Returns the median interval between samples, in ms. */
 export function computeTypicalStep({ times }: TimeSeries): number {
   const gaps = Array.from({ length: Math.max(0, times.length - 1) }, (_, index) => times[index + 1]! - times[index]!);
-  return gaps.toSorted((a, b) => a - b)[gaps.length >> 1] ?? 60_000;
+  return percentileOfUnsorted(gaps, 50) ?? 60_000;
 }
 
 /** Converts counts and rates to a cumulative counter, so that later steps only deal with counters. */

@@ -1,3 +1,4 @@
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import { basename } from "node:path";
 import type { Fact, DocumentFacts } from "./fact.ts";
 import type { Data, Locate } from "../input/yaml-documents.ts";
@@ -67,7 +68,7 @@ function findTestCommand(text: string): { readonly command: string; readonly isI
 }
 
 const mentions = (text: string, name: string): boolean =>
-  new RegExp(`(?<![\\w-])${name.replaceAll(/[.*+?^${}()|[\]\\]/g, "\\$&")}(?![\\w-])`, "i").test(text);
+  new RegExp(`(?<![\\w-])${escapeRegExp(name)}(?![\\w-])`, "i").test(text);
 
 /** Returns the events that trigger a GitHub workflow. A tag-only push counts as a release. */
 function listTriggers(on: unknown): readonly string[] {

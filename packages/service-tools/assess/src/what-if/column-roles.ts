@@ -1,18 +1,17 @@
 import { UserError } from "@fieldbook/kernel";
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import type { TextFile } from "../input/text-file.ts";
 import { inferColumnRole } from "./series-roles.ts";
 
 /** The roles that aren't a series. */
 const otherRoles = ["time", "duration_ms", "status", "ignore"];
 
-const escape = (text: string): string => text.replaceAll(/[.*+?^${}()|[\]\\]/g, "\\$&");
-
 /** Returns the text with a table's column or a JSON key renamed. It's unchanged if there's no such column. */
 function renameColumn(text: string, from: string, to: string): string {
   if (/^\s*[[{]/.test(text))
-    return text.replaceAll(new RegExp(`${escape(JSON.stringify(from))}(?=\\s*:)`, "g"), `"${to}"`);
-  const quoted = escape(`"${from.replaceAll('"', '""')}"`);
-  const cell = new RegExp(`(?<=(?:^|[,;\\t|\\uFEFF]) *)(?:${quoted}|${escape(from)})(?= *(?:[,;\\t|]|$))`, "m");
+    return text.replaceAll(new RegExp(`${escapeRegExp(JSON.stringify(from))}(?=\\s*:)`, "g"), `"${to}"`);
+  const quoted = escapeRegExp(`"${from.replaceAll('"', '""')}"`);
+  const cell = new RegExp(`(?<=(?:^|[,;\\t|\\uFEFF]) *)(?:${quoted}|${escapeRegExp(from)})(?= *(?:[,;\\t|]|$))`, "m");
   // A spreadsheet can put a few lines before the header.
   const head = text.split("\n", 20).join("\n");
   return head.replace(cell, to) + text.slice(head.length);

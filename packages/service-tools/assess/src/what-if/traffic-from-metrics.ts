@@ -1,5 +1,6 @@
 import type { Account } from "@fieldbook/input";
 import { accountFor, used } from "@fieldbook/input";
+import { percentile } from "@fieldbook/kernel/internal";
 import type { Latencies, TrafficRecord } from "@fieldbook/load";
 import type { TimeSeries } from "@fieldbook/slo";
 import { seriesText } from "@fieldbook/slo";
@@ -309,6 +310,5 @@ function countInstances(classified: readonly ClassifiedSeries[]): Traffic["insta
   const instanceSeries = classified.find(({ role }) => role.kind === "instances");
   if (instanceSeries === undefined) return undefined;
   const ordered = instanceSeries.series.values.toSorted();
-  const at = (quantile: number): number => Math.round(ordered[Math.floor(quantile * (ordered.length - 1))]!);
-  return { min: at(0.05), max: at(0.95) };
+  return { min: Math.round(percentile(ordered, 5)!), max: Math.round(percentile(ordered, 95)!) };
 }

@@ -1,7 +1,7 @@
 /** Parsers for the values that both flags and faults.yaml accept. Each throws a `UserError` that says how to fix it. */
 import { isLoopback } from "@fieldbook/processes";
 import { UserError } from "@fieldbook/kernel";
-import { parseDuration } from "@fieldbook/kernel/internal";
+import { escapeRegExp, parseDuration } from "@fieldbook/kernel/internal";
 import type { Address, Route, Sample } from "./config.ts";
 
 export function parseRequestLine(text: string): Pick<Sample, "name" | "method" | "path"> {
@@ -17,7 +17,7 @@ export function parseRoute(text: string): Route {
   if (path === undefined) {
     throw new UserError(`"${text}" isn't a route. Use a path without a query, such as /graphql or GET /items/*.`);
   }
-  const pattern = path.replaceAll(/[.+^${}()|[\]\\]/g, "\\$&").replaceAll(/\*+/g, ".*");
+  const pattern = path.split(/\*+/).map(escapeRegExp).join(".*");
   return { method: method?.toUpperCase(), path: new RegExp(`^${pattern}$`) };
 }
 

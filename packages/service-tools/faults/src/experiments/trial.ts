@@ -1,10 +1,11 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Config, Sample } from "../config/config.ts";
 import { getCallerTimeout, getHangWait } from "../config/config.ts";
 import type { Edge } from "../finding.ts";
 import { formatOutcome, formatTime } from "../format.ts";
 import type { CallRecord, Exchange, RequestRecord } from "../records.ts";
-import { countFailed, getLatency, isDenied, quantile } from "../records.ts";
+import { countFailed, getLatency, isDenied } from "../records.ts";
 import type { Instance } from "../run/instance.ts";
 import type { Action, Link } from "../run/link.ts";
 import { passThrough } from "../run/link.ts";
@@ -153,7 +154,7 @@ export async function findCapacity(trial: Trial, rates: readonly number[]): Prom
   for (const perSecond of [rates[0]!, ...rates]) {
     requests = await instance.client.load(sample, { count: 2 * perSecond, perSecond, timeout });
     // A growing queue shows in the latency long before a request fails.
-    const finalLatency = quantile(requests.slice(-Math.ceil(perSecond / 2)).map(getLatency), 0.5);
+    const finalLatency = percentileOfUnsorted(requests.slice(-Math.ceil(perSecond / 2)).map(getLatency), 50) ?? 0;
     const keepsUp = countFailed(requests) === 0 && finalLatency < 2 * baseline + 200;
     if (requests.some(isDenied)) await instance.client.logIn(config.wait);
     // This request waits behind the backlog, which would otherwise count against the next rate.

@@ -1,9 +1,9 @@
 /** Converts the measured policy to a service graph that reproduces the recovery experiment. */
 import { groupBy } from "@fieldbook/kernel";
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { Document, Scalar } from "yaml";
 import type { CheckName } from "../catalog.ts";
 import type { Edge, CheckFinding, Run } from "../finding.ts";
-import { quantile } from "../records.ts";
 import { overload } from "../verdicts/recovery.ts";
 
 const formatMs = (time: number): string => `${Math.max(1, Math.round(time))} ms`;
@@ -40,16 +40,17 @@ const minSignal = 4;
 const retryOverhead = 20;
 
 function inferBackoff(backoffs: readonly number[], noise: number, jitter: CheckFinding | undefined): string | Scalar {
-  const base = quantile(
-    backoffs.map((delay, index) => delay / 2 ** index),
-    0.5,
-  );
+  const base =
+    percentileOfUnsorted(
+      backoffs.map((delay, index) => delay / 2 ** index),
+      50,
+    ) ?? 0;
   const max = formatMs(base * 2 ** backoffs.length);
   if (jitter?.result === "passed")
     return guess(`full-jitter ${formatMs(2 * base)} to ${max}`, "from one request's random pauses");
   if (Math.max(...backoffs) <= noise + retryOverhead) return guess("fixed 0 ms", "the pauses were within the noise");
   const grows = backoffs.at(-1)! > 1.5 * backoffs[0]! + 30;
-  const first = grows ? base : quantile(backoffs, 0.5);
+  const first = grows ? base : (percentileOfUnsorted(backoffs, 50) ?? 0);
   const backoff = grows ? `exponential ${formatMs(first)} to ${max}` : `fixed ${formatMs(first)}`;
   if (first < Math.max(minSignal * noise, retryOverhead)) return guess(backoff, `± ${formatMs(noise + retryOverhead)}`);
   return jitter?.result === "unknown" ? guess(backoff, "it may have jitter") : backoff;

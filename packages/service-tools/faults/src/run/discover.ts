@@ -1,3 +1,4 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Packages } from "../advice/packages.ts";
 import { findPackages } from "../advice/packages.ts";
@@ -5,7 +6,7 @@ import type { Config, Dependency, Sample } from "../config/config.ts";
 import { getDependency } from "../config/config.ts";
 import type { Edge } from "../finding.ts";
 import { formatOutcome } from "../format.ts";
-import { getLatency, quantile } from "../records.ts";
+import { getLatency } from "../records.ts";
 import type { Instance } from "./instance.ts";
 import { passThrough } from "./link.ts";
 
@@ -46,7 +47,7 @@ async function isDetached(edge: Edge, sample: Sample, instance: Instance, wait: 
   for (let round = 0; round < 3; round += 1) {
     latencies.push(getLatency(await instance.client.send(sample, wait)));
     const firstCall = link.calls.length;
-    const after = sleep(quantile(latencies, 0) + 30, undefined);
+    const after = sleep((percentileOfUnsorted(latencies, 0) ?? 0) + 30, undefined);
     link.fault = ({ name }) => (name === (edge.call ?? name) ? { after } : "pass");
     const request = instance.client.send(sample, wait);
     const early = await Promise.race([request, after]);

@@ -1,3 +1,4 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { setTimeout as sleep } from "node:timers/promises";
 import { addAdvice } from "../advice/advise.ts";
 import type { Config, Dependency, Sample } from "../config/config.ts";
@@ -7,7 +8,7 @@ import type { Trial } from "../experiments/trial.ts";
 import { explainControlFailure, Inconclusive, waitAtMost } from "../experiments/trial.ts";
 import type { Bar, Timeline, Verdict } from "../finding.ts";
 import type { RequestRecord } from "../records.ts";
-import { countFailed, getLatency, isDenied, quantile } from "../records.ts";
+import { countFailed, getLatency, isDenied } from "../records.ts";
 import type { Conditions } from "../verdicts/conditions.ts";
 import { discardIfStarved } from "../verdicts/conditions.ts";
 import { reportWorkerExit } from "../verdicts/timeouts.ts";
@@ -91,7 +92,7 @@ export async function runJob({ experiment, edge }: Job, instance: Instance, cont
     sample,
     callsPerRequest: siblings.reduce((sum, { times }) => sum + times, 0),
     bystander: candidates.find(({ name }) => !discovery.uses.get(name)!.has(edge.dependency)),
-    baseline: quantile(control.map(getLatency), 0.5),
+    baseline: percentileOfUnsorted(control.map(getLatency), 50) ?? 0,
     workers: new WorkerWatch(() => instance.listPids(), pids),
   };
   const measureCpuWait = instance.watchCpuWait();

@@ -1,4 +1,4 @@
-import { quantile } from "../records.ts";
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 
 const interval = 20;
 
@@ -18,7 +18,10 @@ export class StallMonitor {
   measureSince(start: number): { readonly stall: number; readonly lag: number } {
     const delays = this.#ticks.filter(({ at }) => at >= start).map(({ delay }) => delay);
     const ongoing = performance.now() - this.#last - interval;
-    return { stall: Math.max(ongoing, quantile(delays, 1)), lag: quantile(delays, 0.9) };
+    return {
+      stall: Math.max(ongoing, percentileOfUnsorted(delays, 100) ?? 0),
+      lag: percentileOfUnsorted(delays, 90) ?? 0,
+    };
   }
 
   stop(): void {

@@ -1,8 +1,8 @@
-import { pluralize } from "@fieldbook/kernel/internal";
+import { percentileOfUnsorted, pluralize } from "@fieldbook/kernel/internal";
 import type { Verdict } from "../finding.ts";
 import { formatOutcome, formatTime } from "../format.ts";
 import type { Exchange, RequestRecord } from "../records.ts";
-import { getLatency, computeBackoffs, isDenied, quantile } from "../records.ts";
+import { getLatency, computeBackoffs, isDenied } from "../records.ts";
 import type { Conditions } from "./conditions.ts";
 import { busyHint, createCrashVerdict, createInconclusiveVerdict, discardIfStalled } from "./conditions.ts";
 
@@ -60,7 +60,8 @@ function checkAttempts({ request, calls }: Exchange, diverted: number, condition
 }
 
 /** Returns the range of the values without the largest third, because a busy machine only ever adds time. */
-const computeSpread = (values: readonly number[]): number => quantile(values, 0.66) - quantile(values, 0);
+const computeSpread = (values: readonly number[]): number =>
+  (percentileOfUnsorted(values, 66) ?? 0) - (percentileOfUnsorted(values, 0) ?? 0);
 
 export function checkJitter(backoffs: readonly number[], controls: readonly number[], lag: number): Verdict {
   const check = "jitter";
@@ -68,7 +69,7 @@ export function checkJitter(backoffs: readonly number[], controls: readonly numb
     const hint = "A long backoff, a retry budget, or a circuit breaker allowed too few retries. Check the code.";
     return { check, result: "unknown", summary: `Only ${pluralize(backoffs.length, "pause")} to compare.`, hint };
   }
-  const median = quantile(backoffs, 0.5);
+  const median = percentileOfUnsorted(backoffs, 50) ?? 0;
   const spread = computeSpread(backoffs);
   const noise = Math.max(computeSpread(controls), lag);
   const range = `${backoffs.length} pauses from ${formatTime(Math.min(...backoffs))} to ${formatTime(Math.max(...backoffs))}`;

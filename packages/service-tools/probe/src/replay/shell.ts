@@ -1,4 +1,5 @@
 // Turns a request's text into Bash words. Secrets and values from earlier responses are read when the script runs.
+import { escapeRegExp, quoteForShell } from "@fieldbook/kernel/internal";
 import { percentEncode, toBytes } from "../requests/bytes.ts";
 import { parsePath, readPagePath, responseReference } from "../requests/references.ts";
 import { listSpellings } from "../requests/secrets.ts";
@@ -8,12 +9,10 @@ export const escapeBytes = (text: string): string => toBytes(text).toString("hex
 
 /** Quotes text on one line, in printable ASCII, so that it survives any terminal or log. */
 export function quote(text: string): string {
-  if (/^[\w/.:-]+$/.test(text)) return text;
-  if (/^[ -~]*$/.test(text)) return `'${text.replaceAll("'", "'\\''")}'`;
+  if (/^[ -~]*$/.test(text)) return quoteForShell(text);
   return `$'${text.replaceAll(/[^ -~]+|['\\!]/g, (run) => (run === "\n" ? "\\n" : escapeBytes(run)))}'`;
 }
 
-const escapePattern = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&");
 const encodeUri = (word: string): string => `"$(jq -rn --arg v ${word} '$v|@uri')"`;
 const requireVariable = (name: string): string => `"\${${name}:?}"`;
 export const toFile = (name: string, part: string): string => quote(`./${percentEncode(name)}.${part}`);
@@ -24,7 +23,7 @@ function extract(name: string, path: string): string {
   if (page === "cookies")
     return `printf %b "$(awk -v n=${quote(key)} '$6==n{print $7}' ${toFile(name, "jar")} | sed 's/%/\\\\x/g')"`;
   if (page === "form") {
-    const tag = quote(`<[^>]*\\sname=["']?${escapePattern(key)}["'\\s>][^>]*`);
+    const tag = quote(`<[^>]*\\sname=["']?${escapeRegExp(key)}["'\\s>][^>]*`);
     const filter = String.raw`match($tag).string|capture("\\s(value|content)=[\"\u0027]?(?<v>[^\"\u0027]*)").v`;
     return `jq -Rrs --arg tag ${tag} ${quote(filter)} ${toFile(name, "body")}`;
   }
@@ -57,7 +56,7 @@ function mapSecrets(secrets: Secrets): Map<string, string> {
 /** Splits text into literal parts, which go through `format`, and expansions. It returns them as one word. */
 export function toWord(text: string, secrets: Secrets, isForm = false, format = quote): string {
   const words = mapSecrets(secrets);
-  const spellings = [...words.keys()].sort((a, b) => b.length - a.length).map(escapePattern);
+  const spellings = [...words.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp);
   let [result, offset] = ["", 0];
   for (const match of text.matchAll(new RegExp([responseReference.source, ...spellings].join("|"), "g"))) {
     const { 0: whole, 1: name, 2: path = "", index } = match;

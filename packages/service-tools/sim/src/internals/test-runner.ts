@@ -1,4 +1,5 @@
 // A test is a closure, so another process can only get it by running the same test file again.
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import { executionAsyncResource } from "node:async_hooks";
 import { isMainThread } from "node:worker_threads";
 
@@ -40,7 +41,7 @@ function identify(test: string): string {
   return `${test}#${callCounts.get(test)}`;
 }
 
-const toPattern = ({ name }: Named): string => `${name.replaceAll(/[$()*+./?[\\\]^{|}]/g, "\\$&")}$`;
+const toPattern = ({ name }: Named): string => `${escapeRegExp(name)}$`;
 
 function findNodeTest(): Named | undefined {
   const resource = executionAsyncResource();

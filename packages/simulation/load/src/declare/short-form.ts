@@ -1,3 +1,4 @@
+import { escapeRegExp } from "@fieldbook/kernel/internal";
 import type { MapEntry, ScalarNode } from "./yaml-tree.ts";
 
 /** A one-line form, such as "uniform <min> to <max>", and its kind. */
@@ -19,7 +20,7 @@ export function matchShortForm(form: string, node: ScalarNode): readonly MapEntr
   const slots = [...form.matchAll(/<(\w+)>/g)].map((match) => match[1]!);
   const pattern = form
     .split(/(<\w+>)/)
-    .map((part) => (part.startsWith("<") ? "(\\S.*?)" : part.replaceAll(/[^\w\s]/g, "\\$&").replaceAll(/\s+/g, "\\s+")))
+    .map((part) => (part.startsWith("<") ? "(\\S.*?)" : escapeRegExp(part).replaceAll(/\s+/g, "\\s+")))
     .join("");
   const result = new RegExp(`^${pattern}$`, "d").exec(node.text);
   if (result === null) return undefined;

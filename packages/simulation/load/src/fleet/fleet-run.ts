@@ -1,4 +1,5 @@
 import type { Microseconds } from "@fieldbook/kernel";
+import { percentile } from "@fieldbook/kernel/internal";
 import type { ConnectionTotals } from "./connections.ts";
 import type { DeviceStateName } from "./device-state.ts";
 import type { FleetNote } from "./fleet-log.ts";
@@ -43,9 +44,8 @@ export interface FleetRun {
  * @param percent Above 0 and up to 100.
  */
 export function reconnectPercentile(run: FleetRun, percent: number): number | undefined {
-  const { timesToReconnect: times } = run;
-  if (times.length === 0) return undefined;
-  return times[Math.max(0, Math.ceil((percent / 100) * times.length) - 1)]! / 1_000;
+  const time = percentile(run.timesToReconnect, percent);
+  return time === undefined ? undefined : time / 1_000;
 }
 
 /** Counts the disconnected devices that were ready within `seconds` of `reconnectSince`. */

@@ -1,10 +1,11 @@
 import { microsecondsPerSecond } from "@fieldbook/kernel";
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { ServiceGraph, Source } from "@fieldbook/load";
 import { simulateGraph } from "@fieldbook/load";
 import { sum } from "../numbers.ts";
 import type { ImportNotes, SourceLatency, TracedSource } from "./draft.ts";
 import { formatNote } from "./draft.ts";
-import { minSamples, quantile } from "./fit-work.ts";
+import { minSamples } from "./fit-work.ts";
 
 /** The model agrees with the traces if its mean is within this fraction of theirs, or within `minDifferenceMs`. */
 const tolerance = 0.2;
@@ -41,11 +42,12 @@ function comparePercentiles(
   if (durations.length < minSamples) return [];
   return percentiles.flatMap(([name, rank]) => {
     const error = 2 * Math.sqrt((rank * (1 - rank)) / durations.length);
-    const low = quantile(durations, rank - error) / maxPercentileRatio - 1_000 * minDifferenceMs;
-    const high = quantile(durations, Math.min(1, rank + error)) * maxPercentileRatio + 1_000 * minDifferenceMs;
+    const low = percentileOfUnsorted(durations, 100 * (rank - error))! / maxPercentileRatio - 1_000 * minDifferenceMs;
+    const high =
+      percentileOfUnsorted(durations, 100 * Math.min(1, rank + error))! * maxPercentileRatio + 1_000 * minDifferenceMs;
     if (model[name] >= low && model[name] <= high) return [];
     return [
-      `${source} (${name} ${formatMs(model[name] / 1_000)} instead of ${formatMs(quantile(durations, rank) / 1_000)})`,
+      `${source} (${name} ${formatMs(model[name] / 1_000)} instead of ${formatMs(percentileOfUnsorted(durations, 100 * rank)! / 1_000)})`,
     ];
   });
 }

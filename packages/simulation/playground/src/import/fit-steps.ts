@@ -1,7 +1,8 @@
 import { groupBy } from "@fieldbook/kernel";
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { rankBy, sum } from "../numbers.ts";
 import type { Fields } from "./draft.ts";
-import { fitWork, quantile } from "./fit-work.ts";
+import { fitWork } from "./fit-work.ts";
 import type { Visit } from "./visits.ts";
 
 /** A longer series of identical calls is written as a fan-out, because a service has a limited number of steps. */
@@ -58,7 +59,7 @@ function listTargets<Type>(visits: readonly Visit[], { getRequestType }: Callees
     const byVisit = [...groupBy(typePairs, ({ visit }) => visit)];
     const calls: Calls = new Map(byVisit.map(([visit, visitPairs]) => [visit, visitPairs.map(({ call }) => call)]));
     const starts = [...calls.values()].map(([first]) => first!.offset);
-    return { type, calls, start: quantile(starts, 0.5) };
+    return { type, calls, start: percentileOfUnsorted(starts, 50)! };
   });
 }
 

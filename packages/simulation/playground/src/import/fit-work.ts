@@ -1,3 +1,4 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { meanDuration } from "@fieldbook/load/internal";
 import { mean } from "../numbers.ts";
 import { formatExactDuration } from "../write-service-graph.ts";
@@ -10,10 +11,6 @@ const tolerance = 0.1;
 /** The lengths to try for a list of times. */
 const listLengths = [50, 200, 1_000];
 const minTime = 10;
-
-export function quantile(values: readonly number[], fraction: number): number {
-  return values.toSorted((a, b) => a - b)[Math.ceil(fraction * values.length) - 1]!;
-}
 
 const round = (time: number): number => Number(time.toPrecision(2));
 
@@ -34,17 +31,17 @@ function summarize(times: readonly number[], maxValues: number): number[] {
 
 /** Returns the shortest summary that doesn't average away rare slow times. */
 function summarizeWithTail(times: readonly number[]): number[] {
-  const [p99, p999] = [quantile(times, 0.99), quantile(times, 0.999)];
+  const [p99, p999] = [percentileOfUnsorted(times, 99)!, percentileOfUnsorted(times, 99.9)!];
   const summaries = listLengths.map((length) => summarize(times, length));
   const keepsTail = (values: readonly number[]): boolean =>
-    Math.abs(quantile(values, 0.99) / p99 - 1) <= 0.2 && values.at(-1)! >= p999 / 2;
+    Math.abs(percentileOfUnsorted(values, 99)! / p99 - 1) <= 0.2 && values.at(-1)! >= p999 / 2;
   return summaries.find(keepsTail) ?? summaries.at(-1)!;
 }
 
 /** Writes times in µs as a list of values. A few similar times get a guessed tail instead. */
 export function fitWork(measured: readonly number[]): string {
   const times = measured.map((time) => Math.max(minTime, time));
-  const median = round(quantile(times, 0.5));
+  const median = round(percentileOfUnsorted(times, 50)!);
   const p99 = round(2 * median);
   const fitsGuess =
     times.length < minSamples &&

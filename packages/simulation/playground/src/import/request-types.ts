@@ -1,7 +1,7 @@
 import { groupBy, microsecondsPerSecond } from "@fieldbook/kernel";
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import { mean, rankBy } from "../numbers.ts";
 import { createNamer } from "./draft.ts";
-import { quantile } from "./fit-work.ts";
 import type { Visit } from "./visits.ts";
 
 /** A service's operations that call the same services and take a similar time. */
@@ -68,7 +68,7 @@ export function listRequestTypes(service: string, visits: Group, splitsByLatency
       service,
       name: groups.length === 1 ? undefined : getName(label, String(index)),
       visits: typeVisits,
-      p99: quantile(durations, 0.99) / microsecondsPerSecond,
+      p99: percentileOfUnsorted(durations, 99)! / microsecondsPerSecond,
     };
   });
 }

@@ -1,3 +1,4 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { Grid, TimeSeries } from "../promql/time-series.ts";
 
 /** A period with no samples, in Unix ms. */
@@ -17,7 +18,7 @@ export function findGaps(series: readonly TimeSeries[], { start, step, count }: 
   const sampledSteps: number[] = [];
   for (let position = 0; position < count; position += 1) if (isMeasured[position] === 1) sampledSteps.push(position);
   const intervals = Uint32Array.from(sampledSteps.slice(1), (position, index) => position - sampledSteps[index]!);
-  const medianInterval = intervals.toSorted()[intervals.length >> 1] ?? 0;
+  const medianInterval = percentileOfUnsorted(intervals, 50) ?? 0;
   const minGap = Math.max(hour / step, medianInterval * gapFactor);
   const gaps: Gap[] = [];
   for (const [index, interval] of intervals.entries()) {

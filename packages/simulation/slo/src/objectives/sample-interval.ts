@@ -1,3 +1,4 @@
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { Expression } from "../promql/expression.ts";
 import { matcherOf } from "../promql/matchers.ts";
 import { collectRangeCalls } from "../promql/selectors.ts";
@@ -17,7 +18,7 @@ const maxSamples = 1_000;
 export function inferSampleInterval({ times, step }: TimeSeries): number | undefined {
   if (step !== undefined) return step;
   const intervals = Float64Array.from(times.subarray(1, maxSamples), (time, index) => time - times[index]!);
-  return intervals.sort()[intervals.length >> 1];
+  return percentileOfUnsorted(intervals, 50);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The pictures that the on-call engineer starts with. */
 import type { Events } from "@fieldbook/book/hunt";
 import { beforeChanges, beforePage, between, pagedAt } from "@fieldbook/book/hunt";
+import { percentileOfUnsorted } from "@fieldbook/kernel/internal";
 import type { Markup } from "../../drawing/dashboard/markup.ts";
 import { markup } from "../../drawing/dashboard/markup.ts";
 import { formatCoord } from "../../drawing/figures/svg.ts";
@@ -20,15 +21,18 @@ export function renderSystemMap(): Markup {
 ${renderBox(138, 50, "gateway")}${renderBox(256, 15, "auth")}${renderBox(256, 50, "config")}${renderBox(256, 85, "stats")}${renderBox(362, 50, "database")}</svg>`;
 }
 
-const percentile =
-  (fraction: number) =>
+const measureLatency =
+  (percent: number) =>
   (events: Events): number =>
-    Float64Array.from(events, ({ ms }) => ms).toSorted()[Math.floor(events.length * fraction)]!;
+    percentileOfUnsorted(
+      events.map(({ ms }) => ms),
+      percent,
+    )!;
 
 const charts = [
   { title: "Errors", tone: "ok", unit: "", measure: (events: Events) => events.filter((e) => e.hasFailed).length },
-  { title: "Median", tone: "ok", unit: " ms", measure: percentile(0.5) },
-  { title: "p99", tone: "bad", unit: " ms", measure: percentile(0.99) },
+  { title: "Median", tone: "ok", unit: " ms", measure: measureLatency(50) },
+  { title: "p99", tone: "bad", unit: " ms", measure: measureLatency(99) },
 ];
 
 export function renderDashboard(events: Events): Markup {

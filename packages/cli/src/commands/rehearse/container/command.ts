@@ -1,7 +1,7 @@
 // The `--container` command that's offered wherever a rehearsal can't run natively.
+import { quoteForShell } from "@fieldbook/kernel/internal";
 import type { UnsupportedMachineError } from "@fieldbook/rehearse";
 import type { Environment } from "../../../command-line.ts";
-import { quoteForShell } from "../../../shell-quote.ts";
 import { UserError } from "../../../terminal.ts";
 
 /** Returns the words that start a rehearsal in a container. After a local install, `fieldbook` isn't on the PATH. */

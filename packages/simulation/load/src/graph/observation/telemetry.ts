@@ -1,4 +1,5 @@
 import type { Microseconds } from "@fieldbook/kernel";
+import { percentile } from "@fieldbook/kernel/internal";
 import type { CallSite } from "../clients/call-site.ts";
 import type { Instance, Service } from "../services/service.ts";
 import { starting } from "../services/service.ts";
@@ -9,8 +10,7 @@ import { recentSlices } from "./telemetry-record.ts";
 /** Returns the nearest-rank p50 and p99. */
 function computePercentiles(samples: readonly number[]): Percentiles["recent"] {
   const sorted = new Float64Array(samples).toSorted();
-  const at = (quantile: number): number => sorted[Math.ceil(quantile * sorted.length) - 1] ?? NaN;
-  return { p50: at(0.5), p99: at(0.99) };
+  return { p50: percentile(sorted, 50) ?? NaN, p99: percentile(sorted, 99) ?? NaN };
 }
 
 /** Responses per slice. Latency samples are only retained for the recent slices. */
