@@ -1,4 +1,5 @@
 // Measures the CPU time from Accept to a live page in the installed package, against an earlier release. It needs Linux.
+import { requireGit } from "@fieldbook/processes/git";
 import { freePort } from "@fieldbook/test-servers";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -26,7 +27,7 @@ const root = fs.mkdtempSync(join(tmpdir(), "fieldbook-accept-bench-"));
 process.stdout.write(`Working in ${root}, which is kept if a step fails.\n`);
 
 const git = (cwd: string, ...args: string[]) =>
-  execFileSync("git", ["-c", "user.name=Bench", "-c", "user.email=bench@example.org", ...args], { cwd, stdio: "pipe" });
+  requireGit(cwd, ["-c", "user.name=Bench", "-c", "user.email=bench@example.org", ...args]);
 
 /** Unpacks the package next to an edition and its remote. Each round edits its own page. */
 function createProject(name: string, tarball: string): string {

@@ -1,5 +1,5 @@
 import { runProgram } from "@fieldbook/cli";
-import { spawnSync } from "node:child_process";
+import { requireGit } from "@fieldbook/processes/git";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,11 +13,7 @@ const startTime = 1_400_000_000;
 /** Seconds between commits. */
 const commitInterval = 3_000;
 
-const runGit = (args: readonly string[], input = ""): string => {
-  const { stdout, stderr, status } = spawnSync("git", args, { input, encoding: "utf8", maxBuffer: 500_000_000 });
-  if (status !== 0) throw new Error(stderr);
-  return stdout;
-};
+const runGit = (args: readonly string[], input = ""): string => String(requireGit(".", args, { input }));
 
 /** Creates a branch in which every fifth commit is a merge, along with its deployment records. */
 function makeHistory(dir: string, commits: number): string {

@@ -1,5 +1,6 @@
 // Measures what an edition's authors wait for in the installed package, against an earlier release and MkDocs Material.
 // It needs Linux and GNU time.
+import { requireGit } from "@fieldbook/processes/git";
 import { freePort } from "@fieldbook/test-servers";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -131,10 +132,7 @@ async function startPublishing(project: string) {
   const pages = join(project, "ours/pages");
   fs.cpSync(values.from, pages, { recursive: true });
   const git = (...args: string[]) =>
-    execFileSync("git", ["-c", "user.name=Bench", "-c", "user.email=bench@example.org", ...args], {
-      cwd: dirname(pages),
-      stdio: ["ignore", log, log],
-    });
+    requireGit(dirname(pages), ["-c", "user.name=Bench", "-c", "user.email=bench@example.org", ...args]);
   for (const args of [["init"], ["add", "."], ["commit", "-m", "Import"]]) git(...args);
   const ownPort = String(await freePort());
   const env = { ...getEnvironment(project), PORT: ownPort, FIELDBOOK_URL: `http://127.0.0.1:${ownPort}` };

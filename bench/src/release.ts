@@ -1,3 +1,4 @@
+import { runGit } from "@fieldbook/processes/git";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -19,7 +20,7 @@ export function checkOutRelease(commit = "fe077304", title = release): string {
   rmSync(partial, { recursive: true, force: true });
   const links = join(partial, "node_modules", "@fieldbook");
   mkdirSync(links, { recursive: true });
-  const archive = spawnSync("git", ["archive", commit], { cwd: root, maxBuffer: 1e9 });
+  const archive = runGit(root, ["archive", commit]);
   if (archive.status !== 0 || spawnSync("tar", ["-x", "-C", partial], { input: archive.stdout }).status !== 0) {
     throw new PeerError(`${title}, because it couldn't be extracted from Git. Use a full clone.`);
   }

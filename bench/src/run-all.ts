@@ -1,5 +1,6 @@
 // Runs the benchmarks one at a time.
-import { fork, spawnSync } from "node:child_process";
+import { queryGit } from "@fieldbook/processes/git";
+import { fork } from "node:child_process";
 import { cpus, loadavg } from "node:os";
 import { fileURLToPath } from "node:url";
 import { version } from "@fieldbook/installation/release";
@@ -38,12 +39,11 @@ function runBench(request: BenchRequest): Promise<BenchResult> {
 }
 
 function describeCommit(): string {
-  const runGit = (...args: string[]) => spawnSync("git", args, { cwd: root, encoding: "utf8" });
-  const head = runGit("rev-parse", "--short=8", "HEAD");
-  if (head.status !== 0) return "unknown";
+  const head = queryGit(root, "rev-parse", "--short=8", "HEAD");
+  if (head === undefined) return "unknown";
   // Redirecting the output to results.json truncates that file before we start.
-  const isClean = runGit("diff", "--quiet", "HEAD", "--", ".", ":!bench/results.json").status === 0;
-  return `${head.stdout.trim()}${isClean ? "" : "-dirty"}`;
+  const isClean = queryGit(root, "diff", "--quiet", "HEAD", "--", ".", ":!bench/results.json") !== undefined;
+  return `${head}${isClean ? "" : "-dirty"}`;
 }
 
 function describeMachine(): Results["machine"] {

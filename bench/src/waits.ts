@@ -1,4 +1,5 @@
 // Measures how long a contributor waits, in fresh clones of HEAD and of an earlier commit.
+import { requireGit } from "@fieldbook/processes/git";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync, chmodSync, mkdtempSync, openSync, readFileSync, writeFileSync } from "node:fs";
@@ -27,8 +28,8 @@ const searchPath = (process.env["PATH"] ?? "").split(delimiter).filter((entry) =
 
 function clone(commit: string, name: string): string {
   const path = join(dir, `${name}-${commit}`);
-  execFileSync("git", ["clone", "--quiet", "--no-checkout", root, path]);
-  execFileSync("git", ["-C", path, "checkout", "--quiet", commit]);
+  requireGit(root, ["clone", "--quiet", "--no-checkout", root, path]);
+  requireGit(path, ["checkout", "--quiet", commit]);
   return path;
 }
 
@@ -125,7 +126,7 @@ if (names.some((name) => !waits.some((wait) => wait.name === name))) {
   process.stderr.write("Usage: node bench/src/waits.ts [--against COMMIT] [start] [build] [edit] [test] [ci]\n");
   process.exit(2);
 }
-const head = execFileSync("git", ["-C", root, "rev-parse", "--short", "HEAD"], { encoding: "utf8" }).trim();
+const head = String(requireGit(root, ["rev-parse", "--short", "HEAD"])).trim();
 process.stdout.write(`Clones, logs, and results.txt are in ${dir}. Delete it when you're done.\n`);
 let exitCode = 0;
 for (const { name, measure, target } of chosen) {

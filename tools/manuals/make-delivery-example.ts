@@ -1,6 +1,6 @@
 // node tools/manuals/make-delivery-example.ts DIR: generates a fictional company's repository and deployment records.
 import { keyedRandom } from "@fieldbook/kernel";
-import { spawnSync } from "node:child_process";
+import { requireGit } from "@fieldbook/processes/git";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -94,11 +94,7 @@ function planService(service: Name, index: number) {
   return { commits, deployments, incidents };
 }
 
-const run = (args: readonly string[], input = ""): string => {
-  const { stdout, stderr, status } = spawnSync("git", args, { input, encoding: "utf8" });
-  if (status !== 0) throw new Error(`git ${args.join(" ")}: ${stderr}`);
-  return stdout;
-};
+const run = (args: readonly string[], input = ""): string => String(requireGit(".", args, { input }));
 
 /** Formats the commits for `git fast-import`, on one branch and with reproducible hashes. */
 function formatHistory(commits: readonly Commit[]): string {

@@ -1,7 +1,7 @@
 // npm run archive: packs the sources without .git, adding the commit ID and the history that the pages show.
 import { version } from "@fieldbook/installation/release";
+import { requireGit } from "@fieldbook/processes/git";
 import { exportHistory } from "@fieldbook/site/static";
-import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { repoPath, root } from "../shared/paths.mjs";
 
@@ -11,10 +11,10 @@ const history = repoPath("dist", "history.json");
 
 mkdirSync(repoPath("dist"), { recursive: true });
 writeFileSync(history, JSON.stringify(exportHistory()));
-const commit = execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding: "utf8" }).trim();
+const commit = String(requireGit(root, ["rev-parse", "HEAD"])).trim();
 // Each --prefix applies to the files that follow it.
 const added = [`--prefix=${dir}/book/`, `--add-file=${history}`, `--prefix=${dir}/`];
 added.push(`--add-virtual-file=${dir}/release.txt:${commit}`);
-execFileSync("git", ["archive", "--format=tar.gz", `--output=${archive}`, ...added, "HEAD"], { cwd: root });
+requireGit(root, ["archive", "--format=tar.gz", `--output=${archive}`, ...added, "HEAD"]);
 rmSync(history);
 process.stdout.write(`Wrote ${archive}\n`);

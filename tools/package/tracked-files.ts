@@ -1,9 +1,9 @@
-import { spawnSync } from "node:child_process";
+import { queryGit } from "@fieldbook/processes/git";
 import { root } from "../shared/paths.mjs";
 import { sourceFiles } from "../shared/source-files.mjs";
 
-const { status, stdout } = spawnSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8", maxBuffer: Infinity });
-const inGit = status === 0 && stdout !== "" ? new Set(stdout.split("\0")) : undefined;
+const listing = queryGit(root, "ls-files", "-z");
+const inGit = listing ? new Set(listing.split("\0")) : undefined;
 
 /**
  * The files that the package may copy. A clone can also hold settings, and the binaries and reports that running an

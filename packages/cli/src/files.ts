@@ -1,5 +1,6 @@
 import { assertInputSize, decodeInput, describeForeignFormat } from "@fieldbook/input";
-import { appendFileSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
+import { appendFileSync, existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { UserError } from "./terminal.ts";
 
@@ -62,20 +63,16 @@ export function readTextFile(path: string): string {
 }
 
 /**
- * Writes to a temporary file and renames it, so that readers never see a partial write.
+ * Writes a file atomically.
  *
  * @param mode The file permissions. Defaults to the system's.
  * @throws UserError if the file exists and `force` isn't set, or if it can't be written.
  */
 export function writeFile(path: string, content: string | Uint8Array, force: boolean, mode = 0o666): void {
   assertWritable(path, force);
-  // A fixed name could be one of the user's files.
-  const tempPath = resolve(dirname(path), `.fieldbook-${crypto.randomUUID()}`);
   try {
-    writeFileSync(tempPath, content, { mode });
-    renameSync(tempPath, path);
+    writeFileAtomically(path, content, { mode });
   } catch (error) {
-    rmSync(tempPath, { force: true });
     throw new UserError(`Can't write ${path}: ${describeFileError(error)}.`);
   }
 }

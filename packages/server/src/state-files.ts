@@ -1,5 +1,6 @@
 /** The small files that a team's server keeps in the `serve` directory, inside its data directory. */
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { SettingsError } from "./settings.ts";
 
@@ -20,13 +21,10 @@ export function readStateFile(dataDir: string, entry: StateEntry): string | unde
 export function writeStateFile(dataDir: string, entry: StateEntry, value: string): void {
   if ((readStateFile(dataDir, entry) ?? "") === value) return;
   const file = locateStateFile(dataDir, entry);
-  const tempFile = `${file}.${crypto.randomUUID()}`;
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    writeFileSync(tempFile, `${value}\n`, { mode: 0o600, flush: true });
-    renameSync(tempFile, file);
+    writeFileAtomically(file, `${value}\n`, { mode: 0o600 });
   } catch (error) {
-    if (existsSync(tempFile)) rmSync(tempFile);
     const { code } = error as NodeJS.ErrnoException;
     throw new SettingsError(
       code === "ENOSPC" || code === "EDQUOT"

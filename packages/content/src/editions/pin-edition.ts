@@ -1,6 +1,6 @@
 import { suggestNames } from "@fieldbook/input";
-import { randomUUID } from "node:crypto";
-import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
+import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { isMap, parseDocument } from "yaml";
 import { ContentError } from "../content-error.ts";
@@ -67,12 +67,8 @@ export function pinEdition(
   if (pinned.some(({ override }) => override.entry !== undefined))
     edits.set("edition.yaml", document.toString({ lineWidth: 0 }));
   mkdirSync(join(dir.path, "base"), { recursive: true });
-  for (const [hash, text] of snapshots) writeFileSync(join(dir.path, "base", `${hash}.txt`), text);
-  for (const [file, text] of edits) {
-    const temporary = join(dir.path, `${file}.${randomUUID()}`);
-    writeFileSync(temporary, text);
-    renameSync(temporary, join(dir.path, file));
-  }
+  for (const [hash, text] of snapshots) writeFileAtomically(join(dir.path, "base", `${hash}.txt`), text);
+  for (const [file, text] of edits) writeFileAtomically(join(dir.path, file), text);
   // A draft's entry isn't applied, but it will need its snapshot once it's published.
   const plan = document.toString();
   const answerPins = new Set(dir.listAnswers().map((file) => dir.has(file) && readBasedOn(dir.read(file))));

@@ -1,5 +1,5 @@
 /** Reads the changes to an edition's pages from Git. Only plumbing commands are used, so no `log.*` setting applies. */
-import { spawnSync } from "node:child_process";
+import { queryGit, readGitBlobs, runGit } from "@fieldbook/processes/git";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { ContentError } from "../content-error.ts";
@@ -29,30 +29,9 @@ export interface Commit {
   readonly changes: readonly FileChange[];
 }
 
-const spawnGit = (dir: string, args: readonly string[], input = "") =>
-  spawnSync("git", ["-c", "log.showSignature=false", "--no-optional-locks", "-C", dir, ...args], {
-    input,
-    maxBuffer: 2 ** 28,
-  });
-
-/** Returns Git's output, or `undefined` if Git is missing or has no answer. */
-export function queryGit(dir: string, ...args: readonly string[]): string | undefined {
-  const { status, stdout } = spawnGit(dir, args);
-  return status === 0 ? stdout.toString().trimEnd() : undefined;
-}
-
 /** Returns each blob's text, in order. It's empty if the repository doesn't have the blob. */
-export function readBlobs(dir: string, blobs: readonly string[]): readonly string[] {
-  if (blobs.length === 0) return [];
-  const { stdout } = spawnGit(dir, ["cat-file", "--batch"], `${blobs.join("\n")}\n`);
-  let offset = 0;
-  return blobs.map(() => {
-    const start = stdout.indexOf("\n", offset) + 1;
-    const size = / blob (\d+)\n/.exec(stdout.toString("utf8", offset, start))?.[1];
-    offset = size === undefined ? Math.max(start, offset) : start + Number(size) + 1;
-    return size === undefined ? "" : stdout.toString("utf8", start, offset - 1);
-  });
-}
+export const readBlobs = (dir: string, blobs: readonly string[]): readonly string[] =>
+  readGitBlobs(dir, blobs).map((blob) => blob?.toString() ?? "");
 
 /** Returns one of the edition's files as a commit had it. */
 export const readCommittedFile = (dir: string, { hash = "HEAD", prefix }: Commit, file: string): string | undefined =>
@@ -95,7 +74,7 @@ function readLog(dir: string, prefixes: readonly string[], onError: (gitError: s
   if (commits.length === 0) return [];
   const pairs = commits.map(({ hash, parents }) => `${[hash, ...parents.slice(0, 1)].join(" ")}\n`).join("");
   const diffTree = ["diff-tree", "--stdin", "--root", "-r", "-m", "--format=%x01%H", ...diffOptions, ...paths];
-  const { status, stdout, stderr } = spawnGit(dir, diffTree, pairs);
+  const { status, stdout, stderr } = runGit(dir, diffTree, { input: pairs });
   if (status !== 0) {
     onError(stderr.toString());
     return [];
@@ -178,7 +157,7 @@ export function readCommits(dir: EditionDir, warnings: ContentError[]): readonly
     const problem = `Git can't read this repository, so pages have no dates or history: ${gitError.split("\n")[0]}.`;
     warnings.push(new Advisory({ path: dir.resolvePath(".git"), line: 1 }, problem, hint));
   };
-  const { status, stdout, stderr, error } = spawnGit(dir.path, ["rev-parse", "--git-path", "shallow", "--show-prefix"]);
+  const { status, stdout, stderr, error } = runGit(dir.path, ["rev-parse", "--git-path", "shallow", "--show-prefix"]);
   if (status !== 0) {
     const hint = `Install Git. If another user owns the files, run: git config --system --add safe.directory ${dir.path}`;
     if (existsSync(join(dir.path, ".git", "HEAD"))) warn(error?.message ?? stderr.toString(), hint);

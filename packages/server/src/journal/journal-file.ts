@@ -1,9 +1,9 @@
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import * as v from "valibot";
-import { replaceFile } from "../data/replace-file.ts";
 import { StoreError } from "../data/store-error.ts";
 import { addEarlierFiles } from "./earlier-files.ts";
 import { createJournal, journalSchema } from "./journal.ts";
@@ -76,7 +76,7 @@ export async function updateJournal(dir: string, update: (journal: Journal) => v
     const content = readJournal(dir);
     update(content);
     const text = JSON.stringify({ fieldbook: "journal", version: 1, sha256: computeChecksum(content), content });
-    await replaceFile(file, (partialFile) => writeFileSync(partialFile, `${text}\n`));
+    writeFileAtomically(file, `${text}\n`, { mode: 0o600, tempPath: `${file}.fieldbook-partial` });
   } finally {
     rmSync(lockFile, { force: true });
   }

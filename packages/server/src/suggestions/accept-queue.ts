@@ -5,8 +5,9 @@
  * `pushed/POST` then marks the post as one to look for in Git, where a force push may since have removed it.
  * These files aren't backed up. Git has everything that was pushed, and the thread has everything else.
  */
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
 import { randomUUID } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { getAccountDatabase } from "../accounts/account-tables.ts";
 import { isAtLeast } from "../accounts/actor.ts";
@@ -91,9 +92,9 @@ export class AcceptQueue {
     if (this.getState(accepted.postId) === "pending") return;
     const request = { ...accepted, id: randomUUID(), hasOwnTrailer: true } as const;
     const pending: PendingEdit = { ...request, editorId: editor.id, acceptedAt: this.#store.now() };
-    const temporary = join(this.#settings.workDir, "incoming");
-    writeFileSync(temporary, JSON.stringify(pending), { flush: true });
-    renameSync(temporary, this.#getStateFile("pending", accepted.postId));
+    // Every file in the "pending" directory is read as an edit.
+    const tempPath = join(this.#settings.workDir, "incoming");
+    writeFileAtomically(this.#getStateFile("pending", accepted.postId), JSON.stringify(pending), { tempPath });
     void this.run();
   }
 

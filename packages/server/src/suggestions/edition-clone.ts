@@ -1,9 +1,10 @@
 /** The server's own clone of the edition's repository. The served checkout is only ever read. */
 import { UserError } from "@fieldbook/kernel";
+import { withoutHooks } from "@fieldbook/processes/git";
 import { isUtf8 } from "node:buffer";
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { GitError, runGit, withoutHooks } from "./git.ts";
+import { GitError, runGit } from "./git.ts";
 import type { GitOptions } from "./git.ts";
 import { readCheckout } from "./served-checkout.ts";
 import type { Checkout } from "./served-checkout.ts";

@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { startGit } from "@fieldbook/processes/git";
 import { once } from "node:events";
 import { buffer, text } from "node:stream/consumers";
 import { maskPasswords } from "./mask-passwords.ts";
@@ -25,14 +25,8 @@ export interface GitOptions {
 
 const timeoutMs = 5 * 60_000;
 
-/** Git LFS installs its hooks in whichever directory is configured, so this is one that can't be created. */
-export const withoutHooks = ["-c", "core.hooksPath=/bin/sh/no-hooks", "-c", "core.fsmonitor=false"];
-
-/** A server that was started from a Git hook inherits these, and they'd redirect every command to that repository. */
-const repositoryVariables = /^GIT_(?:DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|OBJECT_DIRECTORY|NAMESPACE)$/;
-
 /**
- * Runs Git without hooks or a shell. It has no terminal either, so it can't wait for a password.
+ * Runs Git without blocking the server, and stops it after five minutes.
  *
  * @throws GitError
  */
@@ -42,11 +36,7 @@ export async function runGit(
   { signal, input, env, remoteUrl }: GitOptions,
 ): Promise<Buffer> {
   signal.throwIfAborted();
-  const inherited = Object.entries(process.env).filter(([name]) => !repositoryVariables.test(name));
-  const child = spawn("git", [...withoutHooks, "--literal-pathspecs", "-C", dir, ...args], {
-    env: { ...Object.fromEntries(inherited), GIT_TERMINAL_PROMPT: "0", ...env },
-    detached: true,
-  });
+  const child = startGit(dir, ["--literal-pathspecs", ...args], env);
   // Stop the whole process group, because ssh would otherwise keep the pipes open.
   const stop = (): void => {
     if (child.pid !== undefined && child.exitCode === null && child.signalCode === null) process.kill(-child.pid);

@@ -1,4 +1,4 @@
-import { spawnSync } from "node:child_process";
+import { runGit } from "@fieldbook/processes/git";
 import { UserError } from "../../terminal.ts";
 
 /** A Git repository. It's only read, and nothing is fetched. */
@@ -9,12 +9,6 @@ export interface Repository {
   readonly headAt: number;
 }
 
-/** Git sets these when it runs a hook, and they would point at the wrong repository. */
-const inheritedGitVariables = ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_PREFIX"];
-
-/** Enough for more than three million commits. */
-const maxOutputBytes = 500_000_000;
-
 interface GitOutput {
   readonly out: string;
   readonly error: string;
@@ -22,15 +16,9 @@ interface GitOutput {
 }
 
 function tryGit(dir: string, args: readonly string[], input = ""): GitOutput {
-  const env: NodeJS.ProcessEnv = { ...process.env, GIT_NO_LAZY_FETCH: "1", GIT_TERMINAL_PROMPT: "0", LC_ALL: "C" };
-  for (const name of inheritedGitVariables) delete env[name];
-  const settings = ["-c", "log.showSignature=false", "-c", "core.fsmonitor=false"];
-  const { stdout, stderr, status, error } = spawnSync("git", ["-C", dir, "--no-pager", ...settings, ...args], {
-    env,
-    input,
-    encoding: "utf8",
-    maxBuffer: maxOutputBytes,
-  });
+  // Errors are recognized by their English text.
+  const env = { GIT_NO_LAZY_FETCH: "1", LC_ALL: "C" };
+  const { stdout, stderr, status, error } = runGit(dir, args, { input, env });
   const problem: NodeJS.ErrnoException | undefined = error;
   if (problem?.code === "ENOENT") throw new UserError("Git isn't installed, or isn't on the PATH.");
   if (problem?.code === "ENOBUFS") {
@@ -38,11 +26,11 @@ function tryGit(dir: string, args: readonly string[], input = ""): GitOutput {
       `The history of ${dir} is too long to read at once. Remove older deployments from the records.`,
     );
   }
-  return { out: stdout, error: stderr.trim(), failed: status !== 0 };
+  return { out: String(stdout), error: problem?.message ?? String(stderr).trim(), failed: status !== 0 };
 }
 
 /** @throws UserError with Git's error message. */
-function runGit(dir: string, args: readonly string[], input?: string): string {
+function readGitOutput(dir: string, args: readonly string[], input?: string): string {
   const { out, error, failed } = tryGit(dir, args, input);
   if (failed) throw new UserError(`git ${args[0] ?? ""} failed in ${dir}: ${error}`);
   return out;
@@ -91,7 +79,7 @@ export function resolveCommits({ dir }: Repository, names: Iterable<string>): Re
   );
   if (requested.length === 0) return new Map();
   const input = requested.map(({ candidate }) => `${candidate}\n`).join("");
-  const lines = runGit(dir, ["cat-file", "--batch-check=%(objecttype) %(objectname)"], input).split("\n");
+  const lines = readGitOutput(dir, ["cat-file", "--batch-check=%(objecttype) %(objectname)"], input).split("\n");
   const commits = new Map<string, string>();
   for (const [index, { name }] of requested.entries()) {
     const commit = /^commit ([0-9a-f]+)$/.exec(lines[index] ?? "")?.[1];
@@ -113,14 +101,14 @@ export function readLog(
   const range = [...new Set(commits), ...(mergeBase === "" ? [] : [`^${mergeBase}`])]
     .map((line) => `${line}\n`)
     .join("");
-  return runGit(dir, ["log", "--stdin", "--topo-order", "--encoding=UTF-8", `--format=${format}`], range);
+  return readGitOutput(dir, ["log", "--stdin", "--topo-order", "--encoding=UTF-8", `--format=${format}`], range);
 }
 
 /** Returns the message bodies of these commits, keyed by hash. */
 export function readBodies({ dir }: Repository, commits: readonly string[]): ReadonlyMap<string, string> {
   if (commits.length === 0) return new Map();
   const args = ["log", "--stdin", "--no-walk=unsorted", "-z", "--encoding=UTF-8", "--format=%H %b"];
-  const entries = runGit(dir, args, `${commits.join("\n")}\n`)
+  const entries = readGitOutput(dir, args, `${commits.join("\n")}\n`)
     .split("\0")
     .filter(Boolean);
   return new Map(entries.map((entry) => [entry.slice(0, entry.indexOf(" ")), entry.slice(entry.indexOf(" ") + 1)]));
@@ -132,12 +120,12 @@ const maxRenames = 10;
 /** Returns the directory's previous name, or undefined if it wasn't created by a rename. */
 function findPreviousName(dir: string, path: string, commits: readonly string[]): string | undefined {
   const added = ["log", "--stdin", "--diff-filter=A", "--format=%H"];
-  const first = runGit(dir, added, [...commits, "--", `:(top)${path}`, ""].join("\n"))
+  const first = readGitOutput(dir, added, [...commits, "--", `:(top)${path}`, ""].join("\n"))
     .trim()
     .split("\n")
     .at(-1);
   if (first === undefined || first === "") return undefined;
-  const changes = runGit(dir, [
+  const changes = readGitOutput(dir, [
     "show",
     "--find-renames",
     "--diff-filter=AR",
@@ -183,7 +171,7 @@ export function findCommitsTouching(
   const all = [...new Set(commits)];
   const names = listDirNames(dir, path.replace(/^\.\//, "").replace(/\/+$/, ""), all).map((name) => `:(top)${name}`);
   const input = [...all, "--", ...names].map((line) => `${line}\n`).join("");
-  const output = runGit(dir, ["log", "--stdin", "--full-history", "--no-merges", "--format=%H"], input);
+  const output = readGitOutput(dir, ["log", "--stdin", "--full-history", "--no-merges", "--format=%H"], input);
   if (output === "") throw new UserError(`No commit in ${dir} touches ${path}.`);
   return new Set(output.split("\n").filter(Boolean));
 }
@@ -202,9 +190,14 @@ export interface Tag {
  */
 export function readTags({ dir }: Repository, patterns: readonly string[]): readonly Tag[] {
   const format = "%(objectname)%1f%(*objectname)%1f%(creatordate:unix)%1f%(refname:strip=2)";
-  const lines = runGit(dir, ["tag", "--list", "--sort=creatordate", `--format=${format}`, "--", ...patterns]).split(
-    "\n",
-  );
+  const lines = readGitOutput(dir, [
+    "tag",
+    "--list",
+    "--sort=creatordate",
+    `--format=${format}`,
+    "--",
+    ...patterns,
+  ]).split("\n");
   return lines.filter(Boolean).map((line) => {
     const [object = "", commit = "", seconds = "", name = ""] = line.split("\u001f");
     return { name, commit: commit === "" ? object : commit, seconds };

@@ -1,5 +1,5 @@
 import { packageDir, sourceDir } from "@fieldbook/installation";
-import { spawnSync } from "node:child_process";
+import { queryGit } from "@fieldbook/processes/git";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -70,10 +70,7 @@ export function findInstalledSource(installedDir: string): PackageSource | undef
 
 /** Returns a clone's commit at its origin, or in the clone itself if the origin doesn't have it. */
 export function findCloneSource(clone: string): PackageSource | undefined {
-  const git = (...args: string[]): string => {
-    const { status, stdout } = spawnSync("git", ["-C", clone, ...args], { encoding: "utf8" });
-    return status === 0 ? stdout.trim() : "";
-  };
+  const git = (...args: string[]): string => queryGit(clone, ...args)?.trim() ?? "";
   const commit = existsSync(join(clone, ".git")) ? git("rev-parse", "HEAD") : "";
   if (commit === "") return undefined;
   const isPushed = git("branch", "--remotes", "--contains", commit, "--list", "origin/*") !== "";

@@ -1,6 +1,6 @@
 /** Identifies everything that a site is built from, except for the release and settings, which its stamp lists. */
-import { queryGit } from "@fieldbook/content";
 import { isPackaged, sourceDir } from "@fieldbook/installation";
+import { queryGit } from "@fieldbook/processes/git";
 import { hashHandbook, hasLinkPreviews, isOwnOutput } from "@fieldbook/site/builder";
 import { createHash } from "node:crypto";
 import { lstatSync, readdirSync } from "node:fs";

@@ -1,7 +1,7 @@
 import { toSingleLine } from "@fieldbook/kernel/printable";
 import type { Account } from "@fieldbook/input";
 import { FileError } from "@fieldbook/kernel";
-import { execFileSync } from "node:child_process";
+import { queryGit } from "@fieldbook/processes/git";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, join, posix, relative, resolve, sep } from "node:path";
 import { stringify } from "yaml";
@@ -37,13 +37,7 @@ function readChartNames(root: string, files: readonly string[]): readonly string
 
 /** Returns a directory's most active authors in the last year, or none if there's no Git history. */
 function listRecentAuthors(root: string, dir: string): readonly string[] {
-  let log: string;
-  try {
-    const args = ["-c", "log.showSignature=false", "log", "-500", "--since=1.year", "--format=%aN", "--", dir || "."];
-    log = execFileSync("git", args, { cwd: root, encoding: "utf8", stdio: ["ignore", "pipe", "ignore"] });
-  } catch {
-    return [];
-  }
+  const log = queryGit(root, "log", "-500", "--since=1.year", "--format=%aN", "--", dir || ".") ?? "";
   const commits = Map.groupBy(log.split("\n").filter(Boolean), (name) => name);
   return [...commits]
     .toSorted(([, a], [, b]) => b.length - a.length)

@@ -1,7 +1,7 @@
 import type { Account, Disposition } from "@fieldbook/input";
 import { accountFor, decodeInput, omitted, used } from "@fieldbook/input";
 import { FileError, UserError } from "@fieldbook/kernel";
-import { spawnSync } from "node:child_process";
+import { queryGit } from "@fieldbook/processes/git";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { getHeapStatistics } from "node:v8";
@@ -47,18 +47,8 @@ const hasYaml = (dir: string, depth = 3): boolean =>
 
 /** Lists the paths that Git ignores, each directory with a trailing slash. There are none outside a Git repository. */
 function listIgnoredPaths(root: string): ReadonlySet<string> {
-  const args = [
-    "-c",
-    "core.fsmonitor=false",
-    "ls-files",
-    "-z",
-    "--others",
-    "--ignored",
-    "--exclude-standard",
-    "--directory",
-  ];
-  const { stdout, status } = spawnSync("git", args, { cwd: root, encoding: "utf8", maxBuffer: 100_000_000 });
-  return new Set(status === 0 ? stdout.split("\0") : []);
+  const paths = queryGit(root, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory");
+  return new Set(paths?.split("\0"));
 }
 
 const isHidden = (path: string): boolean => /(?:^|\/)\.[^/]+\//.test(path);

@@ -1,5 +1,6 @@
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { deserializeMessage, serializeMessage } from "./message-text.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -22,21 +23,7 @@ export class DurableFile {
   write(fields: Fields): void {
     const text = serializeMessage(fields);
     if (text === this.#lastWritten) return;
-    const tempPath = `${this.#path}.new`;
-    writeFileSync(tempPath, text);
-    sync(tempPath);
-    renameSync(tempPath, this.#path);
-    // The rename isn't durable until the directory is synced.
-    sync(dirname(this.#path));
+    writeFileAtomically(this.#path, text, { tempPath: `${this.#path}.new` });
     this.#lastWritten = text;
-  }
-}
-
-function sync(path: string): void {
-  const descriptor = openSync(path, "r");
-  try {
-    fsyncSync(descriptor);
-  } finally {
-    closeSync(descriptor);
   }
 }

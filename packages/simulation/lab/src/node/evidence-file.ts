@@ -1,6 +1,7 @@
 import { UserError } from "@fieldbook/kernel";
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineIdentity, Evidence } from "../evidence.ts";
 import { splitLegacyEvidence } from "./self-contained-evidence.ts";
@@ -114,7 +115,7 @@ export function writeEvidence(dir: string, { claim, says, engine, date, sides, f
   // Keep the figure's numbers on one line.
   const text = JSON.stringify({ claim, says, sides }, null, 2);
   const figureJson = figure === undefined ? "" : `,\n  "figure": ${JSON.stringify(figure.shown)}`;
-  replaceFile(join(dir, `${claim}.json`), `${text.slice(0, -2)}${figureJson}\n}\n`);
+  writeFileAtomically(join(dir, `${claim}.json`), `${text.slice(0, -2)}${figureJson}\n}\n`);
 
   const proof: Proof = {
     ...engine,
@@ -126,11 +127,5 @@ export function writeEvidence(dir: string, { claim, says, engine, date, sides, f
     .filter(([id]) => existsSync(join(dir, `${id}.json`)))
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([id, entry]) => `  ${JSON.stringify(id)}: ${JSON.stringify(entry)}`);
-  replaceFile(join(dir, proofsFile), `{\n${lines.join(",\n")}\n}\n`);
-}
-
-/** Writes to a temporary file and renames it, so that readers never see a partial file. */
-function replaceFile(path: string, text: string): void {
-  writeFileSync(`${path}.new`, text);
-  renameSync(`${path}.new`, path);
+  writeFileAtomically(join(dir, proofsFile), `{\n${lines.join(",\n")}\n}\n`);
 }

@@ -1,4 +1,5 @@
-import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { writeFileAtomically } from "@fieldbook/processes/atomic-write";
+import { mkdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 
@@ -78,8 +79,7 @@ export class SiteBuild {
       const file = join(this.#dir, path);
       mkdirSync(dirname(file), { recursive: true });
       // The server sends a file as soon as it exists, so it has to appear complete.
-      writeFileSync(join(this.#dir, ".partial"), content);
-      renameSync(join(this.#dir, ".partial"), file);
+      writeFileAtomically(file, content, { tempPath: join(this.#dir, ".partial"), isDurable: false });
       this.#written.add(path);
     }
     return Object.keys(files);

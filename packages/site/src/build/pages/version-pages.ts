@@ -1,8 +1,9 @@
 import { bookDir } from "@fieldbook/book/dir";
-import { chapterUrl, compareVersions, queryGit } from "@fieldbook/content";
+import { chapterUrl, compareVersions } from "@fieldbook/content";
 import type { Chapter, VersionRow } from "@fieldbook/content";
 import { reuse } from "@fieldbook/content/browser";
 import { prebuilt } from "@fieldbook/installation";
+import { queryGit } from "@fieldbook/processes/git";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ChapterVersion } from "../data/stored-history.ts";
