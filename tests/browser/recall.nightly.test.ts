@@ -6,7 +6,8 @@ import { whyNoChromium } from "./chromium.ts";
 import { narrow, useSite } from "./site-visits.ts";
 
 const site = useSite();
-const burnRateKey = "fieldbook-question:3cbce3674e78";
+const burnRateKey = "fieldbook-question:v2:3cbce3674e78";
+const missed = JSON.stringify({ first: 0, firstAt: 0, latest: 0 });
 
 const markRead = (...chapters: readonly string[]): Record<string, string> =>
   Object.fromEntries(chapters.map((id) => [`fieldbook-step:chapter:${id}`, "done"]));
@@ -47,20 +48,20 @@ describe.skipIf(whyNoChromium !== undefined)("the questions outside the Practice
 
   it("bring back a missed question unanswered, and keep its first answer", async () => {
     await site.visit("/about/", { viewport: narrow }, async (page) => {
-      await store(page, { ...markRead("operate/error-budgets"), [burnRateKey]: "0 0" });
+      await store(page, { ...markRead("operate/error-budgets"), [burnRateKey]: missed });
       await page.goto(`${site.url}/operate/delivery/`);
       const question = page.locator("#asked-3cbce3674e78");
       await question.getByLabel("Only the burn rate rule").check();
       await question.getByRole("button", { name: "Check" }).click();
       expect(await question.getAttribute("data-verdict")).toBe("right");
-      expect(await load(page, burnRateKey)).toBe("0 1");
+      expect(JSON.parse((await load(page, burnRateKey))!)).toMatchObject({ first: 0, latest: 1 });
       expect(await listShown(page)).toHaveLength(2);
     });
   });
 
   it("keep the page's own choice if the missed one can't be loaded", async () => {
     await site.visit("/about/", {}, async (page) => {
-      await store(page, { [burnRateKey]: "0 0" });
+      await store(page, { [burnRateKey]: missed });
       await page.route("**/short-book/questions/", (route) => route.fulfill({ body: "Sign in" }));
       await page.goto(`${site.url}/operate/delivery/`, { waitUntil: "networkidle" });
       expect(await listShown(page)).toEqual(["asked-0520b1168aae", "asked-1a48b2a72078"]);
@@ -119,7 +120,7 @@ describe.skipIf(whyNoChromium !== undefined)("the questions outside the Practice
       const offer = page.getByRole("link", { name: "5 questions from what you’ve read" });
       expect(await page.locator(".resume a").count()).toBe(1);
       const read = markRead("operate/queues", "operate/error-budgets");
-      await store(page, { ...read, [burnRateKey]: "0 0", "fieldbook-last-visit": "2020-01-01" });
+      await store(page, { ...read, [burnRateKey]: missed, "fieldbook-last-visit": "2020-01-01" });
       await page.goto(`${site.url}/operate/delivery/`);
       await page.goto(`${site.url}/`);
       await page.reload();

@@ -3,6 +3,7 @@ import { deflateRawSync } from "node:zlib";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { repoPath } from "../../tools/shared/paths.mjs";
+import { readRecordedWork } from "../stored-data/browser-work/recorded-work.ts";
 import { findProblemsInAllLayouts } from "./axe.ts";
 import { connectToChromium, whyNoChromium } from "./chromium.ts";
 import { TeamServer } from "./team-server.ts";
@@ -105,6 +106,26 @@ describe.skipIf(whyNoChromium !== undefined)(`a reader's work on a team server $
     await getEditor(second).getByText("// Ada's own").waitFor();
     await second.locator(".ex-done").waitFor();
     expect(await second.locator(".step-end").getByRole("checkbox").isChecked()).toBe(true);
+  });
+
+  it("includes the answers that 0.10.0 stored in a browser, once a page has converted them", async () => {
+    const stored = Object.entries(readRecordedWork("0.10.0").offline).filter(([key]) =>
+      /question|answer|colours/.test(key),
+    );
+    const localStorage = stored.map(([name, value]) => ({ name, value }));
+    const path = "/operate/error-budgets/";
+    const first = await signIn(path, {
+      storageState: { cookies: [], origins: [{ origin: server.url, localStorage }] },
+    });
+    await waitUntilSaved(first, "fieldbook-question:v2:3cbce3674e78");
+    const read = "JSON.parse(localStorage['fieldbook-question:v2:relearned'])";
+    const relearned = { first: 2, latest: 1, wrongOn: "2027-01-01", rightOn: "2027-01-02" };
+    for (const page of [first, await signIn(path)]) {
+      await page.locator('[data-grading*="3cbce3674e78"][data-verdict="wrong"]').first().waitFor({ state: "attached" });
+      expect(await page.evaluate(read)).toMatchObject(relearned);
+    }
+    const rest = "[localStorage.getItem('fieldbook-question:relearned'), localStorage['fieldbook-colours']]";
+    expect(await first.evaluate(rest)).toEqual([null, "dark"]);
   });
 
   it("includes decisions, and their numbers only after the reader agrees", async () => {

@@ -9,15 +9,15 @@ export interface WorkItem {
   readonly value: string | null;
   /** The time of the edit in Unix milliseconds. It increases with every change, so it's also the item's version. */
   readonly changedAt: number;
-  /** The writes that this version builds on, in a format that only browsers read. Absent in work from 0.5.0. */
-  readonly lineage?: string;
+  /** The writes that this version builds on, as in "k3f:12 9xq:4". Only browsers interpret it. */
+  readonly lineage: string;
 }
 
 export interface WorkChange extends WorkItem {
   /** The `changedAt` that the browser last saw, or 0. If the item has changed since, this change is skipped. */
   readonly replaces: number;
-  /** That version's lineage, or "" if it had none. After a restore, two versions can have the same time. */
-  readonly replacesLineage?: string;
+  /** That version's lineage, or "" for a new item. After a restore, two versions can have the same time. */
+  readonly replacesLineage: string;
 }
 
 export interface WorkUpdate {

@@ -43,7 +43,9 @@ async function populate(store: Store) {
   await createApiToken(store, zora, { name: "Zora's script", scope: "read" });
   await setMailChoice(store, zora, "mentions");
   await setKeepsNumbers(store, zora.id, true);
-  await saveWork(store, zora.id, [{ key: "code", value: "// Zora's code", changedAt: 1, replaces: 0 }]);
+  await saveWork(store, zora.id, [
+    { key: "code", value: "// Zora's code", changedAt: 1, replaces: 0, lineage: "a:1", replacesLineage: "" },
+  ]);
   const zorasThread = await startThread(store, zora, {
     kind: "question",
     chapter: "",

@@ -22,6 +22,8 @@ const change = (key: string, value: string | null, changedAt = 1, replaces = 0):
   value,
   changedAt,
   replaces,
+  lineage: `a:${changedAt}`,
+  replacesLineage: replaces === 0 ? "" : `a:${replaces}`,
 });
 const toValues = ({ items }: SavedWork) => Object.fromEntries(items.map(({ key, value }) => [key, value]));
 
@@ -74,14 +76,11 @@ describe("saved work", () => {
       expect(await bob.read()).toEqual({ code: null });
     });
 
-    it("only changes if the lineage matches too, and keeps it when a tab from 0.5.0 writes", async () => {
+    it("only changes if the lineage matches too", async () => {
       const { bob } = await openTeam(await open());
-      await bob.save([change("code", "old")]);
-      await bob.save([{ ...change("code", "a", 2, 1), lineage: "a:1 :1", replacesLineage: "" }]);
-      await bob.save([{ ...change("code", "fork", 3, 2), lineage: "b:2 :1", replacesLineage: "b:1 :1" }]);
-      expect(await bob.read()).toEqual({ code: "a" });
-      await bob.save([change("code", "old tab", 3, 2)]);
-      expect((await bob.save([])).items).toEqual([{ key: "code", value: "old tab", changedAt: 3, lineage: "a:1 :1" }]);
+      await bob.save([change("code", "a")]);
+      await bob.save([{ ...change("code", "fork", 2, 1), lineage: "b:2", replacesLineage: "b:1" }]);
+      expect((await bob.save([])).items).toEqual([{ key: "code", value: "a", changedAt: 1, lineage: "a:1" }]);
       const changes = [{ ...change("new", ""), lineage: "\0" }];
       expect((await bob.send("/account/work", "PATCH", JSON.stringify({ account: "", changes }))).status).toBe(400);
     });
@@ -100,7 +99,9 @@ describe("saved work", () => {
       await old.close();
       const store = await openFieldbookStore(settings);
       onTestFinished(() => store.close());
-      expect((await readWork(store, id)).items).toEqual([{ key: "code", value: "x", changedAt: 7 }]);
+      expect((await readWork(store, id)).items).toEqual([{ key: "code", value: "x", changedAt: 7, lineage: ":7" }]);
+      const edit = { ...change("code", "y", 8, 7), replacesLineage: ":7" };
+      expect(toValues(await saveWork(store, id, [edit]))).toEqual({ code: "y" });
     });
 
     it("includes numbers only while the user agrees", async () => {

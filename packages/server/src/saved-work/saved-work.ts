@@ -38,7 +38,8 @@ async function selectWork(store: Store, db: Kysely<WorkTables>, userId: string):
     .select(["key", "value", "changed_at as changedAt", "lineage"])
     .where("user_id", "=", userId)
     .execute();
-  const items = rows.map(({ lineage, ...item }) => (lineage === null ? item : { ...item, lineage }));
+  // A row without a lineage counts as a write by an unknown browser.
+  const items = rows.map((row) => ({ ...row, lineage: row.lineage ?? `:${row.changedAt}` }));
   return { account: userId, now: store.now(), keepsNumbers: consent !== undefined, items, rejected: [] };
 }
 
@@ -72,11 +73,9 @@ export const saveWork = (store: Store, userId: string, changes: readonly WorkCha
     const accepted = new Map<string, WorkItem>();
     const rejected: string[] = [];
     let bytes = measureWork(work.items);
-    for (const { replaces, replacesLineage, ...change } of changes) {
-      const current = items.get(change.key);
-      // A tab that still runs 0.5.0 sends no lineage.
-      const item = { ...current, ...change };
-      if (replacesLineage !== undefined && replacesLineage !== (current?.lineage ?? "")) continue;
+    for (const { replaces, replacesLineage, ...item } of changes) {
+      const current = items.get(item.key);
+      if (replacesLineage !== (current?.lineage ?? "")) continue;
       if (replaces !== (current?.changedAt ?? 0) || item.changedAt <= replaces) continue;
       if (isNumbers(item) && !work.keepsNumbers) continue;
       const growth = measureItem(item) - (current === undefined ? 0 : measureItem(current));
@@ -93,7 +92,7 @@ export const saveWork = (store: Store, userId: string, changes: readonly WorkCha
       key,
       value,
       changed_at: changedAt,
-      lineage: lineage ?? null,
+      lineage,
     }));
     if (rows.length > 0) {
       await tx

@@ -57,7 +57,9 @@ async function populate(store: Store, accounts: Accounts, owner: Actor, name: st
   await followChapter(store, person, "operate/queues", true);
   await setFollowing(store, person, "shop", true);
   await setKeepsNumbers(store, id, true);
-  await saveWork(store, id, [{ key: "numbers:cost", value: "1", changedAt: 1, replaces: 0 }]);
+  await saveWork(store, id, [
+    { key: "numbers:cost", value: "1", changedAt: 1, replaces: 0, lineage: "a:1", replacesLineage: "" },
+  ]);
   await signReview(store, person, { chapter: "operate/queues", checked: "All of it" });
   await signServiceReview(store, person, { service: "shop", items: [{ item: "backups", result: "passed" }] });
   const thread = await startThread(store, person, { kind: "question", chapter: "", title: "Why?", body: "Why" });

@@ -1,3 +1,5 @@
+import { listKeys } from "./storage.ts";
+
 export function createMemoryStorage(initial: Readonly<Record<string, string>> = {}): Storage {
   const entries = new Map(Object.entries(initial));
   return {
@@ -11,3 +13,6 @@ export function createMemoryStorage(initial: Readonly<Record<string, string>> = 
     clear: () => entries.clear(),
   };
 }
+
+export const readAll = (storage: Storage): Record<string, string> =>
+  Object.fromEntries(listKeys(storage).map((key) => [key, storage.getItem(key)!]));

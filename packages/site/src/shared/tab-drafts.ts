@@ -10,7 +10,7 @@ const sharedKey = "fieldbook-tab-shared";
 
 const listDrafts = (): readonly string[] => listKeys(sessionStorage).filter((key) => key.startsWith(draftPrefix));
 
-/** 0.5.0 didn't record a tab's owner. */
+/** A tab that nobody has claimed belongs to the owner of the browser's work. */
 const readTabOwner = (): string => sessionStorage.getItem(ownerKey) ?? readStorageOwner() ?? getPageAccount() ?? "";
 
 export function discardDrafts(): void {

@@ -11,7 +11,7 @@ export const maxUpdateBytes = 1024 * 1024;
 const maxChanges = 1_000;
 
 const time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const lineage = v.optional(v.pipe(v.string(), v.regex(/^[\w: ]{0,600}$/)));
+const lineage = v.pipe(v.string(), v.regex(/^[\w: ]{0,600}$/));
 const change = v.object({
   key: v.string(),
   value: v.nullable(v.string()),

@@ -26,6 +26,7 @@ const isChangedAnswer: Condition = (page) => under("answers")(page) && has('clas
  * match, in this order.
  */
 export const pageScripts: Readonly<Record<string, readonly Condition[]>> = {
+  "account/upgrade-client.ts": [always],
   "reading/theme.ts": [always],
   // This comes before the tabs, which would forward a place that has moved to another page.
   "reading/reading-position.ts": [isChapter],

@@ -3,6 +3,7 @@ import { renderRollUpRow } from "../../features/decision/decision-view.ts";
 import { applyEdit, formatFragment, mergeEntries, parseFragment, readRecord } from "../../features/decision/entries.ts";
 import { omitKeys } from "../../features/decision/entry-keys.ts";
 import type { Entries } from "../../features/decision/entry-keys.ts";
+import { pinSignatures } from "../../features/decision/signed-numbers.ts";
 import { formatMemo } from "../../features/decision/memo.ts";
 import { book } from "../data/site-book.fixture.ts";
 import { listDecisions } from "./leaders-section.ts";
@@ -17,12 +18,12 @@ const chosen = { [cost]: "3000", hourLow: "100000", "what-saved-means.chosen-opt
 const edit = (entries: Entries, key: string, value: string): Entries => applyEdit(entries, key, value, today, decision);
 const getStatus = (entries: Entries): string => readRecord(decision, entries, today).status;
 const signed = edit(chosen, name, "Ann");
-const signedInRelease = { ...chosen, [name]: "Ann", "what-saved-means.decided-on": "2027-01-01" };
+const withoutNumbers = { ...chosen, [name]: "Ann", "what-saved-means.decided-on": "2027-01-01" };
 
 it.each([
-  ["this version", signed],
-  ["0.4.0", signedInRelease],
-])("a signature from %s lapses when its numbers change, until they change back", (_, entries) => {
+  ["with its numbers", signed],
+  ["without its numbers", pinSignatures(withoutNumbers)],
+])("a signature stored %s lapses when its numbers change, until they change back", (_, entries) => {
   const tenfold = edit(entries, cost, "30000");
   expect([entries, tenfold, edit(tenfold, cost, "$3,000")].map(getStatus)).toEqual(["Decided", "Proposed", "Decided"]);
   expect(getStatus(edit(entries, "hourLow", "5"))).toBe("Proposed");
@@ -53,6 +54,11 @@ it("travels in a link, with its numbers", () => {
   expect([linked, { ...linked, [cost]: "30000" }].map(getStatus)).toEqual(["Decided", "Proposed"]);
 });
 
+it("ties a link's signature to the link's numbers if it has no others", () => {
+  const linked = parseFragment([decision], formatFragment([decision], withoutNumbers))!;
+  expect([linked, { ...linked, [cost]: "30000" }].map(getStatus)).toEqual(["Decided", "Proposed"]);
+});
+
 it("is unverified in a browser without the signed numbers, whatever the reader enters there", () => {
   const synced = omitKeys(edit(signed, cost, "30000"), [cost, "hourLow", "what-saved-means.signed-numbers"]);
   for (const entries of [synced, { ...synced, ...chosen }, { ...synced, [cost]: "30000" }]) {
@@ -62,10 +68,8 @@ it("is unverified in a browser without the signed numbers, whatever the reader e
   }
 });
 
-it("doesn't check a signature from 0.4.0 against the numbers of another one", () => {
-  const [ann, bo] = [signedInRelease, { ...signedInRelease, [name]: "Bo" }].map((entries) =>
-    edit(entries, cost, "3000"),
-  );
+it("doesn't check a pinned signature against the numbers of another one", () => {
+  const [ann, bo] = [withoutNumbers, { ...withoutNumbers, [name]: "Bo" }].map((entries) => pinSignatures(entries));
   expect(getStatus({ ...ann, ...omitKeys(bo!, ["what-saved-means.signed-numbers"]) })).toBe("Unverified");
 });
 

@@ -14,7 +14,6 @@ export interface Conflict {
   readonly value?: unknown;
 }
 
-// 0.5.0 syncs both prefixes, so a tab that still runs it doesn't delete these.
 const ordinaryPrefix = getOtherVersionPrefix("");
 /** Like other numbers, these only leave the browser with consent. */
 const numbersPrefix = `${calculatorPrefix}other-version:`;

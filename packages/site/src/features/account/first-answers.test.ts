@@ -1,25 +1,19 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { exportProgress, resetProgress } from "../course/progress-file.ts";
+import { resetProgress } from "../course/progress-file.ts";
+import { answer, readAnswers } from "./answers.fixture.ts";
+import type { TestBrowser } from "./sync.fixture.ts";
 import { createAccount, createBrowser, loseResponse, useTestClock } from "./sync.fixture.ts";
 import { readItems } from "./work-items.ts";
 
 useTestClock();
 
-const key = "fieldbook-question:a";
 const hour = 3_600_000;
 
-type Browser = ReturnType<typeof createBrowser>;
-
-function answer(browser: Browser, choice: number): void {
-  const first = browser.storage.getItem(key)?.split(" ")[0] ?? choice;
-  browser.edit(key, `${first} ${choice}`);
-}
-
-async function syncAll(browsers: readonly Browser[]): Promise<readonly (string | null)[]> {
+async function syncAll(browsers: readonly TestBrowser[]): Promise<readonly (string | undefined)[]> {
   for (const browser of [...browsers, ...browsers]) await browser.sync();
   expect(browsers.flatMap((browser) => browser.unsaved())).toEqual([]);
-  return browsers.map(({ storage }) => storage.getItem(key));
+  return browsers.map((browser) => readAnswers(browser));
 }
 
 it.each(["first", "last"])("keeps the first answer if its browser asks again, and syncs %s", async (order) => {
@@ -74,33 +68,12 @@ it("keeps the first answer in any order of answers, syncs, and lost messages, wi
   await fc.assert(property, { seed: 1, numRuns: 1_000 });
 });
 
-it("keeps an earlier release's answer first, even if it's asked again", async () => {
-  const account = createAccount();
-  const upgraded = createBrowser(account, { [key]: "0 1" });
-  const other = createBrowser(account);
-  answer(other, 1);
-  answer(upgraded, 2);
-  expect(await syncAll([other, upgraded])).toEqual(["0 2", "0 2"]);
-});
-
-it.each([
-  ["before", -hour, "0 1"],
-  ["after", hour, "1 0"],
-])("dates an answer that an earlier release saved %s this one by its last edit", async (_, offset, merged) => {
-  const account = createAccount();
-  const browser = createBrowser(account);
-  answer(browser, 1);
-  account.items.set(key, { key, value: "0 0", changedAt: Date.now() + offset });
-  expect(await syncAll([browser])).toEqual([merged]);
-});
-
-it("starts over after a reset, and leaves the times out of an export, which earlier releases would reject", async () => {
+it("starts over after a reset", async () => {
   const account = createAccount();
   const a = createBrowser(account);
   const b = createBrowser(account);
   answer(a, 0);
   await syncAll([a, b]);
-  expect(JSON.parse(exportProgress(a.storage))).toHaveProperty("entries", { [key]: "0 0" });
   resetProgress(a.storage);
   await syncAll([a, b]);
   expect([...readItems(b.storage)]).toEqual([]);

@@ -11,7 +11,7 @@ export function mergeFields(base: Fields, older: Fields, newer: Fields): MergedF
   const merged: Record<string, unknown> = {};
   const lost: Record<string, unknown> = {};
   for (const name of Object.keys({ ...older, ...newer })) {
-    // 0.5.0 stored untouched fields as empty strings.
+    // An empty field is the same as a missing one.
     const [before, first, second] = [base, older, newer].map((fields) => fields[name] ?? "");
     const isOlderEdit = first !== before && first !== second;
     // An edit beats a deletion.

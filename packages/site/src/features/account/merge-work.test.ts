@@ -75,15 +75,6 @@ describe.each(["older", "newer"])("if the %s edit is saved first", (order) => {
     for (const { storage } of [a, b]) expect([...readItems(storage).values()]).toEqual([later]);
   });
 
-  it("keeps a question's first answer when another browser asks it again", async () => {
-    const key = "fieldbook-question:a";
-    const { a, b, sync } = await openTwoBrowsers();
-    a.edit(key, "0 0");
-    b.edit(key, "1 1");
-    await sync();
-    for (const { storage } of [a, b]) expect(storage.getItem(key)).toBe("0 1");
-  });
-
   it("keeps a number that was swapped into another version, which is then deleted", async () => {
     const key = "fieldbook-numbers:other-version:1";
     const { account, a, b, sync } = await openTwoBrowsers({ [key]: "old" });
@@ -126,7 +117,7 @@ describe.each(["older", "newer"])("if the %s edit is saved first", (order) => {
     expect(new Set([a.decisions()["a.the-reason"], ...listLost(a)])).toEqual(new Set(["A", "B"]));
   });
 
-  it("merges unsaved work from 0.5.0, which had no base for a review and one time for all decisions", async () => {
+  it("merges unsaved work whose state has no base for a review, and one time for all decisions", async () => {
     const { a, b, sync } = await openTwoBrowsers({ [review]: '{"x":"","y":"","z":"0"}' });
     for (const [{ storage }, answers, day, delay] of [
       [a, '{"x":"A","y":"","z":"0"}', "2027-05-01", 2],

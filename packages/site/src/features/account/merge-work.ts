@@ -6,14 +6,8 @@ import { getDraftKey, getOtherVersionPrefix } from "../exercise/exercise-data.ts
 import { mergeAnswers } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
 import { isOtherVersion, keepConflict } from "./conflicts.ts";
-import {
-  correctFirstAnswerTimes,
-  findFirstAnswerTime,
-  isFirstAnswerTime,
-  isQuestion,
-  keepEarlierTime,
-} from "./first-answers.ts";
-import { descendsFrom } from "./lineage.ts";
+import { correctFirstAnswerTimes, isQuestion } from "./first-answers.ts";
+import { descendsFrom, hasKnownWriter } from "./lineage.ts";
 import { isNewerChoice, mergeDecision } from "./merge-decision.ts";
 import { formatFields, mergeFields } from "./merge-fields.ts";
 import { switchAccount } from "./switch-account.ts";
@@ -44,35 +38,19 @@ function isRemoteNewer(state: SyncState, base: string | null, local: string | nu
   return changedAt > editedAt && !isUndatedCompletion;
 }
 
-/** The browser's and the server's items before a merge, by key. */
-interface Copies {
-  readonly local: ReadonlyMap<string, string>;
-  readonly remote: ReadonlyMap<string, WorkItem>;
-}
-
-/** Returns the copy of a question that has the earlier first answer. A copy with no time counts from its last edit. */
-function findAnsweredFirst(state: SyncState, copies: Copies, { key, value, changedAt }: WorkItem): string | null {
-  const local = copies.local.get(key) ?? null;
-  const localTime = findFirstAnswerTime((name) => copies.local.get(name), key, local);
-  const remoteTime = findFirstAnswerTime((name) => copies.remote.get(name)?.value, key, value);
-  return (localTime ?? getLastChangeTime(state, key, local)) < (remoteTime ?? changedAt) ? local : value;
-}
-
 /** Resolves a difference between the browser and the server. Returns the value to keep. */
-function resolve(storage: Storage, state: SyncState, copies: Copies, remote: WorkItem): string | null {
+function resolve(storage: Storage, state: SyncState, local: string | null, remote: WorkItem): string | null {
   const { key, value, changedAt } = remote;
-  const local = copies.local.get(key) ?? null;
   const known = state.known[key];
   // A restore brought back a version that this browser's copy already builds on.
-  if (known !== undefined && remote.lineage !== undefined && descendsFrom(known, remote)) return local;
+  if (known !== undefined && hasKnownWriter(remote) && descendsFrom(known, remote)) return local;
   const isSuccessor = known === undefined || known.changedAt === 0 || descendsFrom(remote, known);
   // The server has an earlier edit from this browser.
   if (isSuccessor && known?.sent?.includes(fingerprint(value)) === true) return local;
   if (isSuccessor && !isUnsaved(state, key, local)) return value;
   const base = isSuccessor ? (known?.base ?? null) : null;
   const [older, newer] = isRemoteNewer(state, base, local, remote) ? [local, value] : [value, local];
-  if (isQuestion(key)) return mergeAnswers(older, newer, findAnsweredFirst(state, copies, remote));
-  if (isFirstAnswerTime(key)) return keepEarlierTime(local, value);
+  if (isQuestion(key)) return mergeAnswers(older, newer);
   const sides = [parseFields(base), parseFields(older), parseFields(newer)] as const;
   const result = isDecision(key) ? mergeDecision(...sides) : hasFields(key) ? mergeFields(...sides) : undefined;
   if (result === undefined) {
@@ -84,9 +62,7 @@ function resolve(storage: Storage, state: SyncState, copies: Copies, remote: Wor
   return formatFields(result.merged);
 }
 
-/** No page shows the time of a first answer, so a change to one doesn't count. */
-const serializeWork = (storage: Storage): string =>
-  JSON.stringify([...readItems(storage)].filter(([key]) => !isFirstAnswerTime(key)));
+const serializeWork = (storage: Storage): string => JSON.stringify([...readItems(storage)]);
 
 /** Merges the server's items into `storage`, and updates the stored state. Returns whether any work changed. */
 export function mergeWork(storage: Storage, saved: SavedWork): boolean {
@@ -118,12 +94,12 @@ export function mergeWork(storage: Storage, saved: SavedWork): boolean {
       if (!isWork(toStorageKey(key))) continue;
       const version = { changedAt, lineage, fingerprint: fingerprint(value), ...(hasFields(key) && { base: value }) };
       if (known[key]?.changedAt === changedAt && known[key].fingerprint === version.fingerprint) {
-        // 0.5.0 only stored a base for decisions.
+        // The item is unchanged, but the state may lack its base.
         known[key] = { ...known[key], ...version };
         continue;
       }
       const local = items.get(key) ?? null;
-      const merged = local === value ? local : resolve(storage, state, { local: items, remote }, item);
+      const merged = local === value ? local : resolve(storage, state, local, item);
       if (merged !== local) writeItem(storage, key, merged);
       known[key] = version;
     }

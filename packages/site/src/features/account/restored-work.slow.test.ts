@@ -42,14 +42,14 @@ it("keeps newer code that its author's browser dropped for another user", async 
 });
 
 it.each([
-  [1, ["edited", "from 0.5.0"]],
+  [1, ["edited", "original"]],
   [2, ["edited"]],
-])("compares a copy of version 2 from 0.5.0 with an edit to version %i", async (changedAt, expected) => {
+])("compares a copy of version 2 by an unknown browser with an edit to version %i", async (changedAt, expected) => {
   const account = createAccount();
   const [a, b] = [createBrowser(account), createBrowser(account)];
-  account.items.set(code, { key: code, value: "from 0.5.0", changedAt: 2 });
+  account.items.set(code, { key: code, value: "original", changedAt: 2, lineage: ":2" });
   await a.sync();
-  if (changedAt === 1) account.items.set(code, { key: code, value: "backup", changedAt });
+  if (changedAt === 1) account.items.set(code, { key: code, value: "backup", changedAt, lineage: ":1" });
   await b.sync();
   b.edit(code, "edited");
   for (const browser of [b, a]) await browser.sync();
@@ -75,7 +75,7 @@ it("tracks the last 30 browsers, and keeps an earlier browser's copy as another 
     browser.edit(code, String(index));
     await browser.sync();
   }
-  expect(account.items.get(code)!.lineage!.split(" ")).toHaveLength(30);
+  expect(account.items.get(code)!.lineage.split(" ")).toHaveLength(30);
   for (const browser of browsers.slice(9)) await browser.sync();
   expect(browsers.at(-1)!.versions()).toEqual(["39", "9"]);
 });

@@ -7,7 +7,8 @@ import { getParkedKey } from "../../shared/parked-work.ts";
 import { lastVisitKey } from "../course/last-visit.ts";
 import { createState, listUnsaved, loadState, storeState } from "./sync-state.ts";
 import type { SyncState } from "./sync-state.ts";
-import { isWork, toStorageKey, writeItem } from "./work-items.ts";
+import { upgradeStorage } from "./upgrade-storage.ts";
+import { isWork, writeItem } from "./work-items.ts";
 
 interface ParkedWork {
   readonly state: SyncState;
@@ -18,8 +19,7 @@ function park(storage: Storage, state: SyncState, owner: string): void {
   const items = listUnsaved(storage, state);
   const unsaved = new Set(items.map(([key]) => key));
   const known = Object.fromEntries(Object.entries(state.known).filter(([key]) => unsaved.has(key)));
-  const dated = new Set(items.flatMap(([key]) => [key, toStorageKey(key)]));
-  const editedAt = Object.fromEntries(Object.entries(state.editedAt).filter(([key]) => dated.has(key)));
+  const editedAt = Object.fromEntries(Object.entries(state.editedAt).filter(([key]) => unsaved.has(key)));
   for (const key of [...listKeys(storage).filter(isWork), lastVisitKey]) storage.removeItem(key);
   if (items.length > 0)
     storage.setItem(
@@ -49,6 +49,8 @@ export function switchAccount(storage: Storage, account: string): boolean {
     if (previous.account !== undefined) park(storage, previous, previous.account);
     const state = unpark(storage, account) ?? (previous.account === undefined ? previous : createState());
     storeState(storage, { ...state, account, lastWrite: undefined, revision: previous.revision + 1 });
+    // Parked work is in the format that it was parked in.
+    upgradeStorage(storage);
     return true;
   } catch (error) {
     storage.clear();

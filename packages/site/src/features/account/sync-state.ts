@@ -4,7 +4,7 @@ import { syncStateKey } from "../../shared/page-account.ts";
 import { parseFields } from "../../shared/storage.ts";
 import type { Write } from "./lineage.ts";
 import { getSigningDay } from "./merge-decision.ts";
-import { isDecision, readItems, toStorageKey } from "./work-items.ts";
+import { isDecision, readItems } from "./work-items.ts";
 
 /**
  * Written once, so it's missing if a tab stored its state just as a sign-out cleared everything else. Trusting that
@@ -15,7 +15,7 @@ const intactKey = "fieldbook-sync-intact";
 /** The version of an item that the browser last got from the server. */
 export interface KnownVersion {
   readonly changedAt: number;
-  readonly lineage?: string;
+  readonly lineage: string;
   readonly fingerprint: string;
   /** A form's value, which shows the fields that each side has changed since. */
   readonly base?: string | null;
@@ -36,8 +36,8 @@ export interface SyncState {
   /** By item key. */
   known: Record<string, KnownVersion>;
   /**
-   * The time of the last edit by this browser's clock, by item key, or by storage key if 0.5.0 wrote it. A decision has
-   * the time of its choice, so that editing a note can't make an old choice look new.
+   * The time of the last edit by this browser's clock, by item key. A decision has the time of its choice, so that
+   * editing a note can't make an old choice look new.
    */
   editedAt: Record<string, number>;
 }
@@ -80,9 +80,12 @@ export function listUnsaved(storage: Storage, state: SyncState): (readonly [key:
     .filter(([key, value]) => isUnsaved(state, key, value));
 }
 
-/** Returns when an item was edited, by the server's clock. Work from 0.4.0 has no time, except for a decision's date. */
+/**
+ * Returns when an item was edited, by the server's clock. Work that was imported or done without an account has no time,
+ * except for a decision's date.
+ */
 export function getEditTime({ editedAt, clockOffset, known }: SyncState, key: string, value: string | null): number {
-  const time = editedAt[key] ?? editedAt[toStorageKey(key)];
+  const time = editedAt[key];
   if (time !== undefined) return time + clockOffset;
   const isNew = (known[key]?.changedAt ?? 0) === 0;
   return isNew && isDecision(key) ? getSigningDay(parseFields(value)) : 0;

@@ -1,14 +1,14 @@
 /** Exchanges changes with the server until both sides agree. */
 import type { SavedWork, WorkChange, WorkUpdate } from "@fieldbook/content/browser";
 import { parseFields } from "../../shared/storage.ts";
-import { decisionsKey, parseEntries } from "../decision/entry-keys.ts";
-import { pinSignatures } from "../decision/signature.ts";
-import { isQuestion, recordFirstAnswer } from "./first-answers.ts";
-import { extendLineage, getNextWrite } from "./lineage.ts";
+import { isQuestion, shiftFirstAnswer } from "./first-answers.ts";
+import { extendLineage, getNextWrite, noVersion } from "./lineage.ts";
 import { isSameChoice } from "./merge-decision.ts";
 import { mergeWork } from "./merge-work.ts";
 import { fingerprint, getEditTime, listUnsaved, loadState, storeState } from "./sync-state.ts";
 import type { SyncState } from "./sync-state.ts";
+import { upgradeAccount } from "./upgrade-account.ts";
+import { upgradeStorage } from "./upgrade-storage.ts";
 import { isDecision, isNumbers, isWork, toItems } from "./work-items.ts";
 
 /** Sends an update, or only reads if there is none. */
@@ -24,7 +24,7 @@ const maxRounds = 20;
 export function recordEdit(storage: Storage, storageKey: string, previous: string | null): void {
   if (!isWork(storageKey)) return;
   const state = loadState(storage);
-  if (isQuestion(storageKey)) recordFirstAnswer(storage, state, storageKey, previous);
+  if (isQuestion(storageKey) && previous === null) shiftFirstAnswer(storage, storageKey, state.clockOffset);
   const before = toItems(storageKey, previous);
   const after = toItems(storageKey, storage.getItem(storageKey));
   for (const key of new Set([...before.keys(), ...after.keys()])) {
@@ -42,10 +42,10 @@ function takeBatch(storage: Storage, state: SyncState, rejected: Set<string>): W
   state.lastWrite = getNextWrite(state.lastWrite);
   for (const [key, value] of listUnsaved(storage, state)) {
     if (rejected.has(key) || (isNumbers(key) && !state.keepsNumbers)) continue;
-    const known = state.known[key] ?? { changedAt: 0, fingerprint: "" };
+    const known = state.known[key] ?? { ...noVersion, fingerprint: "" };
     const changedAt = Math.max(known.changedAt + 1, getEditTime(state, key, value));
     const lineage = extendLineage(known, state.lastWrite);
-    const change = { key, value, changedAt, lineage, replaces: known.changedAt, replacesLineage: known.lineage ?? "" };
+    const change = { key, value, changedAt, lineage, replaces: known.changedAt, replacesLineage: known.lineage };
     const size = JSON.stringify(change).length;
     if (size > maxBatchLength) rejected.add(key);
     if (length + size > maxBatchLength || batch.length === maxBatchChanges) continue;
@@ -54,13 +54,6 @@ function takeBatch(storage: Storage, state: SyncState, rejected: Set<string>): W
     state.known[key] = { ...known, sent: [...new Set(known.sent).add(fingerprint(value))].slice(-20) };
   }
   return batch;
-}
-
-/** Keeps numbers from another device from ending up under a signature from 0.4.0. */
-function pinStoredSignatures(storage: Storage): void {
-  const entries = parseEntries(storage.getItem(decisionsKey));
-  const pinned = pinSignatures(entries);
-  if (pinned !== entries) storage.setItem(decisionsKey, JSON.stringify(pinned));
 }
 
 interface SyncOptions {
@@ -81,10 +74,11 @@ export async function syncWork(
   storage: Storage,
   { exchange, readsFirst, onChange }: SyncOptions,
 ): Promise<ReadonlySet<string>> {
-  pinStoredSignatures(storage);
   const rejected = new Set<string>();
   let needsRead = readsFirst;
   for (let round = 0; round < maxRounds; round += 1) {
+    // A tab that was opened before an upgrade can write at any time.
+    if (upgradeStorage(storage)) onChange();
     const state = loadState(storage);
     let update: WorkUpdate | undefined;
     if (!needsRead && state.account !== undefined) {
@@ -92,7 +86,7 @@ export async function syncWork(
       if (update.changes.length === 0) break;
       storeState(storage, state);
     }
-    const saved = await exchange(update);
+    const saved = await upgradeAccount(await exchange(update), exchange);
     const current = loadState(storage);
     // If another tab merged or signed out in the meantime, this response may be stale.
     needsRead = current.revision !== state.revision;

@@ -28,7 +28,7 @@ export function createAccount(account = "ann") {
     server.received += JSON.stringify(update ?? "");
     for (const { replaces, replacesLineage, ...item } of update?.account === account ? update.changes : []) {
       const { changedAt = 0, lineage = "" } = server.items.get(item.key) ?? {};
-      if (replaces === changedAt && (replacesLineage ?? lineage) === lineage) server.items.set(item.key, item);
+      if (replaces === changedAt && replacesLineage === lineage) server.items.set(item.key, item);
     }
     return Promise.resolve({
       account,
@@ -47,21 +47,23 @@ export function createBrowser(
   clockSkew = 0,
 ) {
   const storage = createMemoryStorage(stored);
-  const run = (): void => {
+  /** Lets a second pass, and switches to this browser's clock. */
+  const tick = (): void => {
     now += 1_000;
     skew = clockSkew;
   };
   return {
     storage,
+    tick,
     edit(key: string, value: string | null): void {
-      run();
+      tick();
       const previous = storage.getItem(key);
       if (value === null) storage.removeItem(key);
       else storage.setItem(key, value);
       recordEdit(storage, key, previous);
     },
     sync(exchange = account.exchange, readsFirst = true) {
-      run();
+      tick();
       return syncWork(storage, { exchange, readsFirst, onChange: () => undefined });
     },
     unsaved: () => listUnsaved(storage, loadState(storage)).map(([key]) => key),
@@ -73,6 +75,8 @@ export function createBrowser(
     decisions: () => JSON.parse(storage.getItem(decisions) ?? "{}") as Record<string, string>,
   };
 }
+
+export type TestBrowser = ReturnType<typeof createBrowser>;
 
 export const loseResponse =
   (exchange: Exchange): Exchange =>

@@ -3,7 +3,6 @@ import type { NumbersPrefix } from "@fieldbook/content/browser";
 import { listKeys } from "../../shared/storage.ts";
 import { isPortable } from "../course/progress-file.ts";
 import { decisionsKey, findChoiceOwner, omitKeys, parseEntries } from "../decision/entry-keys.ts";
-import { firstAnswerPrefix } from "../practice/saved-answers.ts";
 
 const numbersPrefix: NumbersPrefix = "numbers:";
 
@@ -12,7 +11,7 @@ export const calculatorPrefix = "fieldbook-numbers:";
 export const alertFormKey = "fieldbook-service";
 
 /** Work that isn't part of the course's export, by key prefix. */
-const otherWork = ["fieldbook-checks", reviewKey, "fieldbook-map:", "fieldbook-drill-attempt:", firstAnswerPrefix];
+const otherWork = ["fieldbook-checks", reviewKey, "fieldbook-map:", "fieldbook-drill-attempt:"];
 
 /** The inputs of the calculators and the alert form, which need the reader's consent. */
 const ownNumbers = [calculatorPrefix, alertFormKey];

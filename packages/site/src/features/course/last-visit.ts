@@ -1,7 +1,4 @@
-/**
- * The day of the reader's last visit, in this browser. It isn't exported or saved to an account: it isn't work, and
- * earlier releases reject a progress file that has an unknown key.
- */
+/** The day of the reader's last visit, in this browser. It isn't work, so it isn't exported or saved to an account. */
 import { loadItem, storeItem } from "../../shared/storage.ts";
 
 /** Holds a date in UTC, such as "2027-01-31". */

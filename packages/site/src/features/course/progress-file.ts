@@ -4,12 +4,16 @@ import { decisionsKey, findChoiceOwner, parseEntries as parseDecisions } from ".
 import { getResultKey } from "../drill/drill-data.ts";
 import { getDraftKey, otherVersionsPrefix } from "../exercise/exercise-data.ts";
 import { getGuessKey } from "../guess/guess-key.ts";
-import { firstAnswerPrefix, getQuestionKey } from "../practice/saved-answers.ts";
+import { formatAnswers, getQuestionKey, parseAnswers } from "../practice/saved-answers.ts";
 import { getMovesKey } from "../stage/card-link.ts";
+import { answeredClaimPrefixes } from "../upgrade/answered-claims.ts";
+import { oldAnswerPrefixes } from "../upgrade/old-answers.ts";
+import { upgradeEntries } from "../upgrade/upgrade-entries.ts";
 import { lastVisitKey } from "./last-visit.ts";
-import { answerPrefixes, lastChapterKey, getMarkKey, getPlaceKey, recordPrefixes } from "./progress.ts";
+import { lastChapterKey, getMarkKey, getPlaceKey, recordPrefixes } from "./progress.ts";
 
 const format = "fieldbook-progress";
+const version = 2;
 
 /** Browsers store about 5 MB per site, so a real export is smaller than this. */
 export const maxFileBytes = 10_000_000;
@@ -22,7 +26,8 @@ const progressPrefixes = [
   getGuessKey(""),
   getQuestionKey(""),
   getResultKey(""),
-  ...answerPrefixes,
+  ...answeredClaimPrefixes,
+  ...oldAnswerPrefixes,
   ...recordPrefixes.map(([, prefix]) => prefix),
 ];
 
@@ -39,7 +44,7 @@ export function exportProgress(storage: Storage): string {
     .filter(isPortable)
     .toSorted()
     .map((key) => [key, storage.getItem(key)] as const);
-  return `${JSON.stringify({ format, version: 1, entries: Object.fromEntries(entries) }, null, 2)}\n`;
+  return `${JSON.stringify({ format, version, entries: Object.fromEntries(entries) }, null, 2)}\n`;
 }
 
 function parseEntries(text: string): readonly (readonly [string, string])[] {
@@ -52,9 +57,9 @@ function parseEntries(text: string): readonly (readonly [string, string])[] {
     throw invalid;
   }
   if (file?.format !== format) throw invalid;
-  if (typeof file.version === "number" && file.version > 1)
+  if (typeof file.version === "number" && file.version > version)
     throw new Error("This file is from a newer version of Fieldbook. Upgrade, then import it.");
-  if (file.version !== 1) throw invalid;
+  if (file.version !== 1 && file.version !== version) throw invalid;
   if (typeof file.entries !== "object" || file.entries === null || Array.isArray(file.entries)) throw invalid;
   return Object.entries(file.entries).map(([key, value]: [string, unknown]) => {
     if (typeof value !== "string" || !isPortable(key)) throw invalid;
@@ -74,6 +79,14 @@ function describeSkipped(key: string, value: string, stored: string | null): rea
     .map((id) => (id === undefined ? "some numbers" : `the decision “${id}”`));
 }
 
+/** Keeps this browser's answers to a question, and only takes the days that it lacks from the file. */
+function addMissingDays(storedText: string | null, importedText: string): string {
+  const [stored, imported] = [parseAnswers(storedText), parseAnswers(importedText)];
+  if (stored === undefined) return importedText;
+  const { rightOn = imported?.rightOn, wrongOn = imported?.wrongOn } = stored;
+  return formatAnswers({ ...stored, rightOn, wrongOn });
+}
+
 /**
  * Merges an exported file into this browser's progress. A step that's done on either side ends up done. Otherwise,
  * existing entries win, so importing never overwrites code or a decision.
@@ -82,8 +95,8 @@ function describeSkipped(key: string, value: string, stored: string | null): rea
  * @throws Error with a message for the reader; an invalid file changes nothing
  */
 export function importProgress(storage: Storage, text: string): readonly string[] {
-  const entries = parseEntries(text);
-  const imported = new Map(entries);
+  const imported = upgradeEntries(new Map(parseEntries(text)));
+  const entries = [...imported];
   const isSolved = (read: (key: string) => string | null | undefined, mark: string): boolean =>
     recordPrefixes.some(([kind, prefix]) => {
       const id = mark.slice(getMarkKey(kind).length);
@@ -95,6 +108,7 @@ export function importProgress(storage: Storage, text: string): readonly string[
   for (const [key, value] of entries) {
     if (key === decisionsKey)
       storage.setItem(key, JSON.stringify(mergeEntries(parseDecisions(value), parseDecisions(storage.getItem(key)))));
+    else if (key.startsWith(getQuestionKey(""))) storage.setItem(key, addMissingDays(storage.getItem(key), value));
     else if (storage.getItem(key) === null || (key.startsWith(getMarkKey("")) && value === "done"))
       storage.setItem(key, value);
   }
@@ -103,6 +117,5 @@ export function importProgress(storage: Storage, text: string): readonly string[
 }
 
 export function resetProgress(storage: Storage): void {
-  const keys = listKeys(storage).filter((key) => isProgress(key) || key.startsWith(firstAnswerPrefix));
-  for (const key of [...keys, lastVisitKey]) storage.removeItem(key);
+  for (const key of [...listKeys(storage).filter(isProgress), lastVisitKey]) storage.removeItem(key);
 }

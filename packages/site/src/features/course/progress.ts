@@ -14,9 +14,6 @@ export const lastChapterKey = "fieldbook-last-chapter";
 /** Holds the ID of the last heading that was read on a page. `pathname` includes the root of a static copy. */
 export const getPlaceKey = (pathname: string): string => `fieldbook-position:${pathname}`;
 
-/** Prefixes of the keys that record a guess or a skipped question. The claim's ID follows. */
-export const answerPrefixes = ["fieldbook-guess:claim-", "fieldbook-read:claim-"] as const;
-
 /** Exercises, drills, and hands-on cards record their own completion under these prefixes, followed by their ID. */
 export const recordPrefixes = [
   ["exercise:", getSolvedKey("")],
@@ -57,18 +54,6 @@ export function savePlace(pathname: string, heading: string, step: string | unde
 /** Marks a chapter as done when the reader reaches its summary, unless they've set it themselves. */
 export function markDoneIfRead(step: string): void {
   if (loadItem(getMarkKey(step)) === undefined) setDone(step, true);
-}
-
-/**
- * Keeps a completion from an earlier release, where answering or skipping every claim finished a chapter.
- *
- * @param claims IDs separated by spaces
- */
-export function markDoneIfAnswered(step: string, claims: string): void {
-  const isAnswered = (claim: string): boolean =>
-    answerPrefixes.some((prefix) => loadItem(prefix + claim) !== undefined);
-  if (loadItem(getMarkKey(step)) === undefined && claims.split(" ").every(isAnswered))
-    storeItem(getMarkKey(step), "done");
 }
 
 /** Returns the first unfinished core step from the last chapter on, or else the first that was skipped. */

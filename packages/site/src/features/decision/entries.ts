@@ -3,7 +3,8 @@ import type { DecisionOption } from "@fieldbook/content/browser";
 import type { DecisionData } from "./decision-data.ts";
 import { getInputKey, getRecordKey, listRecordKeys, omitKeys } from "./entry-keys.ts";
 import type { Entries, RecordField } from "./entry-keys.ts";
-import { checkSignature, createSignature, pinSignatures, trimSignedNumbers } from "./signature.ts";
+import { checkSignature, createSignature, trimSignedNumbers } from "./signature.ts";
+import { pinSignatures } from "./signed-numbers.ts";
 
 export { getInputKey, getRecordKey };
 export type { Entries };
@@ -61,7 +62,7 @@ export function applyEdit(
   decision?: DecisionData,
 ): Entries {
   const [id = "", field] = key.split(".");
-  const edited = { ...pinSignatures(entries), [key]: value };
+  const edited = { ...entries, [key]: value };
   if (field === "chosen-option" && entries[key] !== undefined)
     return omitKeys(
       edited,
@@ -76,7 +77,7 @@ export function applyEdit(
 /** Adds a link's entries. Its choice replaces the whole record, so the reader's name can't end up on it. */
 export function mergeEntries(own: Entries, linked: Entries): Entries {
   const ids = Object.keys(linked).flatMap((key) => /^(.+)\.chosen-option$/.exec(key)?.[1] ?? []);
-  return { ...omitKeys(pinSignatures(own), ids.flatMap(listRecordKeys)), ...pinSignatures(linked) };
+  return { ...omitKeys(own, ids.flatMap(listRecordKeys)), ...linked };
 }
 
 /** Browsers don't send a URL's fragment to the server. */
@@ -100,5 +101,5 @@ export const formatFragment = (decisions: readonly DecisionData[], entries: Entr
 export function parseFragment(decisions: readonly DecisionData[], hash: string): Entries | undefined {
   if (!hash.startsWith(linkPrefix)) return undefined;
   const linked = Object.fromEntries(new URLSearchParams(hash.slice(linkPrefix.length)));
-  return Object.fromEntries(selectEntries(decisions, linked));
+  return pinSignatures(Object.fromEntries(selectEntries(decisions, linked)));
 }

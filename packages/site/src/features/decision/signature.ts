@@ -6,9 +6,7 @@ import { calculateDecision, fillPlain, pickAnswer, readInputs } from "./calculat
 import type { DecisionData } from "./decision-data.ts";
 import { getInputKey, getRecordKey } from "./entry-keys.ts";
 import type { Entries } from "./entry-keys.ts";
-
-/** These are stored beside the inputs in "signed-numbers". An input's name has no hyphen. */
-const [idParam, priceParam] = ["signature-id", "signed-price"];
+import { formatSignature, idParam, priceParam } from "./signed-numbers.ts";
 
 function formatPrice(decision: DecisionData, entries: Entries): string {
   const option = decision.options.find(({ id }) => id === entries[getRecordKey(decision.id, "chosen-option")]);
@@ -20,30 +18,10 @@ function formatPrice(decision: DecisionData, entries: Entries): string {
 /** Lets a price be reworded without voiding its signatures. */
 const listNumbers = (text: string): string => text.match(/\d[\d,]*(?:\.\d+)?/g)?.join(" ") ?? "";
 
-function formatSignature(id: string, signatureId: string, entries: Entries, price?: string): Entries {
-  const isInput = (key: string): boolean =>
-    !key.includes(".") || (key.startsWith(`${id}.`) && !key.includes("-", id.length));
-  const signed = new URLSearchParams(Object.entries(entries).filter(([key]) => isInput(key)));
-  signed.set(idParam, signatureId);
-  if (price !== undefined) signed.set(priceParam, price);
-  return { [getRecordKey(id, "signature-id")]: signatureId, [getRecordKey(id, "signed-numbers")]: signed.toString() };
-}
-
 /** Returns the entries that tie a new signature to the current numbers. */
 export function createSignature(id: string, entries: Entries, decision?: DecisionData): Entries {
   const signatureId = crypto.getRandomValues(new Uint32Array(1)).join("");
   return formatSignature(id, signatureId, entries, decision && formatPrice(decision, entries));
-}
-
-/** Ties signatures from 0.4.0, which didn't store their numbers, to the current ones. Call it before numbers change. */
-export function pinSignatures(entries: Entries): Entries {
-  const ids = Object.keys(entries).flatMap((key) => /^(.+)\.decided-by$/.exec(key)?.[1] ?? []);
-  const unpinned = ids.filter((id) => entries[getRecordKey(id, "signature-id")] === undefined);
-  // Two browsers' pins only match if they're for the same signature.
-  const getPinId = (id: string): string =>
-    (["chosen-option", "decided-by", "decided-on"] as const).map((field) => entries[getRecordKey(id, field)]).join(" ");
-  const pins = unpinned.flatMap((id) => Object.entries(formatSignature(id, getPinId(id), entries)));
-  return pins.length === 0 ? entries : { ...entries, ...Object.fromEntries(pins) };
 }
 
 /** A signature can reach another device without its numbers. */
@@ -60,7 +38,7 @@ export function checkSignature(
   decision: DecisionData,
   entries: Entries,
 ): { readonly holds: boolean | "unknown"; readonly price: string | undefined } {
-  const signed = readSignedNumbers(decision.id, pinSignatures(entries));
+  const signed = readSignedNumbers(decision.id, entries);
   if (signed === undefined) return { holds: "unknown", price: undefined };
   const [before, now] = [readInputs(decision, signed).values, readInputs(decision, entries).values];
   const price = signed[priceParam];

@@ -1,14 +1,7 @@
 /** Runs on every page: shows the reader's progress, and where they are in the page. */
 import { hasAccount } from "../../shared/storage.ts";
 import { trackImport } from "../../shared/track-import.ts";
-import {
-  hasReadChapter,
-  isDone,
-  markDoneIfAnswered,
-  markDoneIfRead,
-  setDone,
-  watchProgress,
-} from "../course/progress.ts";
+import { hasReadChapter, isDone, markDoneIfRead, setDone, watchProgress } from "../course/progress.ts";
 import { recordVisitUnlessBack } from "../course/last-visit.ts";
 
 if (hasAccount()) void trackImport(import("../account/client.ts"));
@@ -18,7 +11,6 @@ const getStepKey = (element: Element): string => element.closest<HTMLElement>("[
 const checkboxes = document.querySelectorAll<HTMLInputElement>("[data-step] input.step-done");
 
 function renderProgress(): void {
-  for (const item of queryAll("[data-claims]")) markDoneIfAnswered(getStepKey(item), item.dataset["claims"]!);
   for (const item of queryAll("[data-step]")) item.toggleAttribute("data-done", isDone(getStepKey(item)));
   for (const checkbox of checkboxes) checkbox.checked = isDone(getStepKey(checkbox));
 }

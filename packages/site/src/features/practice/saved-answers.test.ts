@@ -4,7 +4,7 @@ import type { StoredEvent } from "../../shared/storage.ts";
 import { recordEdit } from "../account/sync-work.ts";
 import { createAccount, createBrowser } from "../account/sync.fixture.ts";
 import { exportProgress, importProgress, resetProgress } from "../course/progress-file.ts";
-import { getStanding, loadAnswers, mergeAnswers, saveAnswer } from "./saved-answers.ts";
+import { formatAnswers, getQuestionKey, getStanding, loadAnswers, mergeAnswers, saveAnswer } from "./saved-answers.ts";
 
 beforeEach(() => {
   vi.stubGlobal("dispatchEvent", () => true);
@@ -17,7 +17,7 @@ afterEach(() => {
 });
 
 const question = { id: "a", accept: [1, 1] } as const;
-const key = "fieldbook-question:a";
+const key = getQuestionKey("a");
 
 /** @param time A day in March and a local time, such as "01T09:00". */
 function answerAt(time: string, answer: number): void {
@@ -27,7 +27,7 @@ function answerAt(time: string, answer: number): void {
 
 it("keeps the first answer, however often the question is asked again", () => {
   for (const answer of [0, 1, 2]) saveAnswer(question, answer);
-  expect(loadAnswers(question)).toEqual({ first: 0, latest: 2 });
+  expect(loadAnswers(question)).toMatchObject({ first: 0, latest: 2 });
 });
 
 it.each([
@@ -45,33 +45,29 @@ it.each([
 });
 
 it.each([
-  ["1 1", "known"],
-  ["0 0", "wrong"],
-  ["1 0", "wrong"],
-  ["0 1", "corrected"],
-])("rates an earlier release's %s as %s, until the next right answer", (stored, standing) => {
-  localStorage.setItem(key, stored);
+  [1, 1, "known"],
+  [0, 0, "wrong"],
+  [1, 0, "wrong"],
+  [0, 1, "corrected"],
+])("rates the answers %i and %i without days as %s, until the next right answer", (first, latest, standing) => {
+  localStorage.setItem(key, formatAnswers({ first, firstAt: 0, latest }));
   expect(getStanding(question)).toBe(standing);
   answerAt("01T09:00", 1);
-  expect([getStanding(question), localStorage.getItem(key)]).toEqual(["known", `${stored[0]!} 1`]);
+  expect([getStanding(question), loadAnswers(question)]).toMatchObject(["known", { first, latest: 1 }]);
 });
 
 it("counts days in the reader's time zone", () => {
   const californiaOffsetMinutes = 480;
   vi.spyOn(Date.prototype, "getTimezoneOffset").mockReturnValue(californiaOffsetMinutes);
   answerAt("02T02:00Z", 1);
-  expect(localStorage.getItem(`${key}:right-on`)).toBe("2027-03-01");
+  expect(loadAnswers(question)?.rightOn).toBe("2027-03-01");
 });
 
-it("exports and resets the days, under the prefix that earlier releases accept", () => {
+it("exports and resets the days with the answers", () => {
   answerAt("01T09:00", 0);
   answerAt("02T09:00", 1);
   const file = exportProgress(localStorage);
-  expect(JSON.parse(file)).toHaveProperty("entries", {
-    [key]: "0 1",
-    [`${key}:wrong-on`]: "2027-03-01",
-    [`${key}:right-on`]: "2027-03-02",
-  });
+  expect(JSON.parse(file)).toHaveProperty("entries", { [key]: localStorage.getItem(key) });
   resetProgress(localStorage);
   expect(localStorage).toHaveLength(0);
   importProgress(localStorage, file);
@@ -89,14 +85,16 @@ it("retires a miss in both browsers if one gets it right a day after the other m
   for (const browser of [...browsers, ...browsers]) await browser.sync();
   for (const { storage } of browsers) {
     vi.stubGlobal("localStorage", storage);
-    expect([getStanding(question), storage.getItem(key)]).toEqual(["known", "0 1"]);
+    expect([getStanding(question), loadAnswers(question)]).toMatchObject(["known", { first: 0, latest: 1 }]);
   }
 });
 
-it.each([
-  ["0 1", "2 3", "0 3"],
-  ["0 1", null, null],
-  [null, "2 3", "2 3"],
-])("merges the answers %s and then %s into %s, where null is a reset", (older, newer, merged) => {
-  expect(mergeAnswers(older, newer)).toBe(merged);
+it("merges the earliest first answer, the newer copy's latest answer, and the later days, unless one is a reset", () => {
+  const older = formatAnswers({ first: 0, firstAt: 20, latest: 1, rightOn: "2027-03-02", wrongOn: "2027-03-01" });
+  const newer = formatAnswers({ first: 2, firstAt: 10, latest: 3, wrongOn: "2027-03-03" });
+  expect([mergeAnswers(older, newer), mergeAnswers(older, null), mergeAnswers(null, newer)]).toEqual([
+    formatAnswers({ first: 2, firstAt: 10, latest: 3, rightOn: "2027-03-02", wrongOn: "2027-03-03" }),
+    null,
+    newer,
+  ]);
 });

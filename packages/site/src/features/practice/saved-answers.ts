@@ -1,39 +1,61 @@
 import type { QuestionGrading } from "@fieldbook/content/browser";
-import { loadItem, storeItem } from "../../shared/storage.ts";
+import { loadItem, parseFields, storeItem } from "../../shared/storage.ts";
 
-/** Holds the reader's first and latest answers, separated by a space. */
-export const getQuestionKey = (id: string): string => `fieldbook-question:${id}`;
+/** A reader's answers to one question. An answer is a number, or a choice's position. */
+export interface Answers {
+  readonly first: number;
+  /** The time of the first answer in Unix milliseconds, or 0 if it's unknown. In an account, it's by the server's clock. */
+  readonly firstAt: number;
+  readonly latest: number;
+  /** The day of the latest right answer, such as "2027-01-31", if it's known. */
+  readonly rightOn?: string | undefined;
+  /** The day of the latest wrong answer, if it's known. */
+  readonly wrongOn?: string | undefined;
+}
 
 /**
- * Holds the day of the latest right or wrong answer, such as "2027-01-31". It shares the answers' prefix, so earlier
- * releases import, sync, and reset it with them. A question's ID has no colon.
+ * Holds a question's `Answers` as JSON. When you change that format, change the version and keep the prefix before it.
+ * Tabs share their sync state, so a tab that's open during an upgrade would report a key that it doesn't know as deleted.
  */
-const getDayKey = (id: string, verdict: "right" | "wrong"): string => getQuestionKey(`${id}:${verdict}-on`);
-
-/** Starts the keys that date first answers, which only syncing uses. */
-export const firstAnswerPrefix = "fieldbook-first-answer:";
+export const getQuestionKey = (id: string): string => `fieldbook-question:v2:${id}`;
 
 export const isAccepted = ({ accept: [low, high] }: QuestionGrading, answer: number): boolean =>
   low <= answer && answer <= high;
 
-export function parseAnswers(
-  text: string | null | undefined,
-): { readonly first: number; readonly latest: number } | undefined {
-  const saved = /^(\d+) (\d+)$/.exec(text ?? "");
-  return saved === null ? undefined : { first: Number(saved[1]), latest: Number(saved[2]) };
+const toDay = (value: unknown): string | undefined =>
+  typeof value === "string" && !Number.isNaN(Date.parse(value)) ? value : undefined;
+
+export function parseAnswers(text: string | null | undefined): Answers | undefined {
+  const { first, firstAt, latest, rightOn, wrongOn } = parseFields(text);
+  if (typeof first !== "number" || typeof firstAt !== "number" || typeof latest !== "number") return undefined;
+  return { first, firstAt, latest, rightOn: toDay(rightOn), wrongOn: toDay(wrongOn) };
 }
+
+/** Gives equal answers the same text in every browser, because syncing compares the text. */
+export const formatAnswers = ({ first, firstAt, latest, rightOn, wrongOn }: Answers): string =>
+  JSON.stringify({ first, firstAt, latest, rightOn, wrongOn });
 
 export const loadAnswers = ({ id }: QuestionGrading) => parseAnswers(loadItem(getQuestionKey(id)));
 
+export const findLaterDay = (a: string | undefined, b: string | undefined): string | undefined =>
+  (a ?? "") > (b ?? "") ? a : b;
+
 /**
- * Merges two browsers' answers to a question, so that being asked again in one doesn't change the first answer.
+ * Merges two stored copies of a question's answers, where null is a reset. The first answer has its own time, because
+ * the older copy doesn't always have it:
  *
- * @param answeredFirst Whichever of the two copies has the earlier first answer.
+ *     Browser A   answers 0 at 9:00, and then 2 at 9:20
+ *     Browser B   answers 1 at 9:10
  */
-export function mergeAnswers(older: string | null, newer: string | null, answeredFirst = older): string | null {
-  const first = parseAnswers(answeredFirst)?.first;
-  const latest = parseAnswers(newer)?.latest;
-  return older === null || first === undefined || latest === undefined ? newer : `${first} ${latest}`;
+export function mergeAnswers(olderText: string | null, newerText: string | null): string | null {
+  const [older, newer] = [parseAnswers(olderText), parseAnswers(newerText)];
+  if (older === undefined || newer === undefined) return newerText;
+  return formatAnswers({
+    ...(older.firstAt <= newer.firstAt ? older : newer),
+    latest: newer.latest,
+    rightOn: findLaterDay(older.rightOn, newer.rightOn),
+    wrongOn: findLaterDay(older.wrongOn, newer.wrongOn),
+  });
 }
 
 /** Returns the date in the reader's time zone, because a day in UTC can end in the middle of their afternoon. */
@@ -42,25 +64,20 @@ function getToday(): string {
   return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }
 
-function loadDay({ id }: QuestionGrading, verdict: "right" | "wrong"): number | undefined {
-  const day = Date.parse(loadItem(getDayKey(id, verdict)) ?? "");
-  return Number.isNaN(day) ? undefined : day;
-}
-
 export function saveAnswer(grading: QuestionGrading, answer: number): void {
-  storeItem(getQuestionKey(grading.id), `${loadAnswers(grading)?.first ?? answer} ${answer}`);
-  storeItem(getDayKey(grading.id, isAccepted(grading, answer) ? "right" : "wrong"), getToday());
+  const saved = loadAnswers(grading) ?? { first: answer, firstAt: Date.now() };
+  const day = isAccepted(grading, answer) ? { rightOn: getToday() } : { wrongOn: getToday() };
+  storeItem(getQuestionKey(grading.id), formatAnswers({ ...saved, latest: answer, ...day }));
 }
 
 /**
  * Returns how well the reader knows a question. A miss stays until a right answer on a later day, because one on the
- * same day may have been copied from the correction. Earlier releases stored no days, so their misses count as old.
+ * same day may have been copied from the correction. An unknown day counts as long ago.
  */
 export function getStanding(grading: QuestionGrading): "new" | "wrong" | "corrected" | "known" {
   const saved = loadAnswers(grading);
   if (saved === undefined) return "new";
   if (!isAccepted(grading, saved.latest)) return "wrong";
-  const wrongOn = loadDay(grading, "wrong");
-  if (wrongOn === undefined && isAccepted(grading, saved.first)) return "known";
-  return (loadDay(grading, "right") ?? 0) > (wrongOn ?? 0) ? "known" : "corrected";
+  if (saved.wrongOn === undefined && isAccepted(grading, saved.first)) return "known";
+  return (saved.rightOn ?? "") > (saved.wrongOn ?? "") ? "known" : "corrected";
 }
